@@ -107,11 +107,12 @@ public sealed class ReportTests : IDisposable
 
     private static async Task CheckFormsAsync(DemoProgram program)
     {
+        const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         foreach (var (accept, type, words) in new[]
         {
             ("text/markdown", "text/markdown", "| Failed over |"), ("text/csv", "text/csv", "section,at,seconds_from_break"),
                 ("text/html", "text/html", "<svg class=\"chart\""),
-            ("*/*", "application/json", "\"beganAt\""),
+            ("*/*", "application/json", "\"beganAt\""), (Workbook, Workbook, "xl/workbook.xml"),
         })
         {
             var (status, body, media) = await FormAsync(program, Latest, accept);

@@ -16,6 +16,9 @@ internal sealed class ReportAnswer(string mediaType, int status, Func<PipeWriter
     public static ReportAnswer Json(Report report, string mediaType) => new(
         mediaType, StatusCodes.Status200OK, (body, cancellationToken) => JsonSerializer.SerializeAsync(body, report, LiveMessage.Options, cancellationToken));
 
+    public static ReportAnswer Workbook(Report report, string mediaType) => new(
+        mediaType, StatusCodes.Status200OK, (body, cancellationToken) => WorkbookReport.WriteAsync(report, body.AsStream(leaveOpen: true), cancellationToken));
+
     public static ReportAnswer Text(string text, string mediaType, int status = StatusCodes.Status200OK) => new(
         mediaType, status, (body, cancellationToken) => WriteAsync(text, body, cancellationToken));
 

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Timeline.Reports;
 
-/// <summary>The report over HTTP, in four forms, and as a page. Reading is everyone's.</summary>
+/// <summary>The report over HTTP, in five forms, and as a page. Reading is everyone's.</summary>
 internal static class ReportEndpoints
 {
     private static readonly string ReplayHtml = ReadReplay();
@@ -15,7 +15,7 @@ internal static class ReportEndpoints
         var api = app.MapGroup("/api/v1").WithTags("Report");
         api.MapGet("/report",
             (HttpContext http, ReportShelf shelf, RunBook runs, string? format) => AnswerAsync(http, shelf, runs, null, format))
-            .WithSummary("Returns the current or last run as JSON, Markdown, HTML or CSV, chosen by Accept or ?format=.")
+            .WithSummary("Returns the current or last run as JSON, Markdown, HTML, CSV or XLSX, chosen by Accept or ?format=.")
             .Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406);
         api.MapGet("/reports/{id}",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string? format) => AnswerAsync(http, shelf, runs, id, format))
@@ -56,15 +56,14 @@ internal static class ReportEndpoints
         }
         if (form is ReportForm.Csv or ReportForm.Spreadsheet)
         {
-            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.csv\"";
+            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.{(form == ReportForm.Csv ? "csv" : "xlsx")}\"";
         }
         var mediaType = ReportFormat.MediaTypeOf(form);
         return form switch
         {
             ReportForm.Markdown => ReportAnswer.Text(MarkdownReport.Of(report), mediaType),
             ReportForm.Csv => ReportAnswer.Text(CsvReport.Of(report), mediaType),
-            ReportForm.Spreadsheet => ReportAnswer.Text(
-                CsvReport.Of(report, CsvStyle.ForSpreadsheet(http.Request.GetTypedHeaders().AcceptLanguage)), mediaType),
+            ReportForm.Spreadsheet => ReportAnswer.Workbook(report, mediaType),
             ReportForm.Html => ReportAnswer.Text(HtmlReport.Of(report, await shelf.ListAsync(http.RequestAborted)), mediaType),
             _ => ReportAnswer.Json(report, mediaType),
         };

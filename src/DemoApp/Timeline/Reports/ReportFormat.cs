@@ -10,7 +10,7 @@ internal enum ReportForm
     Html,
     Csv,
 
-    /// <summary>CSV that a spreadsheet opens right by a double click.</summary>
+    /// <summary>The table of the CSV as a workbook, for Excel and LibreOffice.</summary>
     Spreadsheet,
 }
 
@@ -20,14 +20,15 @@ internal static class ReportFormat
     [
         (ReportForm.Json, "application/json", ["json"]), (ReportForm.Markdown, "text/markdown", ["markdown", "md"]),
         (ReportForm.Html, "text/html", ["html"]), (ReportForm.Csv, "text/csv", ["csv"]),
-        (ReportForm.Spreadsheet, "text/csv", ["csv-spreadsheet"]),
+        (ReportForm.Spreadsheet, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ["xlsx", "csv-spreadsheet"]),
     ];
 
     public static string Names => string.Join(", ", All.Select(one => one.Names[0]));
 
-    public static string MediaTypes => string.Join(", ", All.Select(one => one.MediaType).Distinct());
+    public static string MediaTypes => string.Join(", ", All.Select(one => one.MediaType));
 
-    public static string MediaTypeOf(ReportForm form) => $"{Array.Find(All, one => one.Form == form).MediaType}; charset=utf-8";
+    public static string MediaTypeOf(ReportForm form) =>
+        Array.Find(All, one => one.Form == form).MediaType + (form == ReportForm.Spreadsheet ? "" : "; charset=utf-8");
 
     /// <returns>Null: there is no such form.</returns>
     public static ReportForm? Named(string name) =>

@@ -39,11 +39,11 @@ internal static class ReportWords
         ("other", requests.Other),
     ];
 
+    public static IEnumerable<(string Name, long? Count)> WriteCounts(WritesReport? writes) =>
+        [("acknowledged", writes?.Acknowledged), ("not here at the end", writes?.NotHere), ("came late", writes?.Late), ("lost", writes?.Lost)];
+
     public static IEnumerable<(string Name, string Count)> Writes(WritesReport? writes) =>
-    [
-        ("acknowledged", Count(writes?.Acknowledged)), ("not here at the end", Count(writes?.NotHere)), ("came late", Count(writes?.Late)),
-        ("lost", Count(writes?.Lost)),
-    ];
+        WriteCounts(writes).Select(row => (row.Name, Count(row.Count)));
 
     public static string Duration(double? seconds) => seconds switch
     {
