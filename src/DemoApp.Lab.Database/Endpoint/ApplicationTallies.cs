@@ -33,7 +33,7 @@ internal sealed class ApplicationTallies(TimeProvider time)
                 tally.Back = null;
                 if (isNew)
                 {
-                    (tally.Unanswered, tally.Held, tally.Longest) = (0, false, TimeSpan.Zero);
+                    (tally.Unanswered, tally.Longest, tally.LongestGivenUp) = (0, TimeSpan.Zero, TimeSpan.Zero);
                 }
             }
         }
@@ -72,9 +72,10 @@ internal sealed class ApplicationTallies(TimeProvider time)
         {
             var tally = Of(name, address);
             tally.Unanswered++;
-            if (wait > tally.Longest)
+            tally.Longest = wait > tally.Longest ? wait : tally.Longest;
+            if (!held && wait > tally.LongestGivenUp)
             {
-                (tally.Longest, tally.Held) = (wait, held);
+                tally.LongestGivenUp = wait;
             }
         }
     }
@@ -131,8 +132,14 @@ internal sealed class ApplicationTallies(TimeProvider time)
 
         public TimeSpan Longest { get; set; }
 
-        /// <summary>The longest wait had not ended when the database returned.</summary>
-        public bool Held { get; set; }
+        /// <summary>The longest wait that the client ended itself.</summary>
+        public TimeSpan LongestGivenUp { get; set; }
+
+        /// <summary>
+        /// The longest wait had not ended when the database returned. A client with a timeout is nearly always in the middle of a wait
+        /// then, which by chance may be its longest: only a wait far beyond those it gave up counts.
+        /// </summary>
+        public bool Held => Longest > LongestGivenUp * 2;
 
         /// <summary>Since the start of the program.</summary>
         public long Errors { get; set; }

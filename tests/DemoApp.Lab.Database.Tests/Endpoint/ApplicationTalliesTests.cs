@@ -56,6 +56,18 @@ public sealed partial class ApplicationTalliesTests
         await Sites.UntilAsync(async () => (await TellAsync(sites[0])).Any(one => one is { Name: "cart", Errors: 1 }));
     }
 
+    [Theory]
+    [InlineData(503, "longest_wait_ms=503,held=0")]
+    [InlineData(200, "longest_wait_ms=501,held=0")]
+    [InlineData(9000, "longest_wait_ms=9000,held=1")]
+    public void Wait_CutShortByTheReturn_IsHeldOnlyFarBeyondTheClientsTimeout(int milliseconds, string expected)
+    {
+        var tallies = new ApplicationTallies(TimeProvider.System);
+        tallies.Waited("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(501), held: false);
+        tallies.Waited("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(milliseconds), held: true);
+        Assert.Contains(expected, tallies.Section(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Names_WithoutEnd_TakeNoRoomWithoutEnd()
     {
