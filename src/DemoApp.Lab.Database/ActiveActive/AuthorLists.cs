@@ -9,7 +9,7 @@ internal static class AuthorLists
         var order = author.Open(key)?.List?.Order;
         var (before, after) = atFront ? (null, order?.First) : (order?.Last, default(byte[]));
         // The last value that is pushed to the front is the first of the list.
-        author.Insert(key, before, after, atFront ? [.. values.Reverse()] : values);
+        author.Insert(key, before, after, atFront && values.Length > 1 ? [.. values.Reverse()] : values);
     }
 
     /// <summary>LINSERT: at a place from 0 on.</summary>
@@ -24,23 +24,28 @@ internal static class AuthorLists
     {
         if (author.Open(key)?.List?.Order is { } order)
         {
-            author.Take(Part.List, key, count == 1 ? [order[index]] : [.. order.All.Skip(index).Take(count)]);
+            author.Take(Part.List, key, order.Range(index, count));
         }
     }
 
     /// <summary>The values, in their order.</summary>
-    public static IEnumerable<byte[]> ValuesOf(Elements list) => list.Order!.All.Select(name => CellValue.Text(list.Find(name)!));
+    public static IEnumerable<byte[]> ValuesOf(Elements list) => list.Values.Select(cell => CellValue.Text(cell));
 
     /// <summary>Names for a list that is made as a whole.</summary>
-    public static CellWrite[] Named(this Author author, IReadOnlyList<byte[]> values)
-    {
-        var names = ListPlaces.Between(null, null, values.Count, author.NextStamp());
-        return [.. names.Select((name, i) => new CellWrite(name, values[i]))];
-    }
+    public static CellWrite[] Named(this Author author, IReadOnlyList<byte[]> values) => author.Named(null, null, values);
 
-    private static void Insert(this Author author, byte[] key, byte[]? before, byte[]? after, byte[][] values)
+    private static void Insert(this Author author, byte[] key, byte[]? before, byte[]? after, byte[][] values) =>
+        author.Put(Part.List, key, author.Named(before, after, values));
+
+    private static CellWrite[] Named(this Author author, byte[]? before, byte[]? after, IReadOnlyList<byte[]> values)
     {
-        var names = ListPlaces.Between(before, after, values.Length, author.NextStamp());
-        author.Put(Part.List, key, [.. names.Select((name, i) => new CellWrite(name, values[i]))]);
+        var names = ListPlaces.Between(before, after, values.Count, author.NextStamp());
+        var writes = new CellWrite[names.Length];
+        for (var i = 0; i < writes.Length; i++)
+        {
+            writes[i] = new(names[i], values[i]);
+        }
+
+        return writes;
     }
 }

@@ -37,18 +37,19 @@ internal static class AuthorWrites
     public static void Take(this Author author, Part part, byte[] key, ReadOnlySpan<byte[]> elements)
     {
         var state = author.Open(key);
-        var changes = new List<CellChange>(elements.Length);
+        var (changes, count) = (new CellChange[elements.Length], 0);
         foreach (var element in elements)
         {
             if (state?.Find(part, element) is { IsLive: true } cell)
             {
-                changes.Add(new CellChange { Element = element, Removed = cell.Dots(), Resets = cell.Resets() });
+                changes[count++] = new CellChange { Element = element, Removed = cell.Dots(), Resets = cell.Resets() };
             }
         }
 
-        if (changes.Count > 0)
+        if (count > 0)
         {
-            author.Write(part, key, [.. changes], null);
+            Array.Resize(ref changes, count);
+            author.Write(part, key, changes, null);
         }
     }
 

@@ -3,22 +3,29 @@ namespace DemoApp.Lab.Database.ActiveActive;
 /// <summary>The fields or members of a key. Cells of removed elements stay only while they hold runs that may not be forgotten.</summary>
 internal sealed class Elements
 {
-    private readonly Dictionary<byte[], Cell> cells;
+    /// <summary>Null for a list, whose cells are in <see cref="Order"/>.</summary>
+    private readonly Dictionary<byte[], Cell>? cells;
     private readonly Dictionary<byte[], Cell>.AlternateLookup<ReadOnlySpan<byte>> bySpan;
 
     /// <param name="isList">The elements have an order.</param>
     public Elements(bool isList = false)
-        : this(new Dictionary<byte[], Cell>(ByteKeys.Instance)) => Order = isList ? new ListOrder() : null;
-
-    private Elements(Dictionary<byte[], Cell> cells)
     {
-        this.cells = cells;
+        if (isList)
+        {
+            Order = new ListOrder();
+            return;
+        }
+
+        cells = new(ByteKeys.Instance);
         bySpan = cells.GetAlternateLookup<ReadOnlySpan<byte>>();
     }
 
-    public Dictionary<byte[], Cell> Cells => cells;
+    /// <summary>None may be added or removed while they are enumerated.</summary>
+    public IEnumerable<KeyValuePair<byte[], Cell>> Cells => cells ?? Order!.All;
 
-    public int Count => cells.Count;
+    public IEnumerable<Cell> Values => Cells.Select(element => element.Value);
+
+    public int Count => cells?.Count ?? Order!.Count;
 
     /// <summary>Of a list; null for a part without an order.</summary>
     public ListOrder? Order { get; }
@@ -29,11 +36,12 @@ internal sealed class Elements
     /// <summary>What they weigh; see <see cref="Weight"/>. Who changes a cell keeps it right.</summary>
     public long Bytes { get; set; }
 
-    public Cell? Find(ReadOnlySpan<byte> element) => bySpan.TryGetValue(element, out var cell) ? cell : null;
+    public Cell? Find(ReadOnlySpan<byte> element) =>
+        cells is null ? Order!.Find(element) : bySpan.TryGetValue(element, out var cell) ? cell : null;
 
     public Cell GetOrAdd(byte[] element)
     {
-        if (!cells.TryGetValue(element, out var cell))
+        if (Find(element) is not { } cell)
         {
             Put(element, cell = new Cell());
         }
@@ -44,28 +52,28 @@ internal sealed class Elements
     /// <summary>Adds a cell where there is none.</summary>
     public void Put(byte[] element, Cell cell)
     {
-        if (cells.TryAdd(element, cell))
+        if (cells?.TryAdd(element, cell) ?? Order!.TryAdd(element, cell))
         {
             Bytes += Weight.Each + element.Length + cell.Bytes;
-            Order?.Add(element);
         }
     }
 
     public void Remove(byte[] element)
     {
-        if (cells.Remove(element, out var cell))
+        var cell = Order?.Remove(element);
+        cells?.Remove(element, out cell);
+        if (cell is not null)
         {
             Bytes -= Weight.Each + element.Length + cell.Bytes;
-            Order?.Remove(element);
         }
     }
 
     public Elements Clone()
     {
         var copy = new Elements(Order is not null) { Live = Live };
-        foreach (var element in Order?.All ?? cells.Keys)
+        foreach (var (element, cell) in Cells)
         {
-            copy.Put(element, cells[element].Clone());
+            copy.Put(element, cell.Clone());
         }
 
         return copy;

@@ -54,7 +54,9 @@ internal sealed class KeyEdit
         var wasEmpty = false;
         if (after == Part.List)
         {
-            wasEmpty = ListView.Change(state, [.. touched.Where(cell => cell.Part == Part.List).Select(cell => (cell.Element, cell.WasLive))], view);
+            wasEmpty = touched is [(Part.List, var name, var wasLive)]
+                ? ListView.Change(state, [(name, wasLive)], view)
+                : ListView.Change(state, TouchedOfList(), view);
         }
         else
         {
@@ -95,6 +97,15 @@ internal sealed class KeyEdit
     /// with bytes that are no reply.
     /// </summary>
     private bool IsProlongedNearItsEnd() => state.ExpireAt != expiryBefore && expiryBefore < now + NearMilliseconds;
+
+    private (byte[] Name, bool WasLive)[] TouchedOfList()
+    {
+        // Of one that was touched twice, only the first time tells what the view has.
+        var changes = touched.Where(cell => cell.Part == Part.List).DistinctBy(cell => cell.Element, ByteKeys.Instance)
+            .Select(cell => (cell.Element, cell.WasLive)).ToArray();
+        Array.Sort(changes, (one, other) => one.Element.AsSpan().SequenceCompareTo(other.Element));
+        return changes;
+    }
 
     private void Show(IView view, Part part, bool live)
     {

@@ -84,18 +84,16 @@ internal sealed class KeyState(byte[] key)
     /// <summary>Nothing else is here: what most keys are can be seen at one look.</summary>
     public bool IsTextOnly => other is null;
 
-    public int LiveParts => IsTextOnly ? (Text?.IsLive == true ? 1 : 0) :
-        (IsLive(Part.Text) ? 1 : 0) + (IsLive(Part.Hash) ? 1 : 0) + (IsLive(Part.Set) ? 1 : 0) + (IsLive(Part.SortedSet) ? 1 : 0) +
-        (IsLive(Part.List) ? 1 : 0) + (IsLive(Part.HyperLogLog) ? 1 : 0);
+    public int LiveParts => int.PopCount(LiveMask);
+
+    /// <summary>A bit for each live part, at the position of its number.</summary>
+    public int LiveMask => Bit(Part.Text, Text?.IsLive == true) | (other is not { } parts ? 0 :
+        Bit(Part.Hash, parts.Hash?.Live > 0) | Bit(Part.Set, parts.Set?.Live > 0) | Bit(Part.SortedSet, parts.SortedSet?.Live > 0) |
+        Bit(Part.List, parts.List?.Live > 0) | Bit(Part.HyperLogLog, parts.HyperLogLog?.Registers is not null));
 
     public bool IsExpired(long now) => ExpireAt <= now;
 
-    public bool IsLive(Part part) => part switch
-    {
-        Part.Text => Text?.IsLive == true,
-        Part.HyperLogLog => HyperLogLog?.Registers is not null,
-        _ => ElementsOf(part)?.Live > 0,
-    };
+    public bool IsLive(Part part) => (LiveMask & Bit(part, true)) != 0;
 
     public Elements? ElementsOf(Part part) => part switch
     {
@@ -203,6 +201,8 @@ internal sealed class KeyState(byte[] key)
         Expiry = Expiry,
         Version = Version,
     };
+
+    private static int Bit(Part part, bool isSet) => isSet ? 1 << (int)part : 0;
 
     private NotText Others(object? value) => other ?? (value is null ? NotText.Nothing : other = new NotText());
 

@@ -39,6 +39,7 @@ internal static class KeySweep
 
     private static void Remove(KeyState state, Part part, Elements elements, Func<Dot, bool> meant, KeyEdit edit)
     {
+        var emptied = new List<byte[]>();
         foreach (var (element, cell) in elements.Cells)
         {
             var (was, bytes) = (cell.IsLive, cell.Bytes);
@@ -53,11 +54,11 @@ internal static class KeySweep
             edit.Touch(part, element, was);
             if (cell.IsEmpty)
             {
-                // The dictionary allows removal while it is walked.
-                elements.Remove(element);
+                emptied.Add(element);
             }
         }
 
+        emptied.ForEach(elements.Remove);
         state.TrimPart(part);
     }
 

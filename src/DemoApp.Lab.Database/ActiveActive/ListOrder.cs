@@ -1,109 +1,181 @@
+using Element = System.Collections.Generic.KeyValuePair<byte[], DemoApp.Lab.Database.ActiveActive.Cell>;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>
-/// Names in their order as bytes, found by their place and the other way round. They are in blocks, so that neither end nor the middle of a long
-/// list costs much.
+/// A list's cells, sorted by their names as bytes and found by name or by index. They are kept in blocks, so that a change in the middle
+/// of a long list moves little. Queues work at the ends, which are found without a search.
 /// </summary>
 internal sealed class ListOrder
 {
-    private const int Most = 512;
+    private const int BlockSize = 256;
 
-    private readonly List<List<byte[]>> blocks = [];
+    /// <summary>None is empty.</summary>
+    private readonly List<List<Element>> blocks = [];
 
     public int Count { get; private set; }
 
-    public byte[]? First => Count == 0 ? null : blocks[0][0];
+    public byte[]? First => Count == 0 ? null : blocks[0][0].Key;
 
-    public byte[]? Last => Count == 0 ? null : blocks[^1][^1];
+    public byte[]? Last => Count == 0 ? null : blocks[^1][^1].Key;
+
+    public IEnumerable<Element> All => blocks.SelectMany(block => block);
 
     public byte[] this[int index]
     {
         get
         {
-            foreach (var block in blocks)
-            {
-                if (index < block.Count)
-                {
-                    return block[index];
-                }
-
-                index -= block.Count;
-            }
-
-            throw new ArgumentOutOfRangeException(nameof(index));
+            var (block, at) = Locate(index);
+            return blocks[block][at].Key;
         }
     }
 
-    public IEnumerable<byte[]> All => blocks.SelectMany(block => block);
-
-    public void Add(byte[] name)
+    /// <summary>The names of <paramref name="count"/> elements, from an index on.</summary>
+    public byte[][] Range(int index, int count)
     {
-        if (blocks.Count == 0)
+        var names = new byte[count][];
+        var (block, at) = Locate(index);
+        for (var i = 0; i < count; i++)
+        {
+            names[i] = blocks[block][at].Key;
+            (block, at) = at + 1 < blocks[block].Count ? (block, at + 1) : (block + 1, 0);
+        }
+
+        return names;
+    }
+
+    public Cell? Find(ReadOnlySpan<byte> name) => Search(name) is (var block, >= 0 and var at) ? blocks[block][at].Value : null;
+
+    /// <summary>True when there are elements both before and after the name.</summary>
+    public bool Surrounds(ReadOnlySpan<byte> name) => Count > 1 && name.SequenceCompareTo(First) > 0 && name.SequenceCompareTo(Last) < 0;
+
+    public bool TryAdd(byte[] name, Cell cell)
+    {
+        var (block, found) = Search(name);
+        if (found >= 0)
+        {
+            return false;
+        }
+
+        (block, var at) = MakeRoom(block, ~found);
+        blocks[block].Insert(at, new(name, cell));
+        Count++;
+        return true;
+    }
+
+    /// <returns>The cell that was removed, or null.</returns>
+    public Cell? Remove(ReadOnlySpan<byte> name)
+    {
+        if (Search(name) is not (var block, >= 0 and var at))
+        {
+            return null;
+        }
+
+        var cell = blocks[block][at].Value;
+        blocks[block].RemoveAt(at);
+        Count--;
+        if (blocks[block].Count == 0)
+        {
+            blocks.RemoveAt(block);
+        }
+
+        return cell;
+    }
+
+    /// <summary>How many come before the name, whether it is here or not.</summary>
+    public int RankOf(ReadOnlySpan<byte> name)
+    {
+        var (block, found) = Search(name);
+        var before = block < blocks.Count / 2 ? CountIn(0, block) : Count - CountIn(block, blocks.Count);
+        return before + (found < 0 ? ~found : found);
+    }
+
+    private int CountIn(int fromBlock, int untilBlock)
+    {
+        var count = 0;
+        for (var block = fromBlock; block < untilBlock; block++)
+        {
+            count += blocks[block].Count;
+        }
+
+        return count;
+    }
+
+    /// <summary>The same position, in a block that is not full.</summary>
+    private (int Block, int At) MakeRoom(int block, int at)
+    {
+        const int Half = BlockSize / 2;
+        if (Count == 0)
         {
             blocks.Add([]);
         }
 
-        var at = BlockOf(name);
-        var block = blocks[at];
-        block.Insert(~block.BinarySearch(name, Bytewise.Instance), name);
-        Count++;
-        if (block.Count > Most)
+        var elements = blocks[block];
+        if (elements.Count < BlockSize)
         {
-            // Queues grow at their ends: most of the block stays together there.
-            var kept = at == blocks.Count - 1 ? Most : at == 0 ? 1 : Most / 2;
-            blocks.Insert(at + 1, block[kept..]);
-            block.RemoveRange(kept, block.Count - kept);
+            return (block, at);
         }
+
+        if (at == 0 || (at == BlockSize && block == blocks.Count - 1))
+        {
+            // A queue that grows leaves full blocks behind.
+            var end = at == 0 ? block : block + 1;
+            blocks.Insert(end, new(BlockSize));
+            return (end, 0);
+        }
+
+        blocks.Insert(block + 1, elements[Half..]);
+        elements.RemoveRange(Half, Half);
+        return at <= Half ? (block, at) : (block + 1, at - Half);
     }
 
-    public void Remove(byte[] name)
+    /// <summary>Counts from the nearer end.</summary>
+    private (int Block, int At) Locate(int index)
     {
-        if (Count > 0 && BlockOf(name) is var at && blocks[at].BinarySearch(name, Bytewise.Instance) is var found and >= 0)
+        var (block, at) = index < Count / 2 ? (0, index) : (blocks.Count, index - Count);
+        while (at < 0)
         {
-            blocks[at].RemoveAt(found);
-            Count--;
-            if (blocks[at].Count == 0)
-            {
-                blocks.RemoveAt(at);
-            }
+            at += blocks[--block].Count;
         }
+
+        while (at >= blocks[block].Count)
+        {
+            at -= blocks[block++].Count;
+        }
+
+        return (block, at);
     }
 
-    /// <summary>How many come before the name, whether it is here or not.</summary>
-    public int RankOf(byte[] name)
+    /// <returns>As of a binary search: for a name that is not here, the complement of the position it would take.</returns>
+    private (int Block, int Found) Search(ReadOnlySpan<byte> name)
     {
-        if (Count == 0)
+        var order = Count == 0 ? -1 : name.SequenceCompareTo(First);
+        if (order <= 0)
         {
-            return 0;
+            return (0, order == 0 ? 0 : ~0);
         }
 
-        var (rank, at) = (0, BlockOf(name));
-        for (var i = 0; i < at; i++)
+        order = name.SequenceCompareTo(Last);
+        if (order >= 0)
         {
-            rank += blocks[i].Count;
+            return (blocks.Count - 1, order == 0 ? blocks[^1].Count - 1 : ~blocks[^1].Count);
         }
 
-        var found = blocks[at].BinarySearch(name, Bytewise.Instance);
-        return rank + (found < 0 ? ~found : found);
+        var block = LastUpTo(name, blocks, static elements => elements[0].Key);
+        var at = LastUpTo(name, blocks[block], static element => element.Key);
+        return (block, name.SequenceEqual(blocks[block][at].Key) ? at : ~(at + 1));
     }
 
-    /// <summary>The last block that begins at or before the name, or the first.</summary>
-    private int BlockOf(byte[] name)
+    /// <summary>The index of the last item whose name is not after the given one. The first item's is not.</summary>
+    private static int LastUpTo<T>(ReadOnlySpan<byte> name, List<T> items, Func<T, byte[]> nameOf)
     {
-        var (low, high) = (0, blocks.Count - 1);
+        var (low, high) = (0, items.Count - 1);
         while (low < high)
         {
             var middle = (low + high + 1) / 2;
-            (low, high) = Bytewise.Instance.Compare(blocks[middle][0], name) <= 0 ? (middle, high) : (low, middle - 1);
+            (low, high) = name.SequenceCompareTo(nameOf(items[middle])) >= 0 ? (middle, high) : (low, middle - 1);
         }
 
         return low;
-    }
-
-    private sealed class Bytewise : IComparer<byte[]>
-    {
-        public static readonly Bytewise Instance = new();
-
-        public int Compare(byte[]? x, byte[]? y) => x.AsSpan().SequenceCompareTo(y);
     }
 }

@@ -27,13 +27,14 @@ internal static class ListPlaces
     {
         var place = Place(before, after);
         var (own, index) = (place.Length, count == 1 ? 0 : IndexLength);
+        var replica = Crc32C.Of(Encoding.UTF8.GetBytes(by.Replica.Name));
         var names = new byte[count][];
         for (var i = 0; i < count; i++)
         {
             var name = names[i] = new byte[own + OwnLength + index + 1];
             place.CopyTo(name, 0);
             BinaryPrimitives.WriteUInt64BigEndian(name.AsSpan(own), by.Time);
-            BinaryPrimitives.WriteUInt32BigEndian(name.AsSpan(own + sizeof(ulong)), Crc32C.Of(Encoding.UTF8.GetBytes(by.Replica.Name)));
+            BinaryPrimitives.WriteUInt32BigEndian(name.AsSpan(own + sizeof(ulong)), replica);
             if (count > 1)
             {
                 (name[^4], name[^3], name[^2]) = ((byte)(i >> 16), (byte)(i >> 8), (byte)i);

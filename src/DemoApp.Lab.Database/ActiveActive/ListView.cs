@@ -16,15 +16,12 @@ internal static class ListView
     }
 
     /// <param name="state">As it is now.</param>
-    /// <param name="touched">Elements that may be different, and whether the view has each.</param>
+    /// <param name="changes">Elements that may be different, once each and in order, and whether the view has each.</param>
     /// <param name="view">Has the list as it was.</param>
     /// <returns>True: the view may have had no element for a moment, and then forgot the expiry.</returns>
-    public static bool Change(KeyState state, (byte[] Name, bool WasLive)[] touched, IView view)
+    public static bool Change(KeyState state, ReadOnlySpan<(byte[] Name, bool WasLive)> changes, IView view)
     {
         var (list, order) = (state.List!, state.List!.Order!);
-        // Of one that was touched twice, only the first time tells what the view has.
-        var changes = touched.DistinctBy(change => change.Name, ByteKeys.Instance).ToArray();
-        Array.Sort(changes, (one, other) => one.Name.AsSpan().SequenceCompareTo(other.Name));
         if (changes.Length > Few && changes.Length > order.Count / 8)
         {
             view.Delete(state.Key);

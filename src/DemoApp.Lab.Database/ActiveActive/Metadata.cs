@@ -10,7 +10,7 @@ internal static class Metadata
 
     private static int Count(KeyState state) =>
         1 + state.Expiry.Length + (state.Removed is null ? 0 : 1) + (state.HyperLogLog is null ? 0 : 1) + Count(state.Text) +
-        WithElements.Sum(part => state.ElementsOf(part)?.Cells.Values.Sum(Count) ?? 0);
+        WithElements.Sum(part => state.ElementsOf(part)?.Values.Sum(Count) ?? 0);
 
     private static int Count(Cell? cell) => cell is null ? 0 : 1 + cell.EntryCount + cell.Runs.Length;
 }

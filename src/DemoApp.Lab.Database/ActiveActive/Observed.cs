@@ -68,10 +68,10 @@ internal static class Observed
     private static IEnumerable<Dot> DotsOf(KeyState state)
     {
         var cells = (state.Text is { } text ? [text] : Enumerable.Empty<Cell>())
-            .Concat(state.Hash?.Cells.Values ?? Enumerable.Empty<Cell>())
-            .Concat(state.Set?.Cells.Values ?? Enumerable.Empty<Cell>())
-            .Concat(state.SortedSet?.Cells.Values ?? Enumerable.Empty<Cell>())
-            .Concat(state.List?.Cells.Values ?? Enumerable.Empty<Cell>());
+            .Concat(state.Hash?.Values ?? Enumerable.Empty<Cell>())
+            .Concat(state.Set?.Values ?? Enumerable.Empty<Cell>())
+            .Concat(state.SortedSet?.Values ?? Enumerable.Empty<Cell>())
+            .Concat(state.List?.Values ?? Enumerable.Empty<Cell>());
         return cells.SelectMany(cell => cell.Dots()).Concat(state.Expiry.Select(entry => entry.Dot));
     }
 }

@@ -51,8 +51,8 @@ internal static class Salvage
     }
 
     private static IEnumerable<Cell> CellsOf(KeyState state) => (state.Text is { } text ? [text] : Enumerable.Empty<Cell>())
-        .Concat(state.Hash?.Cells.Values ?? Enumerable.Empty<Cell>())
-        .Concat(state.Set?.Cells.Values ?? Enumerable.Empty<Cell>())
-        .Concat(state.SortedSet?.Cells.Values ?? Enumerable.Empty<Cell>())
-        .Concat(state.List?.Cells.Values ?? Enumerable.Empty<Cell>());
+        .Concat(state.Hash?.Values ?? Enumerable.Empty<Cell>())
+        .Concat(state.Set?.Values ?? Enumerable.Empty<Cell>())
+        .Concat(state.SortedSet?.Values ?? Enumerable.Empty<Cell>())
+        .Concat(state.List?.Values ?? Enumerable.Empty<Cell>());
 }

@@ -85,7 +85,8 @@ internal sealed class SnapshotMerge(KeyStore store, Snapshot theirs)
         var changed = false;
         if (mine.ElementsOf(part) is { } elements)
         {
-            foreach (var (element, _) in elements.Cells)
+            // A copy: the join removes cells.
+            foreach (var (element, _) in elements.Cells.ToArray())
             {
                 changed |= JoinCell(mine, other?.Find(element), part, element, edit);
             }

@@ -13,23 +13,8 @@ internal static class Visible
             return Part.None;
         }
 
-        if (state.IsTextOnly)
-        {
-            return state.IsLive(Part.Text) ? Part.Text : Part.None;
-        }
-
-        var seen = Part.None;
-        var count = 0;
-        foreach (var part in Contents)
-        {
-            if (state.IsLive(part))
-            {
-                seen = part;
-                count++;
-            }
-        }
-
-        return count < 2 ? seen : Latest(state);
+        var live = state.LiveMask;
+        return live == 0 ? Part.None : int.IsPow2(live) ? (Part)int.Log2(live) : Latest(state);
     }
 
     /// <summary>Concurrent writes of different types: rare, so it may look at every element.</summary>
@@ -59,7 +44,7 @@ internal static class Visible
         }
 
         Stamp latest = default;
-        foreach (var cell in state.ElementsOf(part)!.Cells.Values)
+        foreach (var cell in state.ElementsOf(part)!.Values)
         {
             if (cell.Stamp is var stamp && stamp.CompareTo(latest) > 0)
             {

@@ -84,10 +84,10 @@ internal sealed class Incoming(Replica replica, NodeWriter node, IView view)
         return unknown.Length;
     }
 
-    /// <summary>What belongs together is seen together. In the middle of a list already one change takes several commands.</summary>
+    /// <summary>What belongs together is seen together.</summary>
     private void Together(ReadOnlySpan<Effect> batch)
     {
-        var isStep = batch.Length > 1 || batch is [{ Part: Part.List }];
+        var isStep = batch.Length > 1 || (batch is [{ Part: Part.List } only] && !IsAtAnEnd(only));
         if (isStep)
         {
             node.Write("*1\r\n$5\r\nMULTI\r\n"u8);
@@ -103,4 +103,9 @@ internal sealed class Incoming(Replica replica, NodeWriter node, IView view)
             node.Write("*1\r\n$4\r\nEXEC\r\n"u8);
         }
     }
+
+    /// <summary>A push or pop of one element is one command for the node. In the middle of a list, one change takes several.</summary>
+    private bool IsAtAnEnd(Effect effect) =>
+        effect is { Removal: null, Expiry: null, Cells: [var change] }
+        && replica.Find(effect.Key)?.List?.Order!.Surrounds(change.Element) != true;
 }

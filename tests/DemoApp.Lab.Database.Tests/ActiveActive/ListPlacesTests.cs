@@ -8,7 +8,7 @@ public sealed class ListPlacesTests
 {
     /// <summary>Anywhere, at one place again and again, and at the ends.</summary>
     [Fact]
-    public void Names_MadeAnywhere_AreInTheOrderOfTheList() => Gen.Int[0, 1_000_000].Array[1, 300].Sample(places =>
+    public void Names_MadeAnywhere_AreInTheOrderOfTheList() => Gen.Int[0, 1_000_000].Array[1, 900].Sample(places =>
     {
         var (list, order, time) = (new List<byte[]>(), new ListOrder(), 0UL);
         foreach (var place in places)
@@ -17,30 +17,37 @@ public sealed class ListPlacesTests
             var (before, after) = (index == 0 ? null : list[index - 1], index == list.Count ? null : list[index]);
             var names = ListPlaces.Between(before, after, 1 + (place % 3), new Stamp(++time << 40, ReplicaId.Of($"site{place % 2}.1")));
             list.InsertRange(index, names);
-            Array.ForEach(names, order.Add);
+            Array.ForEach(names, name => Assert.True(order.TryAdd(name, new Cell())));
             if (place % 7 == 0)
             {
-                order.Remove(list[^1]);
-                list.RemoveAt(list.Count - 1);
+                var gone = (place % 5) switch { 0 => 0, 1 => list.Count - 1, _ => place % list.Count };
+                Assert.NotNull(order.Remove(list[gone]));
+                Assert.Null(order.Find(list[gone]));
+                Assert.Equal(gone, order.RankOf(list[gone]));
+                list.RemoveAt(gone);
             }
         }
 
-        Assert.Equal(list, order.All);
+        Assert.True(list.SequenceEqual(order.All.Select(element => element.Key)));
+        Assert.All(order.All, element => Assert.Same(element.Value, order.Find(element.Key)));
         for (var i = 0; i < list.Count; i++)
         {
             Assert.Same(list[i], order[i]);
             Assert.Equal(i, order.RankOf(list[i]));
+            Assert.Equal(i > 0 && i < list.Count - 1, order.Surrounds(list[i]));
+            Assert.False(order.TryAdd(list[i], new Cell()));
         }
-    }, iter: 300);
+    }, iter: 100);
 
     [Fact]
     public void Order_OfAQueueOfAMillion_FindsEveryPlace()
     {
         var order = new ListOrder();
         var names = ListPlaces.Between(null, null, 1_000_000, new Stamp(1, ReplicaId.Of("site.1")));
-        Array.ForEach(names, order.Add);
+        Array.ForEach(names, name => Assert.True(order.TryAdd(name, new Cell())));
         Assert.Same(names[777_777], order[777_777]);
-        Array.ForEach(names[..500_000], order.Remove);
+        Assert.Equal(names[777_777..778_777], order.Range(777_777, 1000));
+        Array.ForEach(names[..500_000], name => Assert.NotNull(order.Remove(name)));
         Assert.Equal((500_000, 0), (order.Count, order.RankOf(names[500_000])));
         Assert.Same(names[^1], order.Last);
     }
