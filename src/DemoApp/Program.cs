@@ -70,21 +70,7 @@ try
 
     var app = builder.Build();
     app.Services.CheckOptions();
-    app.UseTrustedProxies();
-    app.UsePathPrefix();
-    app.UseTelemetry();
-    app.UseTimeline();
-    app.UseSecurityHeaders();
-    app.UseResponseCompression();
-    app.UsePrefixedLinks();
-    app.UseFailures();
-    app.UseClientLimits();
-    app.UseFullHouse();
-    app.UseReadableBodies();
-    app.UseHeadRequests();
-    app.UseRouting();
-    app.UseAuthentication();
-    app.UseAuthorization();
+    app.UseRequestPipeline();
     app.MapStaticAssets();
     app.MapShop();
     app.MapLive();

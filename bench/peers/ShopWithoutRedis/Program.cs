@@ -14,7 +14,7 @@ using DemoApp.Timeline;
 using ShopWithoutRedis;
 
 // The application's own Program.cs without the lab, and with everything the page would read from testdb made up: what the page costs where
-// testdb costs nothing. The prober runs as ever. A middleware that is added there belongs here too.
+// testdb costs nothing. The prober runs as ever.
 var builder = WebApplication.CreateBuilder(
     new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Find(AppContext.BaseDirectory) });
 builder.AddEdge();
@@ -33,17 +33,7 @@ builder.AddTelemetry();
 builder.Services.AddSingleton<MadeUpShop>();
 
 var app = builder.Build();
-app.UseTrustedProxies();
-app.UseTelemetry();
-app.UseTimeline();
-app.UseSecurityHeaders();
-app.UseResponseCompression();
-app.UseFailures();
-app.UseClientLimits();
-app.UseFullHouse();
-app.UseRouting();
-app.UseAuthentication();
-app.UseAuthorization();
+app.UseRequestPipeline();
 var shop = app.Services.GetRequiredService<MadeUpShop>();
 app.MapMethods("/", [HttpMethods.Get], shop.ShowAsync).ShortCircuit();
 app.MapPost("/sites/{cluster}/cart", (RequestDelegate)shop.ChangeAsync).DisableAntiforgery().ShortCircuit();

@@ -16,22 +16,22 @@ internal static class RequestBodies
     public static void Limit(FormOptions options) => (options.ValueCountLimit, options.KeyLengthLimit) = (MostFields, LongestName);
 
     /// <summary>Within the failures, before whoever reads a form: also the sign-in by an issuer does.</summary>
-    public static void UseReadableBodies(this WebApplication app) => app.Use(async (http, next) =>
+    public static void UseReadableBodies(this WebApplication app) => app.Use(
+        (http, next) => http.Request.ContentType is { } type ? CheckAsync(http, type, next) : next(http));
+
+    private static async Task CheckAsync(HttpContext http, string type, RequestDelegate next)
     {
-        if (http.Request.ContentType is { } type)
+        DemandEncoding(type);
+        if (http.Request.HasFormContentType)
         {
-            DemandEncoding(type);
-            if (http.Request.HasFormContentType)
-            {
-                await ReadFormAsync(http);
-            }
+            await ReadFormAsync(http);
         }
         await next(http);
-    });
+    }
 
     private static void DemandEncoding(string type)
     {
-        if (!MediaTypeHeaderValue.TryParse(type, out var parsed) || parsed.Charset.Length == 0)
+        if (!type.Contains(';', StringComparison.Ordinal) || !MediaTypeHeaderValue.TryParse(type, out var parsed) || parsed.Charset.Length == 0)
         {
             return;
         }
