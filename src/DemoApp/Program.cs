@@ -71,7 +71,7 @@ try
     var app = builder.Build();
     app.Services.CheckOptions();
     app.UseRequestPipeline();
-    app.MapStaticAssets();
+    app.MapCompressedAssets();
     app.MapShop();
     app.MapLive();
     app.MapAudience();

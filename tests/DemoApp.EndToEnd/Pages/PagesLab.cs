@@ -4,10 +4,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>
-/// One program and one browser for all that can be tried while nothing is broken. Files come as a published program sends them:
-/// compressed.
-/// </summary>
+/// <summary>One program and one browser for all that can be tried while nothing is broken.</summary>
 public sealed class PagesLab : IAsyncLifetime
 {
     internal DemoProgram Program { get; private set; } = null!;
@@ -18,8 +15,7 @@ public sealed class PagesLab : IAsyncLifetime
     {
         Browsers = await Browsers.StartAsync();
         // A busy machine is no outage here.
-        Program = await DemoProgram.StartAsync(
-            "0.1", "--Audience:Refresh=1", "--ReloadStaticAssetsAtRuntime=false", "--Testdb:Deadline=00:00:20");
+        Program = await DemoProgram.StartAsync("0.1", "--Audience:Refresh=1", "--Testdb:Deadline=00:00:20");
     }
 
     public async ValueTask DisposeAsync()
