@@ -169,7 +169,7 @@ internal sealed partial class ClusterWatcher : IDisposable
                 lost = true;
                 client.Renew(isNobody);
             }
-            var pause = lost ? RetryEvery : ProbeEvery;
+            var pause = lost ? RetryEvery : time.UntilNext(ProbeEvery);
             await Task.Delay(busy > pause ? busy.Value : pause, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
