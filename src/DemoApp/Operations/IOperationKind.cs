@@ -12,7 +12,7 @@ internal interface IOperationKind
     OperationSubject Subject { get; }
 
     /// <exception cref="OperationRefusedException">The request cannot even be planned: a name is wrong, or a field is missing.</exception>
-    OperationDraft Draft(OperationRequest request, OperationWorld world);
+    OperationDraft Draft(OperationRequest request, ObservedState world);
 }
 
 internal enum OperationSubject

@@ -9,8 +9,8 @@ namespace DemoApp.Operations;
 /// Plans, starts, undoes and stops operations of every kind. What a step does is the kind's, how it went is told by the log.
 /// </summary>
 internal sealed class OperationEngine(
-    OperationLog log, OperationWorlds worlds, OperationGuards guards, OperationAccess access, OperationClaims claims, BreakTurns turns,
-    OperationBook book, OperationKeeper keeper, OperationRunner runner, OperationOptions options, TimeProvider time) : IDisposable
+    OperationLog log, ObservedStates worlds, OperationGuards guards, OperationAccess access, OperationClaims claims, BreakTurns turns,
+    OperationRegistry book, OperationKeeper keeper, OperationRunner runner, OperationOptions options, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(100);
     private readonly SemaphoreSlim one = new(1);

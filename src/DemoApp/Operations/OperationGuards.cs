@@ -12,7 +12,7 @@ internal sealed class OperationGuards(OperationLog log)
     private static readonly string[] Healing = [new RepairKind().Name, new ResetKind().Name];
 
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
-    public OperationDraft Draft(IOperationKind kind, OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(IOperationKind kind, OperationRequest request, ObservedState world)
     {
         // One whose clusters are still seen to be well: what was accepted counts as well as what is observed.
         var breaking = log.Current.Where(o => o is { IsRunning: true, StopsTestdb: true }).SelectMany(o => o.Clusters);

@@ -13,7 +13,7 @@ namespace DemoApp.Operations;
 /// <param name="again">Whether it goes on after a restart.</param>
 /// <param name="time">For steps that do not wait for ever.</param>
 internal sealed class OperationRun(
-    ImmutableArray<OperationStep> steps, ImmutableArray<OperationStepView> before, bool again, OperationWorlds worlds,
+    ImmutableArray<OperationStep> steps, ImmutableArray<OperationStepView> before, bool again, ObservedStates worlds,
     Func<string, ClusterCommands> commands, Action<int, string, string?> tell, TimeProvider time)
 {
     /// <returns>Why it failed, a lane each; empty when every step is over.</returns>
@@ -38,7 +38,7 @@ internal sealed class OperationRun(
     }
 
     private async Task<string?> LaneAsync(
-        IGrouping<string, (OperationStep Step, int Index)> lane, ChannelReader<OperationWorld> seen, CancellationToken ct)
+        IGrouping<string, (OperationStep Step, int Index)> lane, ChannelReader<ObservedState> seen, CancellationToken ct)
     {
         var world = await seen.ReadAsync(ct);
         while (again && !world.IsSeen(lane.First().Step.Lane))
@@ -48,7 +48,7 @@ internal sealed class OperationRun(
         foreach (var (step, index) in lane.Where(numbered => !before[numbered.Index].IsOver))
         {
             using var span = OperationTrace.Step(step);
-            var sight = Sight.Goes("");
+            var sight = StepProgress.Goes("");
             var begun = before[index].Status == "running";
             if (step.Act is { } act)
             {
@@ -87,9 +87,9 @@ internal sealed class OperationRun(
     }
 
     /// <exception cref="TimeoutException">Nothing came of it, and the step's patience has run out.</exception>
-    private async Task<OperationWorld> LookAsync(
-        OperationStep step, Func<OperationWorld, bool, Sight> look, bool underWay, int index, OperationWorld world,
-        ChannelReader<OperationWorld> seen, CancellationToken ct)
+    private async Task<ObservedState> LookAsync(
+        OperationStep step, Func<ObservedState, bool, StepProgress> look, bool underWay, int index, ObservedState world,
+        ChannelReader<ObservedState> seen, CancellationToken ct)
     {
         var from = time.GetTimestamp();
         while (true)

@@ -12,7 +12,7 @@ namespace DemoApp.Operations;
 /// them next, another replica or this program after its restart, goes on from there.
 /// </summary>
 internal sealed partial class OperationRunner(
-    OperationLog log, OperationWorlds worlds, ClusterWatchers clusters, OperationBook book, OperationKeeper keeper,
+    OperationLog log, ObservedStates worlds, ClusterWatchers clusters, OperationRegistry book, OperationKeeper keeper,
     OperationOptions options, Func<StoryTeller> stories, TimeProvider time, ILogger<OperationRunner> logger) : IHostedService, IDisposable
 {
     private static readonly TimeSpan Parting = TimeSpan.FromSeconds(5);

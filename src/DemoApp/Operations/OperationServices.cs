@@ -14,7 +14,7 @@ internal static class OperationServices
     {
         services.AddSingleton(OperationOptions.Read(configuration));
         services.AddSingleton<OperationLog>();
-        services.AddSingleton<OperationWorlds>();
+        services.AddSingleton<ObservedStates>();
         services.AddSingleton<OperationGuards>();
         services.AddSingleton<OperationAccess>();
         services.AddSingleton<OperationClaims>();
@@ -25,7 +25,7 @@ internal static class OperationServices
         services.AddSingleton<Func<StoryTeller>>(s => s.GetRequiredService<StoryTeller>);
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
-        services.AddShared<OperationBook>();
+        services.AddShared<OperationRegistry>();
         services.AddShared<OperationKeeper>();
         services.AddShared<OperationRunner>();
         services.AddShared<EmergencyStop>();

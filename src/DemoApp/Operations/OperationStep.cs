@@ -12,12 +12,12 @@ namespace DemoApp.Operations;
 internal sealed record OperationStep(string Lane, string Name, string? Command = null)
 {
     /// <summary>What is done; skipped when it finds nothing to do.</summary>
-    public Func<StepHands, CancellationToken, Task<Sight>>? Act { get; init; }
+    public Func<StepContext, CancellationToken, Task<StepProgress>>? Act { get; init; }
 
     /// <summary>
     /// What must be seen before the step is over, after its act; told whether it was under way before. Null: the act is all.
     /// </summary>
-    public Func<OperationWorld, bool, Sight>? Look { get; init; }
+    public Func<ObservedState, bool, StepProgress>? Look { get; init; }
 
     /// <summary>How long it waits for the first sign that what it looks for is on its way. Null: as long as the operation may take.</summary>
     public Patience? Patience { get; init; }
@@ -32,17 +32,17 @@ internal sealed record OperationStep(string Lane, string Name, string? Command =
 /// <param name="Commands">Of the step's cluster.</param>
 /// <param name="Progress">Tells a sentence while the act goes on.</param>
 /// <param name="Again">Whether it may have been done before the restart that this run goes on after.</param>
-internal sealed record StepHands(OperationWorld World, ClusterCommands Commands, Action<string> Progress, bool Again);
+internal sealed record StepContext(ObservedState World, ClusterCommands Commands, Action<string> Progress, bool Again);
 
 /// <summary>How far a step is.</summary>
-internal readonly record struct Sight(bool UnderWay, bool Over, string? Detail)
+internal readonly record struct StepProgress(bool UnderWay, bool Over, string? Detail)
 {
-    public static Sight Waits(string? detail = null) => new(false, false, detail);
+    public static StepProgress Waits(string? detail = null) => new(false, false, detail);
 
-    public static Sight Goes(string detail) => new(true, false, detail);
+    public static StepProgress Goes(string detail) => new(true, false, detail);
 
-    public static Sight Done(string? detail) => new(true, true, detail);
+    public static StepProgress Done(string? detail) => new(true, true, detail);
 
     /// <summary>It came and went between two looks, or there was nothing to do.</summary>
-    public static Sight Skipped(string? detail = null) => new(false, true, detail);
+    public static StepProgress Skipped(string? detail = null) => new(false, true, detail);
 }

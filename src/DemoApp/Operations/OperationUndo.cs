@@ -13,7 +13,7 @@ internal static class OperationUndo
     public static ImmutableArray<string> Kinds { get; } = ["break", "route", "federate", "unfederate", "scale", StoryKind.Kind];
 
     /// <exception cref="OperationRefusedException">Nothing takes it back; the sentence says why.</exception>
-    public static OperationRequest Of(OperationView view, OperationOrigin origin, OperationWorld world) => (view.Kind, view.Clusters) switch
+    public static OperationRequest Of(OperationView view, OperationOrigin origin, ObservedState world) => (view.Kind, view.Clusters) switch
     {
         ("route", var pages) => Back(pages, origin, world),
         ("federate", _) => new("unfederate", origin.Request.Clusters),
@@ -33,7 +33,7 @@ internal static class OperationUndo
     };
 
     /// <summary>Whether what it did is still so.</summary>
-    public static bool IsInEffect(OperationView view, OperationOrigin origin, OperationWorld world) => view.Kind switch
+    public static bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => view.Kind switch
     {
         "break" => view.Clusters.Any(cluster => !world.IsHealthy(world.Cluster(cluster))),
         "route" => view.Clusters.Any(
@@ -45,7 +45,7 @@ internal static class OperationUndo
         _ => false,
     };
 
-    private static OperationRequest Back(IReadOnlyList<string> pages, OperationOrigin origin, OperationWorld world)
+    private static OperationRequest Back(IReadOnlyList<string> pages, OperationOrigin origin, ObservedState world)
     {
         var before = pages.Select(page => origin.Routes.GetValueOrDefault(page) ?? ClusterConfig.Own).Distinct().ToArray();
         return (before, pages) switch

@@ -10,7 +10,7 @@ namespace DemoApp.Operations;
 /// Says of each operation that has ended whether it can be undone now: while what it did is still so, and nothing has changed the same
 /// since. Looks after each change of an operation, and every second while one could be undone: by kubectl others may have been quicker.
 /// </summary>
-internal sealed class UndoWatch(OperationLog log, OperationBook book, OperationGuards guards, OperationWorlds worlds, TimeProvider time)
+internal sealed class UndoWatch(OperationLog log, OperationRegistry book, OperationGuards guards, ObservedStates worlds, TimeProvider time)
     : BackgroundService
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);

@@ -21,7 +21,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
     private readonly TimeProvider time;
     private readonly ILoggerFactory loggers;
     private readonly ILogger logger;
-    private readonly TestdbLookout lookout;
+    private readonly OwnDatabaseProbe lookout;
     private readonly TestdbFailure failure;
     private readonly Channel<string> wanted =
         Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
@@ -38,7 +38,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
         askedAt = time.GetTimestamp();
         failure = new(monitor, time);
         path = Path(TestdbRoute.Own);
-        lookout = new(path.Route, config.Access, monitor, options, time, loggers.CreateLogger<TestdbLookout>());
+        lookout = new(path.Route, config.Access, monitor, options, time, loggers.CreateLogger<OwnDatabaseProbe>());
         monitor.Changed += OnObserved;
     }
 

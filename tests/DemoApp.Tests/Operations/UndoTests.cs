@@ -8,7 +8,7 @@ namespace DemoApp.Tests.Operations;
 
 public sealed class UndoTests
 {
-    private static readonly OperationWorld World = Of(Cluster("a"), Cluster("b"));
+    private static readonly ObservedState World = Of(Cluster("a"), Cluster("b"));
 
     [Fact]
     public void Route_GoesBackToTheServiceOfBefore()

@@ -10,7 +10,7 @@ internal static class Worlds
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch;
 
-    public static OperationWorld Of(params ImmutableArray<ClusterSnapshot> clusters) => new(
+    public static ObservedState Of(params ImmutableArray<ClusterSnapshot> clusters) => new(
         clusters, [.. clusters.Select(c => Health(c.Name, TestdbStatus.Serving))],
         [.. clusters.Select(c => new SiteRoute(c.Name, "testdb", ["testdb", "testdb-federated"]))]);
 

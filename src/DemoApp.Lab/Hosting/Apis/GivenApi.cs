@@ -71,8 +71,8 @@ internal sealed partial class GivenApi : IClusterApi
         Func<CancellationToken, Task> manage, Func<CancellationToken, Task> schedule, Func<CancellationToken, Task> forget,
             CancellationToken ct) =>
         Task.WhenAll(
-            new StandIn(Client, "kube-controller-manager", time, loggers).RunAsync(manage, ct),
-            new StandIn(Client, "kube-scheduler", time, loggers).RunAsync(schedule, ct));
+            new ControlPlaneFallback(Client, "kube-controller-manager", time, loggers).RunAsync(manage, ct),
+            new ControlPlaneFallback(Client, "kube-scheduler", time, loggers).RunAsync(schedule, ct));
 
     public async ValueTask DisposeAsync()
     {

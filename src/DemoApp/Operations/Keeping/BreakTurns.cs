@@ -8,7 +8,7 @@ namespace DemoApp.Operations.Keeping;
 /// that is away, or does not let this program keep leases, is not: then this replica decides by what it knows.
 /// </summary>
 internal sealed class BreakTurns(
-    OperationClaims claims, OperationBook book, ClusterWatchers clusters, OperationOptions options, TimeProvider time)
+    OperationClaims claims, OperationRegistry book, ClusterWatchers clusters, OperationOptions options, TimeProvider time)
 {
     private const string Lease = "demoapp-break";
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);

@@ -11,7 +11,7 @@ namespace DemoApp.Operations.Keeping;
 /// cannot be reached an operation goes on, says that it is not kept, and is written once it can be.
 /// </summary>
 internal sealed partial class OperationKeeper(
-    OperationLog log, OperationBook book, ClusterWatchers clusters, TimeProvider time, ILogger<OperationKeeper> logger) : BackgroundService
+    OperationLog log, OperationRegistry book, ClusterWatchers clusters, TimeProvider time, ILogger<OperationKeeper> logger) : BackgroundService
 {
     private const int Kept = 50;
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);

@@ -14,7 +14,7 @@ internal sealed record OperationOrigin(
     [JsonIgnore]
     public OperationRequest Again => Request with { Marks = Marks };
 
-    public static ImmutableDictionary<string, string> RoutesOf(OperationWorld world) =>
+    public static ImmutableDictionary<string, string> RoutesOf(ObservedState world) =>
         world.Routes.ToImmutableDictionary(route => route.Site, route => route.Service);
 
     /// <summary>Whether a caller asks for the very same.</summary>

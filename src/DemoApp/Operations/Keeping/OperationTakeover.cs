@@ -9,8 +9,8 @@ namespace DemoApp.Operations.Keeping;
 /// that cannot be gone on with says where it stopped.
 /// </summary>
 internal sealed partial class OperationTakeover(
-    OperationLog log, OperationBook book, OperationKeeper keeper, OperationClaims claims, OperationRunner runner,
-    OperationWorlds worlds, OperationOptions options, TimeProvider time,
+    OperationLog log, OperationRegistry book, OperationKeeper keeper, OperationClaims claims, OperationRunner runner,
+    ObservedStates worlds, OperationOptions options, TimeProvider time,
     ILogger<OperationTakeover> logger) : BackgroundService
 {
     private IEnumerable<OperationView> Running => log.Current.Where(view => view is { IsRunning: true, Kept: true });

@@ -8,10 +8,10 @@ internal static class Aftermath
     public const string NobodyAnswers = "No database answers now: attendees see errors until one does.";
 
     /// <summary>The clusters whose database answers once others are broken.</summary>
-    public static ClusterSnapshot[] Left(IEnumerable<string> broken, OperationWorld world) =>
+    public static ClusterSnapshot[] Left(IEnumerable<string> broken, ObservedState world) =>
         [.. world.Clusters.Where(cluster => !broken.Contains(cluster.Name) && world.KeepsServing(cluster.Name))];
 
-    public static string Of(IEnumerable<string> broken, OperationWorld world)
+    public static string Of(IEnumerable<string> broken, ObservedState world)
     {
         var left = Left(broken, world);
         var healthy = left.Where(world.IsHealthy).ToArray();

@@ -40,7 +40,7 @@ internal static class BreakGuard
 
     /// <summary>A cluster whose name has to be typed first, and why; null: none, or it was typed.</summary>
     public static (string Name, OperationRefusal Why)? Unconfirmed(
-        ImmutableArray<ClusterSnapshot> asked, string? confirm, OperationWorld world)
+        ImmutableArray<ClusterSnapshot> asked, string? confirm, ObservedState world)
     {
         if (asked.FirstOrDefault(cluster => NodeLoss.IsInError(cluster) && !NodeLoss.IsLost(cluster, world)) is { } kept && kept.Name != confirm)
         {
@@ -54,7 +54,7 @@ internal static class BreakGuard
         OperationRefusal.Conflict(title, $"{cluster.Name} might not come back from a recovery: {why}");
 
     /// <summary>The last healthy cluster, when it is among those asked for and its name was not typed; else null.</summary>
-    private static string? NameToConfirm(ImmutableArray<ClusterSnapshot> asked, string? confirm, OperationWorld world)
+    private static string? NameToConfirm(ImmutableArray<ClusterSnapshot> asked, string? confirm, ObservedState world)
     {
         var healthy = world.Clusters.Where(world.IsHealthy).Select(cluster => cluster.Name).ToArray();
         var last = healthy.Except(asked.Select(cluster => cluster.Name)).Any() ? null : healthy.LastOrDefault();
@@ -62,7 +62,7 @@ internal static class BreakGuard
     }
 
     private static OperationRefusal LastHealthy(
-        string last, string? confirm, ImmutableArray<ClusterSnapshot> asked, OperationWorld world)
+        string last, string? confirm, ImmutableArray<ClusterSnapshot> asked, ObservedState world)
     {
         var wrong = string.IsNullOrEmpty(confirm) ? "" : $" '{confirm}' is not its name.";
         return OperationRefusal.Conflict(

@@ -16,7 +16,7 @@ internal sealed class BreakKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Database;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         if (request.Clusters is null or { Count: 0 })
         {
@@ -63,33 +63,33 @@ internal sealed class BreakKind : IOperationKind
                 {
                     if (hands.Again && IsPatched(hands.World.Cluster(cluster.Name).Rec, before))
                     {
-                        return Sight.Skipped("already accepted");
+                        return StepProgress.Skipped("already accepted");
                     }
                     await hands.Commands.RecoverAsync(ct);
-                    return Sight.Done("accepted by the API server");
+                    return StepProgress.Done("accepted by the API server");
                 },
             });
     }
 
     /// <summary>The rec still runs from before until the operator has seen the patch: running ends nothing that had not begun.</summary>
-    private static Sight Look(RecSnapshot? rec, int phase, bool underWay, long? before)
+    private static StepProgress Look(RecSnapshot? rec, int phase, bool underWay, long? before)
     {
         var now = Array.IndexOf(States, rec is { IsUp: true } ? "Running" : rec?.State);
         var runs = now == States.Length - 1;
         return (phase, now) switch
         {
-            (_, < 0) => Sight.Waits("waiting for the operator"),
-            _ when phase == now && runs => rec!.ClusterRecovery ? Sight.Waits() : Sight.Done("seen"),
-            _ when phase == now => Sight.Goes("seen"),
-            (0, _) when runs && !underWay && (rec!.ClusterRecovery || !IsPatched(rec, before)) => Sight.Waits("waiting for the operator"),
-            _ when now < phase => Sight.Waits(),
-            _ => underWay ? Sight.Done("seen") : Sight.Skipped(),
+            (_, < 0) => StepProgress.Waits("waiting for the operator"),
+            _ when phase == now && runs => rec!.ClusterRecovery ? StepProgress.Waits() : StepProgress.Done("seen"),
+            _ when phase == now => StepProgress.Goes("seen"),
+            (0, _) when runs && !underWay && (rec!.ClusterRecovery || !IsPatched(rec, before)) => StepProgress.Waits("waiting for the operator"),
+            _ when now < phase => StepProgress.Waits(),
+            _ => underWay ? StepProgress.Done("seen") : StepProgress.Skipped(),
         };
     }
 
     private static bool IsPatched(RecSnapshot? rec, long? before) => rec?.Generation > before;
 
-    private static ImmutableArray<string> Story(ImmutableArray<ClusterSnapshot> asked, OperationWorld world)
+    private static ImmutableArray<string> Story(ImmutableArray<ClusterSnapshot> asked, ObservedState world)
     {
         var names = asked.Select(cluster => cluster.Name).ToArray();
         // A page that goes another way finds another cluster's database, as long as there is one.

@@ -10,11 +10,11 @@ namespace DemoApp.Operations.Kinds;
 internal static class DataSource
 {
     /// <returns>The clusters that send it; empty: it comes from disk.</returns>
-    public static ClusterSnapshot[] Of(ClusterSnapshot cluster, OperationWorld world) =>
+    public static ClusterSnapshot[] Of(ClusterSnapshot cluster, ObservedState world) =>
         IsShared(cluster) && !HasUnsent(cluster, world) ? [.. Aftermath.Left([cluster.Name], world).Where(IsShared)] : [];
 
     /// <returns>The cluster that starts from disk, while this one has to wait for it; null: it need not wait.</returns>
-    public static string? WaitsFor(ClusterSnapshot cluster, OperationWorld world)
+    public static string? WaitsFor(ClusterSnapshot cluster, ObservedState world)
     {
         if (!IsShared(cluster) || HasUnsent(cluster, world) || world.Serves(cluster.Name) || Of(cluster, world).Length > 0)
         {
@@ -30,7 +30,7 @@ internal static class DataSource
         cluster.Databases.FirstOrDefault(database => database.Name == ClusterConfig.Own);
 
     /// <summary>What is lost with the pods of these clusters, and who else stops with testdb: a sentence each.</summary>
-    public static IEnumerable<string> Warnings(IReadOnlyCollection<ClusterSnapshot> broken, OperationWorld world)
+    public static IEnumerable<string> Warnings(IReadOnlyCollection<ClusterSnapshot> broken, ObservedState world)
     {
         var kept = Aftermath.Left(broken.Select(cluster => cluster.Name), world).Any(IsShared);
         foreach (var cluster in broken)
@@ -53,7 +53,7 @@ internal static class DataSource
 
     private static string Names(IEnumerable<DatabaseSnapshot> databases) => string.Join(" and ", databases.Select(database => database.Name));
 
-    private static bool HasUnsent(ClusterSnapshot cluster, OperationWorld world) => world.Unsent.Contains(cluster.Name);
+    private static bool HasUnsent(ClusterSnapshot cluster, ObservedState world) => world.Unsent.Contains(cluster.Name);
 
     private static bool IsShared(ClusterSnapshot cluster) => Database(cluster) is { IsActiveActive: true };
 }

@@ -13,7 +13,7 @@ internal sealed class FederateKind(bool federated) : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Route;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         var pages = (request.Clusters ?? []).Distinct().Select(name => world.Cluster(name).Name).ToImmutableArray();
         foreach (var page in pages.Where(page => !world.Route(page).Known.Contains(ClusterConfig.Federated)))
@@ -36,7 +36,7 @@ internal sealed class FederateKind(bool federated) : IOperationKind
         };
     }
 
-    private ImmutableArray<string> Told(IFederationWay way, ImmutableArray<string> pages, OperationWorld world)
+    private ImmutableArray<string> Told(IFederationWay way, ImmutableArray<string> pages, ObservedState world)
     {
         var names = string.Join(" and ", pages);
         var story = (federated, world.Clusters.Count(cluster => cluster.Federated is not null)) switch
@@ -66,7 +66,7 @@ internal sealed class FederateKind(bool federated) : IOperationKind
     private static IEnumerable<OperationStep> StepsBack(IFederationWay way, ClusterSnapshot cluster, ImmutableArray<string> pages) =>
         pages.Contains(cluster.Name) ? RouteKind.Steps(cluster, ClusterConfig.Own).Concat(way.StepsBack(cluster)) : way.StepsBack(cluster);
 
-    private static OperationRefusal? InUse(OperationWorld world, ImmutableArray<string> leaving) =>
+    private static OperationRefusal? InUse(ObservedState world, ImmutableArray<string> leaving) =>
         world.Routes.FirstOrDefault(route => route.Service == ClusterConfig.Federated && !leaving.Contains(route.Site)) is { } user
             ? OperationRefusal.Conflict(
                 "Still in use", $"The page of {user.Site} uses {ClusterConfig.Federated} and would fail. Switch its route to testdb first.")

@@ -15,7 +15,7 @@ internal sealed class KillPodsKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Database;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         if (string.IsNullOrEmpty(request.Cluster) || request.Pods is null)
         {
@@ -60,13 +60,13 @@ internal sealed class KillPodsKind : IOperationKind
         {
             Needs = AccessNeeds.DeletePods(pods),
             Act = async (hands, ct) => await hands.Commands.DeletePodsAsync(killed, ct)
-                ? Sight.Done("accepted by the API server") : Sight.Skipped("already gone"),
+                ? StepProgress.Done("accepted by the API server") : StepProgress.Skipped("already gone"),
         };
         if (isLost)
         {
             yield return new(name, $"{name}: testdb stops, for good")
             {
-                Look = (world, _) => world.Serves(name) ? Sight.Goes("still answers") : Sight.Done("seen"),
+                Look = (world, _) => world.Serves(name) ? StepProgress.Goes("still answers") : StepProgress.Done("seen"),
             };
             yield break;
         }
@@ -77,12 +77,12 @@ internal sealed class KillPodsKind : IOperationKind
             {
                 var back = killed.Count(
                     old => world.Cluster(name).Pods.Any(pod => pod.Name == old.Key && (pod.Uid ?? "") != old.Value && pod.IsReady));
-                return back == killed.Count ? Sight.Done("seen") : Sight.Goes($"{back} of {killed.Count} ready");
+                return back == killed.Count ? StepProgress.Done("seen") : StepProgress.Goes($"{back} of {killed.Count} ready");
             },
         };
         yield return new(name, $"{name}: testdb answers")
         {
-            Look = (world, _) => world.Serves(name) ? Sight.Done("seen") : Sight.Goes("waiting for its first answer"),
+            Look = (world, _) => world.Serves(name) ? StepProgress.Done("seen") : StepProgress.Goes("waiting for its first answer"),
         };
     }
 }

@@ -10,7 +10,7 @@ namespace DemoApp.Operations.Kinds;
 internal static class LimitGuard
 {
     /// <summary>Null: it could heal what is asked for.</summary>
-    public static OperationRefusal? Refusal(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked, OperationWorld world)
+    public static OperationRefusal? Refusal(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked, ObservedState world)
     {
         if (limit is not { Then: TimeLimit.Federate })
         {

@@ -19,7 +19,7 @@ internal static class NodeLoss
 
     public static bool IsInError(ClusterSnapshot cluster) => cluster.Rec is { State: Error, ClusterRecovery: false };
 
-    public static bool IsLost(ClusterSnapshot cluster, OperationWorld world)
+    public static bool IsLost(ClusterSnapshot cluster, ObservedState world)
     {
         if (cluster is not { Connected: true, Rec: { ClusterRecovery: false } rec } || world.Answers(cluster.Name))
         {
@@ -33,7 +33,7 @@ internal static class NodeLoss
     }
 
     /// <summary>What is seen of a cluster in <c>Error</c> that is not lost, and what a person can do.</summary>
-    public static string Found(ClusterSnapshot cluster, OperationWorld world)
+    public static string Found(ClusterSnapshot cluster, ObservedState world)
     {
         var (nodes, ready) = Count(cluster);
         return $"{Finding}{cluster.Name} is in Error, but {(world.Answers(cluster.Name) ? "testdb answers" : "testdb does not answer")} and "

@@ -23,7 +23,7 @@ internal static class QuorumLosses
     }
 
     public static ImmutableArray<string> Story(
-        string cluster, ImmutableArray<PodSnapshot> nodes, IReadOnlyDictionary<string, string> killed, OperationWorld world)
+        string cluster, ImmutableArray<PodSnapshot> nodes, IReadOnlyDictionary<string, string> killed, ObservedState world)
     {
         var (left, loss) = (Left(nodes, killed), Of(nodes, killed));
         var first = $"{killed.Count} of {nodes.Length} database pods of {cluster} {(killed.Count == 1 ? "is" : "are")} deleted at once";

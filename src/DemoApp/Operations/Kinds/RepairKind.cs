@@ -18,7 +18,7 @@ internal sealed class RepairKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Database;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         if (string.IsNullOrEmpty(request.Cluster))
         {
@@ -33,7 +33,7 @@ internal sealed class RepairKind : IOperationKind
             Guard(cluster, world));
     }
 
-    public static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, OperationWorld world)
+    public static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, ObservedState world)
     {
         var name = cluster.Name;
         yield return new(name, $"{name}: rladmin recover", Command(cluster, world))
@@ -43,7 +43,7 @@ internal sealed class RepairKind : IOperationKind
             {
                 if (hands.World.Serves(name))
                 {
-                    return Sight.Skipped("testdb answers");
+                    return StepProgress.Skipped("testdb answers");
                 }
                 var last = "done";
                 if (DataSource.Of(hands.World.Cluster(name), hands.World).Length > 0)
@@ -54,17 +54,17 @@ internal sealed class RepairKind : IOperationKind
                 {
                     await hands.Commands.RladminAsync(FirstPod(cluster), FromDisk, line => hands.Progress(last = line), ct);
                 }
-                return Sight.Done(last);
+                return StepProgress.Done(last);
             },
         };
         yield return new(name, $"{name}: testdb answers")
         {
-            Look = (world, _) => world.Serves(name) ? Sight.Done("seen") : Sight.Goes("waiting for its first answer"),
+            Look = (world, _) => world.Serves(name) ? StepProgress.Done("seen") : StepProgress.Goes("waiting for its first answer"),
         };
     }
 
     /// <summary>Then the cluster's other databases, which nothing but their disk can bring back.</summary>
-    private static async Task FromPeersAsync(string pod, StepHands hands, Action<string> tell, CancellationToken ct)
+    private static async Task FromPeersAsync(string pod, StepContext hands, Action<string> tell, CancellationToken ct)
     {
         try
         {
@@ -78,13 +78,13 @@ internal sealed class RepairKind : IOperationKind
         await hands.Commands.RladminAsync(pod, FromDisk, _ => { }, ct);
     }
 
-    private static string Command(ClusterSnapshot cluster, OperationWorld world)
+    private static string Command(ClusterSnapshot cluster, ObservedState world)
     {
         string[][] commands = DataSource.Of(cluster, world).Length > 0 ? [FromPeers, FromDisk] : [FromDisk];
         return string.Join("; ", commands.Select(command => cluster.Line(["exec", FirstPod(cluster), "--", "rladmin", .. command])));
     }
 
-    private static ImmutableArray<string> Story(ClusterSnapshot cluster, OperationWorld world)
+    private static ImmutableArray<string> Story(ClusterSnapshot cluster, ObservedState world)
     {
         var (sources, page) = (DataSource.Of(cluster, world), world.Route(cluster.Name));
         return
@@ -102,7 +102,7 @@ internal sealed class RepairKind : IOperationKind
         $"Writes that {cluster.Name} accepted just before the break and had not sent yet are lost.",
     ];
 
-    private static string[] FromDiskStory(ClusterSnapshot cluster, OperationWorld world) => DataSource.Database(cluster) switch
+    private static string[] FromDiskStory(ClusterSnapshot cluster, ObservedState world) => DataSource.Database(cluster) switch
     {
         { IsPersistent: false } => [$"Warning: testdb of {cluster.Name} has no persistence. It comes back empty."],
         { IsActiveActive: true } when world.Unsent.Contains(cluster.Name) =>
@@ -115,7 +115,7 @@ internal sealed class RepairKind : IOperationKind
     private static string FromDiskStory(ClusterSnapshot cluster) =>
         $"rladmin recover all runs in {FirstPod(cluster)}: the snapshot and the log are read from disk.";
 
-    private static OperationRefusal? Guard(ClusterSnapshot cluster, OperationWorld world) => cluster switch
+    private static OperationRefusal? Guard(ClusterSnapshot cluster, ObservedState world) => cluster switch
     {
         { Connected: false } => BreakGuard.Unreachable(cluster),
         _ when world.Serves(cluster.Name) => OperationRefusal.Conflict(

@@ -13,7 +13,7 @@ internal sealed class ResetKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Everything;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         var way = FederationWays.Back(request, world);
         return new(
@@ -26,7 +26,7 @@ internal sealed class ResetKind : IOperationKind
         };
     }
 
-    private static ImmutableArray<string> Story(OperationWorld world)
+    private static ImmutableArray<string> Story(ObservedState world)
     {
         var away = world.Routes.Where(route => route.Service != ClusterConfig.Own).Select(route => route.Site).ToArray();
         var down = world.Clusters.Where(cluster => !world.IsHealthy(cluster) && !(NodeLoss.IsInError(cluster) && world.Serves(cluster.Name)))
@@ -50,7 +50,7 @@ internal sealed class ResetKind : IOperationKind
     }
 
     /// <summary>Only what is seen to be kept is promised.</summary>
-    private static string Kept(ClusterSnapshot[] down, OperationWorld world)
+    private static string Kept(ClusterSnapshot[] down, ObservedState world)
     {
         var silent = down.Where(cluster => !world.Serves(cluster.Name)).ToArray();
         return silent.Any(cluster => DataSource.Of(cluster, world).Length == 0 && DataSource.Database(cluster) is { IsPersistent: false })
@@ -60,7 +60,7 @@ internal sealed class ResetKind : IOperationKind
             : " No data is deleted.";
     }
 
-    private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, IFederationWay way, OperationWorld world) =>
+    private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, IFederationWay way, ObservedState world) =>
     [
         .. RouteKind.Steps(cluster, ClusterConfig.Own),
         .. way.StepsBack(cluster),
@@ -77,7 +77,7 @@ internal sealed class ResetKind : IOperationKind
         {
             Needs = AccessNeeds.DeleteFaults,
             Act = async (hands, ct) => await hands.Commands.DeleteFaultsAsync(ct) is var deleted and > 0
-                ? Sight.Done($"{deleted} deleted") : Sight.Skipped("none found"),
+                ? StepProgress.Done($"{deleted} deleted") : StepProgress.Skipped("none found"),
         };
     }
 
@@ -92,31 +92,31 @@ internal sealed class ResetKind : IOperationKind
                 var now = hands.World.Cluster(name);
                 if (!NodeLoss.IsLost(now, hands.World))
                 {
-                    return Sight.Skipped("not lost");
+                    return StepProgress.Skipped("not lost");
                 }
                 if (BreakGuard.OfRecovery(now) is { } never)
                 {
                     throw new ApiAnswerException(never.Detail);
                 }
                 await hands.Commands.RecoverAsync(ct);
-                return Sight.Done("accepted by the API server");
+                return StepProgress.Done("accepted by the API server");
             },
             // Once it recovers it is not lost any more, however long the watch took to see it.
-            Look = (world, acted) => !acted || !NodeLoss.IsLost(world.Cluster(name), world) ? new(acted, true, null) : Sight.Goes(
+            Look = (world, acted) => !acted || !NodeLoss.IsLost(world.Cluster(name), world) ? new(acted, true, null) : StepProgress.Goes(
                 "waiting for the operator"),
         };
         yield return new(name, $"{name}: rec Running")
         {
-            Look = (world, _) => world.Cluster(name) is var now && now.Rec is { IsUp: true, ClusterRecovery: false } ? Sight.Done("seen")
-                : NodeLoss.IsInError(now) && !NodeLoss.IsLost(now, world) ? Sight.Skipped(NodeLoss.Found(now, world))
-                : Sight.Goes(now.Rec?.State ?? "waiting for the operator"),
+            Look = (world, _) => world.Cluster(name) is var now && now.Rec is { IsUp: true, ClusterRecovery: false } ? StepProgress.Done("seen")
+                : NodeLoss.IsInError(now) && !NodeLoss.IsLost(now, world) ? StepProgress.Skipped(NodeLoss.Found(now, world))
+                : StepProgress.Goes(now.Rec?.State ?? "waiting for the operator"),
         };
         yield return new(name, $"{name}: all pods are ready")
         {
             Look = (world, _) => world.Cluster(name).Pods.Count(pod => pod.IsNode && !pod.IsReady) is var missing and > 0
-                ? Sight.Goes($"{missing} not ready yet")
-                : DataSource.WaitsFor(world.Cluster(name), world) is { } source ? Sight.Goes($"waiting for testdb of {source}, which has the data")
-                : Sight.Done("seen"),
+                ? StepProgress.Goes($"{missing} not ready yet")
+                : DataSource.WaitsFor(world.Cluster(name), world) is { } source ? StepProgress.Goes($"waiting for testdb of {source}, which has the data")
+                : StepProgress.Done("seen"),
         };
     }
 }

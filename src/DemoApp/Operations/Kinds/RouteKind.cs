@@ -13,7 +13,7 @@ internal sealed class RouteKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Route;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         if (string.IsNullOrEmpty(request.Service))
         {
@@ -50,22 +50,22 @@ internal sealed class RouteKind : IOperationKind
             {
                 if (hands.World.Cluster(cluster.Name).Route == service)
                 {
-                    return Sight.Skipped($"already {service}");
+                    return StepProgress.Skipped($"already {service}");
                 }
                 await hands.Commands.SetRouteAsync(service, ct);
-                return Sight.Done("accepted by the API server");
+                return StepProgress.Done("accepted by the API server");
             },
         };
         yield return new(cluster.Name, $"{cluster.Name}: its page goes through {service}")
         {
             Look = (world, _) =>
-                world.Route(cluster.Name).Service == service ? Sight.Done("seen")
-                : world.Cluster(cluster.Name).Route == service ? Sight.Goes("ConfigMap read, connecting")
-                : Sight.Waits(),
+                world.Route(cluster.Name).Service == service ? StepProgress.Done("seen")
+                : world.Cluster(cluster.Name).Route == service ? StepProgress.Goes("ConfigMap read, connecting")
+                : StepProgress.Waits(),
         };
     }
 
-    private static ImmutableArray<string> Story(ImmutableArray<ClusterSnapshot> clusters, string service, OperationWorld world)
+    private static ImmutableArray<string> Story(ImmutableArray<ClusterSnapshot> clusters, string service, ObservedState world)
     {
         var names = string.Join(" and ", clusters.Select(cluster => cluster.Name));
         var same = clusters.All(cluster => world.Route(cluster.Name).Service == service);
@@ -79,7 +79,7 @@ internal sealed class RouteKind : IOperationKind
             ];
     }
 
-    private static string Meaning(ImmutableArray<ClusterSnapshot> clusters, string service, OperationWorld world) => service switch
+    private static string Meaning(ImmutableArray<ClusterSnapshot> clusters, string service, ObservedState world) => service switch
     {
         ClusterConfig.Own => OwnWay(clusters, world),
         _ when Aftermath.Left([], world).Length == 0 => Aftermath.NobodyAnswers,
@@ -89,7 +89,7 @@ internal sealed class RouteKind : IOperationKind
     };
 
     /// <summary>What a page meets that depends on the database of its own cluster alone.</summary>
-    public static string OwnWay(IEnumerable<ClusterSnapshot> clusters, OperationWorld world) =>
+    public static string OwnWay(IEnumerable<ClusterSnapshot> clusters, ObservedState world) =>
         clusters.Where(cluster => !world.KeepsServing(cluster.Name)).ToArray() is { Length: > 0 } down
             ? $"testdb of {Aftermath.Names(down)} does not answer now: attendees there see errors until it does."
             : "They depend on their own cluster's database alone: an outage there shows.";

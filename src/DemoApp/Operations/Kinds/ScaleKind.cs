@@ -19,7 +19,7 @@ internal sealed class ScaleKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Database;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         if (string.IsNullOrEmpty(request.Cluster) || request.Nodes is not { } nodes)
         {
@@ -40,7 +40,7 @@ internal sealed class ScaleKind : IOperationKind
         };
     }
 
-    private static OperationRefusal? Refusal(ClusterSnapshot cluster, int nodes, OperationWorld world) => cluster switch
+    private static OperationRefusal? Refusal(ClusterSnapshot cluster, int nodes, ObservedState world) => cluster switch
     {
         { Connected: false } => BreakGuard.Unreachable(cluster),
         { Rec: null } => OperationRefusal.Conflict("No rec", $"{cluster.Name} has no rec to scale."),
@@ -64,10 +64,10 @@ internal sealed class ScaleKind : IOperationKind
             {
                 if (hands.World.Cluster(name).Rec?.Nodes == nodes)
                 {
-                    return Sight.Skipped($"already {nodes}");
+                    return StepProgress.Skipped($"already {nodes}");
                 }
                 await hands.Commands.ScaleAsync(nodes, ct);
-                return Sight.Done("accepted by the API server");
+                return StepProgress.Done("accepted by the API server");
             },
         };
         yield return new(name, $"{name}: {nodes} nodes ready")
@@ -77,9 +77,9 @@ internal sealed class ScaleKind : IOperationKind
                 var seen = world.Cluster(name);
                 var pods = seen.Pods.Where(pod => pod.IsNode).ToArray();
                 return seen.Rec is { SpecStatus: "Invalid" } && seen.Rec.Nodes == nodes
-                    ? Sight.Goes($"the operator does not accept {nodes} nodes: see kubectl describe rec")
-                    : pods.Length == nodes && pods.All(pod => pod.IsReady) ? Sight.Done("seen")
-                    : Sight.Goes($"{pods.Count(pod => pod.IsReady)} of {nodes} ready");
+                    ? StepProgress.Goes($"the operator does not accept {nodes} nodes: see kubectl describe rec")
+                    : pods.Length == nodes && pods.All(pod => pod.IsReady) ? StepProgress.Done("seen")
+                    : StepProgress.Goes($"{pods.Count(pod => pod.IsReady)} of {nodes} ready");
             },
         };
     }

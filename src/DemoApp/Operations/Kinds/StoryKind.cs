@@ -13,7 +13,7 @@ internal sealed class StoryKind : IOperationKind
 
     public OperationSubject Subject => OperationSubject.Story;
 
-    public OperationDraft Draft(OperationRequest request, OperationWorld world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
         var order = StoryOrder.Of(request, world);
         var cluster = world.Cluster(order.Cluster);
@@ -29,6 +29,6 @@ internal sealed class StoryKind : IOperationKind
         };
     }
 
-    private static IEnumerable<OperationRequest> Later(StoryOrder order, OperationWorld world) =>
+    private static IEnumerable<OperationRequest> Later(StoryOrder order, ObservedState world) =>
         [.. order.Away(world) is { } away ? [away] : (OperationRequest[])[], new("repair", Cluster: order.Cluster), new("reset")];
 }

@@ -13,7 +13,7 @@ internal static class LimitVerdict
     }
 
     public static Word Of(
-        OperationView view, TimeLimitView limit, OperationWorld world, ImmutableArray<OperationView> all, DateTimeOffset now)
+        OperationView view, TimeLimitView limit, ObservedState world, ImmutableArray<OperationView> all, DateTimeOffset now)
     {
         if (!view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster) && !IsAboutToBreak(cluster, world)))
         {
@@ -32,7 +32,7 @@ internal static class LimitVerdict
     }
 
     /// <summary>The operations that heal, each with the key that starts it once.</summary>
-    public static IEnumerable<(OperationRequest Request, string Key)> Healing(OperationView view, TimeLimitView limit, OperationWorld world)
+    public static IEnumerable<(OperationRequest Request, string Key)> Healing(OperationView view, TimeLimitView limit, ObservedState world)
     {
         var key = $"time limit of {view.Id}";
         return limit.Then == TimeLimit.Federate
@@ -42,9 +42,9 @@ internal static class LimitVerdict
     }
 
     /// <summary>Asked to recover and still serving: not healed, and nothing to heal yet.</summary>
-    private static bool IsAboutToBreak(string cluster, OperationWorld world) =>
+    private static bool IsAboutToBreak(string cluster, ObservedState world) =>
         world.Serves(cluster) && world.Cluster(cluster).Rec is { ClusterRecovery: true };
 
-    private static bool IsHealed(OperationView view, TimeLimitView limit, OperationWorld world) =>
+    private static bool IsHealed(OperationView view, TimeLimitView limit, ObservedState world) =>
         view.Clusters.All(cluster => limit.Then == TimeLimit.Federate ? world.Route(cluster).Answers : world.Serves(cluster));
 }

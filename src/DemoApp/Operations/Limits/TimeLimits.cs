@@ -10,7 +10,7 @@ namespace DemoApp.Operations.Limits;
 /// of the operations that heal are made of the break's id, so they are started once. An emergency stop holds it up.
 /// </summary>
 internal sealed partial class TimeLimits(
-    OperationLog log, OperationEngine engine, OperationKeeper keeper, OperationWorlds worlds, TimeProvider time,
+    OperationLog log, OperationEngine engine, OperationKeeper keeper, ObservedStates worlds, TimeProvider time,
         ILogger<TimeLimits> logger) : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);

@@ -16,7 +16,7 @@ internal sealed record StoryOrder(string Cluster, TimeSpan? Pause, bool Repeat, 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
     /// <exception cref="OperationRefusedException">A field cannot be read, or there is no such cluster.</exception>
-    public static StoryOrder Of(OperationRequest request, OperationWorld world)
+    public static StoryOrder Of(OperationRequest request, ObservedState world)
     {
         var cluster = request.Cluster is null ? world.Clusters[0].Name : world.Cluster(request.Cluster).Name;
         if (request is { Repeat: true, Rehearsal: true })
@@ -29,7 +29,7 @@ internal sealed record StoryOrder(string Cluster, TimeSpan? Pause, bool Repeat, 
     }
 
     /// <summary>What leads the page to another cluster's database: the federated service, or the client itself. Null: nothing can.</summary>
-    public OperationRequest? Away(OperationWorld world) => world.Route(Cluster).Known is var known
+    public OperationRequest? Away(ObservedState world) => world.Route(Cluster).Known is var known
         && known.Contains(ClusterConfig.Federated) && FederationWays.Of(world) is not null ? new("federate", [Cluster])
         : known.Contains("group") ? new("route", Cluster: Cluster, Service: "group")
         : null;

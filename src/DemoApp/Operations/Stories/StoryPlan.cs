@@ -16,7 +16,7 @@ internal static class StoryPlan
         new(StoryActs.Reset, 1),
     ];
 
-    public static ImmutableArray<string> Of(StoryOrder order, ClusterSnapshot cluster, OperationWorld world)
+    public static ImmutableArray<string> Of(StoryOrder order, ClusterSnapshot cluster, ObservedState world)
     {
         var name = cluster.Name;
         var away = order.Away(world) switch
@@ -42,11 +42,11 @@ internal static class StoryPlan
     }
 
     /// <summary>Whole seconds: nobody plans by less.</summary>
-    private static string Time(string act, OperationWorld world) => string.Create(
+    private static string Time(string act, ObservedState world) => string.Create(
         CultureInfo.InvariantCulture,
         $" {(IsMeasured(act, world) ? "Last time it took" : "It takes about")} {Math.Max(1, Math.Ceiling(Seconds(act, world))):0} s.");
 
-    private static IEnumerable<string> Length(StoryOrder order, OperationWorld world)
+    private static IEnumerable<string> Length(StoryOrder order, ObservedState world)
     {
         // Watch follows Break at once, and nothing follows the last act of a story that is told once.
         var pauses = order.Repeat ? 5 : 4;
@@ -60,8 +60,8 @@ internal static class StoryPlan
         }
     }
 
-    private static bool IsMeasured(string act, OperationWorld world) => world.StoryTimes.Any(time => time.Act == act);
+    private static bool IsMeasured(string act, ObservedState world) => world.StoryTimes.Any(time => time.Act == act);
 
-    private static double Seconds(string act, OperationWorld world) =>
+    private static double Seconds(string act, ObservedState world) =>
         (world.StoryTimes.FirstOrDefault(time => time.Act == act) ?? Usual.First(time => time.Act == act)).Seconds;
 }

@@ -14,7 +14,7 @@ internal static class StoryScript
     private static readonly TimeSpan Sure = TimeSpan.FromSeconds(2);
 
     /// <param name="started">The operation that the act has started; null: none yet.</param>
-    public static StoryLook Look(string act, StoryOrder order, OperationWorld world, OperationView? started, DateTimeOffset now) => act switch
+    public static StoryLook Look(string act, StoryOrder order, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
     {
         StoryActs.Healthy => Healthy(world),
         StoryActs.Break => Break(order, world, started, now),
@@ -26,16 +26,16 @@ internal static class StoryScript
             : StoryLook.Wants(new("reset"), "Everything goes back to the start."),
     };
 
-    private static StoryLook Healthy(OperationWorld world) => Leftovers.Of(world) is [var first, ..]
+    private static StoryLook Healthy(ObservedState world) => Leftovers.Of(world) is [var first, ..]
         ? StoryLook.Wants(new("reset"), first) : StoryLook.Seen("Every page is served by its own testdb.");
 
-    private static StoryLook Break(StoryOrder order, OperationWorld world, OperationView? started, DateTimeOffset now) =>
+    private static StoryLook Break(StoryOrder order, ObservedState world, OperationView? started, DateTimeOffset now) =>
         world.Testdb.FirstOrDefault(health => health.Site == order.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
             && (started is not null || now - health.Since >= Sure)
             ? StoryLook.Seen(started is null ? $"testdb of {order.Cluster} was down already." : $"testdb of {order.Cluster} does not answer.")
             : StoryLook.Wants(order.Break, $"testdb of {order.Cluster} still answers.");
 
-    private static StoryLook Watch(string cluster, OperationWorld world) =>
+    private static StoryLook Watch(string cluster, ObservedState world) =>
         world.Testdb.FirstOrDefault(health => health.Site == cluster)?.Status switch
         {
             TestdbStatus.Serving => StoryLook.Needless($"testdb of {cluster} answers again."),
@@ -43,7 +43,7 @@ internal static class StoryScript
             _ => StoryLook.Waits($"The rec of {cluster} is {world.Cluster(cluster).Rec?.State ?? "missing"}; no pod accepts connections yet."),
         };
 
-    private static StoryLook Federate(StoryOrder order, OperationWorld world) => world.Route(order.Cluster) switch
+    private static StoryLook Federate(StoryOrder order, ObservedState world) => world.Route(order.Cluster) switch
     {
         { Service: not ClusterConfig.Own, Answers: true } away => StoryLook.Seen($"The page of {order.Cluster} is served through {away.Service}."),
         _ when world.Serves(order.Cluster) => StoryLook.Needless($"testdb of {order.Cluster} answers again."),
@@ -52,7 +52,7 @@ internal static class StoryScript
         _ => StoryLook.Needless("The clusters have nothing to federate testdb with."),
     };
 
-    private static StoryLook Repair(string cluster, OperationWorld world) =>
+    private static StoryLook Repair(string cluster, ObservedState world) =>
         world.Serves(cluster) ? StoryLook.Seen($"testdb of {cluster} answers.")
         : NodeLoss.IsLost(world.Cluster(cluster), world) ? StoryLook.Needless($"{cluster} has lost its majority: only the reset brings it back.")
         : StoryLook.Wants(new("repair", Cluster: cluster), $"testdb of {cluster} does not answer yet.");

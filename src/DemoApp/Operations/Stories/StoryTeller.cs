@@ -9,7 +9,7 @@ namespace DemoApp.Operations.Stories;
 /// and audit, and go on by themselves when the story is stopped.
 /// </summary>
 internal sealed partial class StoryTeller(
-    OperationLog log, OperationBook book, OperationGuards guards, OperationWorlds worlds, OperationEngine engine, OperationOptions options,
+    OperationLog log, OperationRegistry book, OperationGuards guards, ObservedStates worlds, OperationEngine engine, OperationOptions options,
     PresenterOptions presenter, TimeProvider time, ILogger<StoryTeller> logger)
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(200);
@@ -36,7 +36,7 @@ internal sealed partial class StoryTeller(
     }
 
     /// <returns>What to start; null: nothing now.</returns>
-    private OperationRequest? Step(string id, OperationWorld world)
+    private OperationRequest? Step(string id, ObservedState world)
     {
         OperationRequest? start = null;
         log.Change(id, view =>
@@ -52,7 +52,7 @@ internal sealed partial class StoryTeller(
     }
 
     /// <summary>What is seen of the cluster says more than that another operation still follows it.</summary>
-    private string? Refusal(OperationRequest? request, OperationWorld world)
+    private string? Refusal(OperationRequest? request, ObservedState world)
     {
         if (request is null)
         {

@@ -143,7 +143,7 @@ internal sealed partial class TestdbConnection(
     /// <exception cref="TimeoutException">None was made within the deadline.</exception>
     private async Task<ConnectionMultiplexer> FirstAsync(ConfigurationOptions now, CancellationToken cancellationToken)
     {
-        using var patience = new Patience(options.Deadline, time, cancellationToken);
+        using var patience = new CpuAwareTimeout(options.Deadline, time, cancellationToken);
         var underway = new List<Task<ConnectionMultiplexer>>();
         var turnedAway = 0;
         try
@@ -177,7 +177,7 @@ internal sealed partial class TestdbConnection(
         {
             return new(TestdbStatus.Unknown, null, "not connected yet");
         }
-        using var patience = new Patience(options.ProbeLimit, time, cancellationToken);
+        using var patience = new CpuAwareTimeout(options.ProbeLimit, time, cancellationToken);
         var started = time.GetTimestamp();
         try
         {

@@ -15,7 +15,7 @@ internal static class RawPing
     public static async Task<PingResult> SendAsync(
         TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var patience = new Patience(limit, time, cancellationToken);
+        using var patience = new CpuAwareTimeout(limit, time, cancellationToken);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         var started = time.GetTimestamp();
         var connected = false;

@@ -93,6 +93,6 @@ public sealed class BreakKindTests
         };
     }
 
-    private static OperationDraft Draft(string cluster, string? confirm, OperationWorld world) =>
+    private static OperationDraft Draft(string cluster, string? confirm, ObservedState world) =>
         new BreakKind().Draft(new("break", [cluster], Confirm: confirm), world);
 }

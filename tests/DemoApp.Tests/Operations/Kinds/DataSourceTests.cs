@@ -83,11 +83,11 @@ public sealed class DataSourceTests
         Assert.Contains("Warning: sessions has no persistence, and comes back empty.", Break(shared));
     }
 
-    private static ImmutableArray<string> Break(OperationWorld world) => new BreakKind().Draft(new("break", ["a"]), world).WillHappen;
+    private static ImmutableArray<string> Break(ObservedState world) => new BreakKind().Draft(new("break", ["a"]), world).WillHappen;
 
-    private static OperationDraft Repair(OperationWorld world) => new RepairKind().Draft(new("repair", Cluster: "a"), world);
+    private static OperationDraft Repair(ObservedState world) => new RepairKind().Draft(new("repair", Cluster: "a"), world);
 
-    private static OperationWorld World(DatabaseSnapshot database, params string[] down) =>
+    private static ObservedState World(DatabaseSnapshot database, params string[] down) =>
         Of(Cluster("a") with { Databases = [database] }, Cluster("b") with { Databases = [database] }) with
         {
             Testdb = [.. Sites.Select(name => Health(name, down.Contains(name) ? TestdbStatus.Silent : TestdbStatus.Serving))],

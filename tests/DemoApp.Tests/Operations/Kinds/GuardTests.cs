@@ -11,7 +11,7 @@ namespace DemoApp.Tests.Operations.Kinds;
 /// <summary>What each kind refuses, and why.</summary>
 public sealed class GuardTests
 {
-    private static readonly OperationWorld Well = Of(Cluster("a"), Cluster("b"));
+    private static readonly ObservedState Well = Of(Cluster("a"), Cluster("b"));
 
     [Fact]
     public void Repair_OfADatabaseThatAnswers_HasNothingToRepair() =>
@@ -94,6 +94,6 @@ public sealed class GuardTests
         [.. Enumerable.Range(0, 3).Select(
             n => new PodSnapshot($"a-{n}", "2/2", "Running", "0", "1m", null) { Uid = $"{n}", IsNode = true })];
 
-    private static OperationDraft Kill(OperationWorld world, int pods, string? confirm = null) =>
+    private static OperationDraft Kill(ObservedState world, int pods, string? confirm = null) =>
         new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: pods, Confirm: confirm), world);
 }

@@ -11,8 +11,8 @@ namespace DemoApp.Tests.Operations.Kinds;
 public sealed class PlanTests
 {
     private static readonly OperationRequest BreakB = new("break", ["b"]);
-    private static readonly OperationWorld Well = Of(Node("a"), Node("b"));
-    private static readonly OperationWorld SilentA = Down("a");
+    private static readonly ObservedState Well = Of(Node("a"), Node("b"));
+    private static readonly ObservedState SilentA = Down("a");
 
     [Fact]
     public void Break_OfTheLastThatServes_SaysThatNoneIsLeft()
@@ -101,18 +101,18 @@ public sealed class PlanTests
 
     private static OperationRequest Kill(int pods) => new("killPods", Cluster: "a", Pods: pods);
 
-    private static OperationDraft Draft(OperationRequest request, OperationWorld world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
 
-    private static ImmutableArray<string> Plan(OperationRequest request, OperationWorld world) => Draft(request, world).WillHappen;
+    private static ImmutableArray<string> Plan(OperationRequest request, ObservedState world) => Draft(request, world).WillHappen;
 
     private static string Text(IEnumerable<string> plan) => string.Join(' ', plan);
 
-    private static OperationWorld Down(params string[] names) => Well with
+    private static ObservedState Down(params string[] names) => Well with
     {
         Testdb = [.. Well.Names.Select(name => Health(name, names.Contains(name) ? TestdbStatus.Silent : TestdbStatus.Serving))],
     };
 
-    private static OperationWorld Routed(OperationWorld world, string site, string service) => world with
+    private static ObservedState Routed(ObservedState world, string site, string service) => world with
     {
         Routes = [.. world.Routes.Select(route => new SiteRoute(route.Site, route.Site == site ? service : route.Service, ["testdb", "testdb-federated", "group"]))],
     };

@@ -105,12 +105,12 @@ public sealed class RecoveryGuardTests
         Assert.Null(new RepairKind().Draft(new("repair", Cluster: "a"), world).Refusal);
     }
 
-    private static OperationDraft Reset(OperationWorld world) => new ResetKind().Draft(new("reset"), world);
+    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new("reset"), world);
 
-    private static OperationDraft Break(OperationWorld world, string? confirm = null) =>
+    private static OperationDraft Break(ObservedState world, string? confirm = null) =>
         new BreakKind().Draft(new("break", ["a"], Confirm: confirm), world);
 
-    private static OperationWorld World(ClusterSnapshot a, bool answers = false) => Of(a, Cluster("b")) with
+    private static ObservedState World(ClusterSnapshot a, bool answers = false) => Of(a, Cluster("b")) with
     {
         Testdb = [Health("a", answers ? TestdbStatus.Serving : TestdbStatus.Silent), Health("b", TestdbStatus.Serving)],
     };

@@ -7,7 +7,7 @@ namespace DemoApp.Tests.Operations.Kinds;
 
 public sealed class RouteKindTests
 {
-    private static readonly OperationWorld World = Of(Cluster("a"), Cluster("b"));
+    private static readonly ObservedState World = Of(Cluster("a"), Cluster("b"));
 
     [Fact]
     public void Draft_WithoutACluster_IsOfAllOfThem()
@@ -47,6 +47,6 @@ public sealed class RouteKindTests
         Assert.True(look(seen with { Routes = [new("a", "testdb-federated", [])] }, true).Over);
     }
 
-    private static OperationDraft Draft(string? cluster, string? service, OperationWorld world) =>
+    private static OperationDraft Draft(string? cluster, string? service, ObservedState world) =>
         new RouteKind().Draft(new("route", Cluster: cluster, Service: service), world);
 }

@@ -49,6 +49,6 @@ public sealed class ScaleKindTests
         };
     }
 
-    private static OperationDraft Draft(int? nodes, OperationWorld world) =>
+    private static OperationDraft Draft(int? nodes, ObservedState world) =>
         new ScaleKind().Draft(new("scale", Cluster: "a", Nodes: nodes), world);
 }

@@ -11,8 +11,8 @@ public sealed class LimitVerdictTests
 {
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
     private static readonly DateTimeOffset Due = Start + TimeSpan.FromMinutes(2);
-    private static readonly OperationWorld Well = Of(Seen("a"), Seen("b"));
-    private static readonly OperationWorld Down = Well with
+    private static readonly ObservedState Well = Of(Seen("a"), Seen("b"));
+    private static readonly ObservedState Down = Well with
     {
         Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)],
         Routes = [new("a", "testdb", [], Answers: false), new("b", "testdb", [])],
@@ -84,7 +84,7 @@ public sealed class LimitVerdictTests
             ["a", "b"], Assert.Single(LimitVerdict.Healing(view, view.TimeLimit! with { Then = "federate" }, Down)).Request.Clusters);
     }
 
-    private static LimitVerdict.Word Verdict(OperationView view, OperationWorld world, DateTimeOffset now) =>
+    private static LimitVerdict.Word Verdict(OperationView view, ObservedState world, DateTimeOffset now) =>
         LimitVerdict.Of(view, view.TimeLimit!, world, [view], now);
 
     private static OperationView Break(string status, string then = "repair") => new(

@@ -51,6 +51,6 @@ public sealed class TimeLimitTests
         Assert.Equal(422, Draft(["a"], "federate", world).Refusal?.Status);
     }
 
-    private static OperationDraft Draft(string[] clusters, string then, OperationWorld world, string? confirm = null) =>
+    private static OperationDraft Draft(string[] clusters, string then, ObservedState world, string? confirm = null) =>
         new BreakKind().Draft(new("break", clusters, Confirm: confirm, TimeLimit: "PT2M", Then: then), world);
 }

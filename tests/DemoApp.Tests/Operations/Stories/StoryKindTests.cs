@@ -10,7 +10,7 @@ namespace DemoApp.Tests.Operations.Stories;
 
 public sealed class StoryKindTests
 {
-    private static readonly OperationWorld Well = Of(Seen("a"), Seen("b"));
+    private static readonly ObservedState Well = Of(Seen("a"), Seen("b"));
 
     [Fact]
     public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
@@ -119,7 +119,7 @@ public sealed class StoryKindTests
         Assert.Equal("Stopped after 34 s, in Watch, act 3 of 6. testdb of a does not answer. Reset to bring everything back.", view.Result);
     }
 
-    private static OperationDraft Draft(OperationRequest request, OperationWorld world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
 
     private static HashSet<AccessNeed> Needs(OperationRequest request) => [.. Draft(request, Well).Steps.SelectMany(step => step.Needs)];
 

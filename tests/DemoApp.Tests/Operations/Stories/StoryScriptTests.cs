@@ -11,7 +11,7 @@ namespace DemoApp.Tests.Operations.Stories;
 public sealed class StoryScriptTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddMinutes(1);
-    private static readonly OperationWorld Well = Of(Seen("a") with { Pods = [new PodSnapshot("a-0", "2/2", "Running", "0", "1m", null) { IsNode = true }] }, Seen("b"));
+    private static readonly ObservedState Well = Of(Seen("a") with { Pods = [new PodSnapshot("a-0", "2/2", "Running", "0", "1m", null) { IsNode = true }] }, Seen("b"));
     private static readonly StoryOrder Order = StoryOrder.Of(new("story"), Well);
 
     [Theory]
@@ -59,13 +59,13 @@ public sealed class StoryScriptTests
         Assert.Equal(["a is about to go down."], Leftovers.Of(Well with { Breaking = ["a"] }));
     }
 
-    private static OperationWorld Down(TestdbStatus status) => Well with
+    private static ObservedState Down(TestdbStatus status) => Well with
     {
         Testdb = [Health("a", status), Health("b", TestdbStatus.Serving)],
         Routes = [new("a", "testdb", ["testdb", "testdb-federated"], Answers: false), new("b", "testdb", ["testdb", "testdb-federated"])],
     };
 
-    private static string Word(string act, OperationWorld world) => StoryScript.Look(act, Order, world, null, Now) switch
+    private static string Word(string act, ObservedState world) => StoryScript.Look(act, Order, world, null, Now) switch
     {
         { IsOver: true, HasOutcome: true } => "over",
         { IsOver: true } => "needless",

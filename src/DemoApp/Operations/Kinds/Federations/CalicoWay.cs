@@ -36,14 +36,14 @@ internal sealed class CalicoWay : IFederationWay
         {
             Needs = AccessNeeds.Label,
             Act = async (hands, ct) => await hands.Commands.Federation.LabelAsync(Label, LabelValue, isSigned: false, ct)
-                ? Sight.Done("labelled") : Sight.Skipped("already labelled"),
+                ? StepProgress.Done("labelled") : StepProgress.Skipped("already labelled"),
         };
         yield return new(
             name, $"{name}: apply Service {ClusterConfig.Federated}", cluster.Line("apply", "-f", FederatedService.Manifest))
         {
             Needs = AccessNeeds.Federate,
             Act = async (hands, ct) => await hands.Commands.Federation.CreateServiceAsync(FederatedService.Read(), ct)
-                ? Sight.Done("created") : Sight.Skipped("already exists"),
+                ? StepProgress.Done("created") : StepProgress.Skipped("already exists"),
         };
         yield return FederationSteps.Behind(name, "Calico", "the endpoints");
     }

@@ -36,7 +36,7 @@ internal sealed class CiliumWay : IFederationWay
         {
             Needs = AccessNeeds.CopyService,
             Act = async (hands, ct) => await hands.Commands.Federation.CopyServiceAsync(FederatedSight.Global, "true", ct)
-                ? Sight.Done("created") : Sight.Skipped("already exists"),
+                ? StepProgress.Done("created") : StepProgress.Skipped("already exists"),
         };
         yield return FederationSteps.Behind(name, "Kubernetes", "the endpoints");
     }

@@ -32,7 +32,7 @@ internal sealed class ExportWay : IFederationWay
         yield return new(name, $"{name}: export testdb", cluster.Line("apply", "-f", ServiceExport.ManifestOf(api.Group)))
         {
             Needs = AccessNeeds.Export(api.Group),
-            Act = async (hands, ct) => await hands.Commands.Federation.ExportAsync(api, ct) ? Sight.Done("exported") : Sight.Skipped(
+            Act = async (hands, ct) => await hands.Commands.Federation.ExportAsync(api, ct) ? StepProgress.Done("exported") : StepProgress.Skipped(
                 "already exported"),
         };
         yield return FederationSteps.Behind(

@@ -19,10 +19,10 @@ internal static class FederationSteps
     {
         Patience = new(
             limit ?? Limit, $"{product} did not write {writes} within {(limit ?? Limit).TotalMinutes:0} min. Check that it runs in {cluster}"),
-        Look = (world, _) => world.Cluster(cluster).Federated is not { } endpoints ? Sight.Waits($"waiting for {product} to write {writes}")
+        Look = (world, _) => world.Cluster(cluster).Federated is not { } endpoints ? StepProgress.Waits($"waiting for {product} to write {writes}")
             : endpoints.Where(endpoint => endpoint.Ready).ToArray() is { Length: > 0 } ready
-                ? Sight.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address)))
-            : Sight.Goes("waiting for a ready database"),
+                ? StepProgress.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address)))
+            : StepProgress.Goes("waiting for a ready database"),
     };
 
     public static OperationStep DeleteService(ClusterSnapshot cluster, string notOurs = NotOurs) => new(
@@ -38,16 +38,16 @@ internal static class FederationSteps
         Patience = new(Limit, $"{product} has not deleted the endpoints of {ClusterConfig.Federated} within a minute. Check that it runs in {cluster}"),
         Look = (world, _) => world.Cluster(cluster) switch
         {
-            { Federated: null } => Sight.Done("seen"),
-            { IsFederatedByOthers: true } => Sight.Skipped("the service was not made by DemoApp and stays"),
-            _ => Sight.Waits($"waiting for {product}"),
+            { Federated: null } => StepProgress.Done("seen"),
+            { IsFederatedByOthers: true } => StepProgress.Skipped("the service was not made by DemoApp and stays"),
+            _ => StepProgress.Waits($"waiting for {product}"),
         },
     };
 
-    public static Sight Seen(Removal removal, string done, string notThere, string notOurs = NotOurs) => removal switch
+    public static StepProgress Seen(Removal removal, string done, string notThere, string notOurs = NotOurs) => removal switch
     {
-        Removal.Done => Sight.Done(done),
-        Removal.NotThere => Sight.Skipped(notThere),
-        _ => Sight.Skipped(notOurs),
+        Removal.Done => StepProgress.Done(done),
+        Removal.NotThere => StepProgress.Skipped(notThere),
+        _ => StepProgress.Skipped(notOurs),
     };
 }

@@ -15,21 +15,21 @@ internal static class FederationWays
     private static IFederationWay Default => All[0];
 
     /// <returns>Null: the clusters have none in common.</returns>
-    public static IFederationWay? Of(OperationWorld world) => All.FirstOrDefault(
+    public static IFederationWay? Of(ObservedState world) => All.FirstOrDefault(
         way => world.Clusters.All(cluster => cluster.Federations is not { } found || found.Any(api => api.Product == way.Product)));
 
     /// <summary>The same as before the restart, for an operation that goes on after one.</summary>
-    public static IFederationWay? Of(OperationRequest request, OperationWorld world) => request.Marks is not { } marks ? Of(world)
+    public static IFederationWay? Of(OperationRequest request, ObservedState world) => request.Marks is not { } marks ? Of(world)
         : All.FirstOrDefault(way => $"{way.Product}" == marks.GetValueOrDefault(Mark)) ?? Default;
 
     /// <summary>The one to take back with. Where there is none now, one may have been there before.</summary>
-    public static IFederationWay Back(OperationRequest request, OperationWorld world) => Of(request, world) ?? Default;
+    public static IFederationWay Back(OperationRequest request, ObservedState world) => Of(request, world) ?? Default;
 
     public static ImmutableDictionary<string, string> MarksOf(IFederationWay? way) => way is null
         ? ImmutableDictionary<string, string>.Empty : ImmutableDictionary<string, string>.Empty.Add(Mark, $"{way.Product}");
 
     /// <summary>Null: testdb can be federated.</summary>
-    public static OperationRefusal? Refusal(OperationWorld world)
+    public static OperationRefusal? Refusal(ObservedState world)
     {
         if (Of(world) is not null)
         {

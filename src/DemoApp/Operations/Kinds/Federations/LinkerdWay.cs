@@ -32,7 +32,7 @@ internal sealed class LinkerdWay : IFederationWay
         {
             Needs = AccessNeeds.Label,
             Act = async (hands, ct) => await hands.Commands.Federation.LabelAsync(Label, LabelValue, isSigned: true, ct)
-                ? Sight.Done("labelled") : Sight.Skipped("already labelled"),
+                ? StepProgress.Done("labelled") : StepProgress.Skipped("already labelled"),
         };
         yield return FederationSteps.Behind(name, "Linkerd", $"the Service {ClusterConfig.Federated}");
     }

@@ -59,5 +59,5 @@ public sealed class FederationWaysTests
     private static ClusterSnapshot Has(string name, params FederationProduct[] products) =>
         Cluster(name) with { Federations = [.. products.Select(product => new FederationApi(product, "example.org", "v1"))] };
 
-    private static OperationDraft Draft(OperationRequest request, OperationWorld world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
 }

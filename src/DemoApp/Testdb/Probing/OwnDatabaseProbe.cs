@@ -7,8 +7,8 @@ namespace DemoApp.Testdb.Probing;
 /// Looks at the site's own database while its requests go another way: a PING on a fresh socket each time, and no connection kept. What
 /// is told of a cluster stays true, whichever route its page takes.
 /// </summary>
-internal sealed partial class TestdbLookout(
-    TestdbRoute own, TestdbAccess access, TestdbMonitor monitor, TestdbOptions options, TimeProvider time, ILogger<TestdbLookout> logger)
+internal sealed partial class OwnDatabaseProbe(
+    TestdbRoute own, TestdbAccess access, TestdbMonitor monitor, TestdbOptions options, TimeProvider time, ILogger<OwnDatabaseProbe> logger)
 {
     private readonly OutagePace outage = new(options.ProbeInterval, time);
 

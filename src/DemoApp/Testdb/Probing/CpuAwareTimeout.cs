@@ -4,7 +4,7 @@ namespace DemoApp.Testdb.Probing;
 /// A limit that passes only while this program runs. Where the machine is so busy that the program waits for a core itself, an answer is
 /// late through no fault of the database, and a limit by the clock would show an outage that nobody has made.
 /// </summary>
-internal sealed class Patience : IDisposable
+internal sealed class CpuAwareTimeout : IDisposable
 {
     private const int Ticks = 15;
     private readonly TimeSpan tick;
@@ -14,12 +14,12 @@ internal sealed class Patience : IDisposable
     private TimeSpan left;
     private long began;
 
-    public Patience(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    public CpuAwareTimeout(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         (left, tick, this.time) = (limit, limit / Ticks, time);
         over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         began = time.GetTimestamp();
-        timer = time.CreateTimer(static self => ((Patience)self!).Tick(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        timer = time.CreateTimer(static self => ((CpuAwareTimeout)self!).Tick(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         timer.Change(tick, Timeout.InfiniteTimeSpan);
     }
 

@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.Tests.Testdb.Probing;
 
 /// <summary>A database is not called silent because this program had no core to hear it.</summary>
-public sealed class PatienceTests
+public sealed class CpuAwareTimeoutTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMilliseconds(300);
 
@@ -15,7 +15,7 @@ public sealed class PatienceTests
     public void Limit_OfAProgramKeptWaiting_IsLongerByAsMuch(int everyMilliseconds, int expected)
     {
         var time = new FakeTimeProvider();
-        using var patience = new Patience(Limit, time, TestContext.Current.CancellationToken);
+        using var patience = new CpuAwareTimeout(Limit, time, TestContext.Current.CancellationToken);
         var passed = 0;
         while (!patience.Token.IsCancellationRequested)
         {
@@ -29,7 +29,7 @@ public sealed class PatienceTests
     public void Caller_WhoGivesUp_IsNotKept()
     {
         using var caller = new CancellationTokenSource();
-        using var patience = new Patience(Limit, new FakeTimeProvider(), caller.Token);
+        using var patience = new CpuAwareTimeout(Limit, new FakeTimeProvider(), caller.Token);
         caller.Cancel();
         Assert.True(patience.Token.IsCancellationRequested);
     }

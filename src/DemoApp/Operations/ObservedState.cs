@@ -6,7 +6,7 @@ using DemoApp.Testdb;
 namespace DemoApp.Operations;
 
 /// <summary>What is observed at one moment: all a plan, a guard or a step may judge by.</summary>
-internal sealed record OperationWorld(
+internal sealed record ObservedState(
     ImmutableArray<ClusterSnapshot> Clusters, ImmutableArray<TestdbHealth> Testdb, ImmutableArray<SiteRoute> Routes)
 {
     /// <summary>

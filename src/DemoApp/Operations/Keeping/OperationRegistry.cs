@@ -9,7 +9,7 @@ namespace DemoApp.Operations.Keeping;
 /// What is known of operations beside what is shown: where each began from, and whether this program runs it. What other replicas keep
 /// in the home cluster goes from here into the log.
 /// </summary>
-internal sealed class OperationBook(OperationLog log, ClusterWatchers clusters, TimeProvider time) : IHostedService
+internal sealed class OperationRegistry(OperationLog log, ClusterWatchers clusters, TimeProvider time) : IHostedService
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);

@@ -11,7 +11,7 @@ namespace DemoApp.Lab.Hosting.Apis;
 /// Does the work of one of a cluster's own programs while that program is away, which its lease in kube-system tells; it never takes
 /// the lease, so that the program can come back at any time.
 /// </summary>
-internal sealed partial class StandIn(IKubernetes client, string program, TimeProvider time, ILoggerFactory loggers)
+internal sealed partial class ControlPlaneFallback(IKubernetes client, string program, TimeProvider time, ILoggerFactory loggers)
 {
     private const string System = "kube-system";
     private const string Manager = "kube-controller-manager";
@@ -19,7 +19,7 @@ internal sealed partial class StandIn(IKubernetes client, string program, TimePr
     /// <summary>Every namespace gets one from a controller manager, whether that holds a lease or, being alone, needs none.</summary>
     private const string Trace = "kube-root-ca.crt";
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(5);
-    private readonly ILogger logger = loggers.CreateLogger<StandIn>();
+    private readonly ILogger logger = loggers.CreateLogger<ControlPlaneFallback>();
     private LeaseSighting? sighting;
 
     /// <summary>Runs until cancelled; the work is cancelled and begun again as the program comes and goes.</summary>

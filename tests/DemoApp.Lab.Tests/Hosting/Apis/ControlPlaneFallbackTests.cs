@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
-public sealed class StandInTests
+public sealed class ControlPlaneFallbackTests
 {
     /// <summary>An API server and a controller manager alone, as tests of operators run them: nobody else would place a pod.</summary>
     [Fact]
@@ -17,7 +17,7 @@ public sealed class StandInTests
         await cluster.Client.CoreV1.CreateNamespacedConfigMapAsync(new() { Metadata = new() { Name = "kube-root-ca.crt" } }, "kube-system", cancellationToken: ct);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var began = new TaskCompletionSource();
-        var standIn = new StandIn(cluster.Client, "kube-scheduler", TimeProvider.System, NullLoggerFactory.Instance).RunAsync(
+        var standIn = new ControlPlaneFallback(cluster.Client, "kube-scheduler", TimeProvider.System, NullLoggerFactory.Instance).RunAsync(
             _ =>
             {
                 began.SetResult();

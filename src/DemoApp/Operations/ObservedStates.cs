@@ -6,10 +6,10 @@ using DemoApp.Testdb.Probing;
 namespace DemoApp.Operations;
 
 /// <summary>The observed world, now and with every change, in the order the watches saw it.</summary>
-internal sealed class OperationWorlds(
+internal sealed class ObservedStates(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication, OperationOptions options)
 {
-    public OperationWorld Current => new(
+    public ObservedState Current => new(
         clusters.Current, testdb.Current, [.. sites.All.Select(
             site => new SiteRoute(site.Config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving))])
     {
@@ -25,17 +25,17 @@ internal sealed class OperationWorlds(
 
     internal sealed class Subscription : IDisposable
     {
-        private readonly Channel<OperationWorld> seen = Channel.CreateUnbounded<OperationWorld>(new() { SingleReader = true });
-        private readonly OperationWorlds worlds;
+        private readonly Channel<ObservedState> seen = Channel.CreateUnbounded<ObservedState>(new() { SingleReader = true });
+        private readonly ObservedStates worlds;
 
-        public Subscription(OperationWorlds worlds)
+        public Subscription(ObservedStates worlds)
         {
             this.worlds = worlds;
             worlds.Changed(OnCluster, OnTestdb, follow: true);
             seen.Writer.TryWrite(worlds.Current);
         }
 
-        public ChannelReader<OperationWorld> Seen => seen.Reader;
+        public ChannelReader<ObservedState> Seen => seen.Reader;
 
         public void Dispose() => worlds.Changed(OnCluster, OnTestdb, follow: false);
 
