@@ -83,6 +83,23 @@ clients() { # what the tests of other languages' clients need, from their lock f
   done
 }
 
+tools() { # what the tests need and the build does not, so both can go on at once
+  need chromium-headless-shell chromium-headless-shell
+  need firefox-esr firefox-esr
+  need redis-server redis-server
+  need redis-cli redis-tools
+  need kubectl
+  need prometheus prometheus
+  need haproxy haproxy
+  need nginx nginx
+  need shellcheck shellcheck
+  need celery celery
+  need ruby ruby
+  /usr/bin/python3 -c 'import redis' 2>/dev/null || need python3-redis python3-redis
+  ruby -e 'require "sidekiq"' 2>/dev/null || need ruby-sidekiq ruby-sidekiq
+  clients
+}
+
 run() { # project, filter (none: all)
   dotnet test "tests/$1" --configuration Release --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
     --logger "console;verbosity=minimal" --blame-hang-timeout "$longest" --blame-hang-dump-type none --results-directory "$results" \
@@ -132,23 +149,11 @@ area() { # name -> runs its tests and ends
 
 [ $# = 0 ] || area "$1"
 
-need chromium chromium
-need firefox-esr firefox-esr
-need redis-server redis-server
-need redis-cli redis-tools
 need node nodejs
-need kubectl
-need prometheus prometheus
-need haproxy haproxy
-need nginx nginx
-need shellcheck shellcheck
-need celery celery
-need ruby ruby
-/usr/bin/python3 -c 'import redis' 2>/dev/null || need python3-redis python3-redis
-ruby -e 'require "sidekiq"' 2>/dev/null || need ruby-sidekiq ruby-sidekiq
-clients
-
-build DemoApp.sln || { fail "the build failed"; finish; }
+tools &
+build DemoApp.sln || fail "the build failed"
+wait
+[ "$failed" = 0 ] || finish
 javascript
 checks
 # One after the other: beside the units the stories take no less time altogether, and on a slow machine their outages pass unseen.

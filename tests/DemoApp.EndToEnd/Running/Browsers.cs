@@ -7,7 +7,13 @@ namespace DemoApp.EndToEnd.Running;
 /// <summary>The Chromium of the machine, without a window.</summary>
 internal sealed class Browsers : IAsyncDisposable
 {
-    private static readonly string[] Known = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome", "/snap/bin/chromium"];
+    /// <summary>The headless shell first: it is the same engine, and builds no browser window around each page.</summary>
+    private static readonly string[] Known =
+    [
+        "/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome",
+        "/snap/bin/chromium",
+    ];
+
     private readonly ConcurrentQueue<string> complaints = [];
     private readonly IPlaywright playwright;
     private readonly IBrowser browser;
@@ -23,7 +29,7 @@ internal sealed class Browsers : IAsyncDisposable
         }
         Assertions.SetDefaultExpectTimeout((float)Until.Patience.TotalMilliseconds);
         var playwright = await Playwright.CreateAsync();
-        return new(playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = path, Args = ["--no-sandbox"] }));
+        return new(playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = path, Args = ["--no-sandbox", "--disable-gpu"] }));
     }
 
     public Task<IPage> OpenAsync(string address, int width = 1440, int height = 1000, ColorScheme colours = ColorScheme.Light) =>

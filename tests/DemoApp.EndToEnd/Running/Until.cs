@@ -8,12 +8,14 @@ internal static class Until
 {
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan LongestBetween = TimeSpan.FromMilliseconds(150);
 
     public static async Task<T> SeenAsync<T>(string what, Func<Task<T>> observe, Func<T, bool> holds, TimeSpan? patience = null)
     {
         var clock = Stopwatch.StartNew();
         while (true)
         {
+            var before = clock.Elapsed;
             var seen = await observe();
             if (holds(seen))
             {
@@ -23,7 +25,9 @@ internal static class Until
             {
                 Assert.Fail($"Not seen within {(patience ?? Patience).TotalSeconds:0} s: {what}. Last seen: {seen}");
             }
-            await Task.Delay(Between, TimeProvider.System, TestContext.Current.CancellationToken);
+            // A look by kubectl starts a process. One after another, they would take a whole core from the program they wait for.
+            var pause = TimeSpan.FromTicks(Math.Clamp((clock.Elapsed - before).Ticks, Between.Ticks, LongestBetween.Ticks));
+            await Task.Delay(pause, TimeProvider.System, TestContext.Current.CancellationToken);
         }
     }
 
