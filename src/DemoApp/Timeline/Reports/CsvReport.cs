@@ -3,27 +3,31 @@ using System.Text;
 
 namespace DemoApp.Timeline.Reports;
 
-/// <summary><see cref="ReportTable"/> for scripts, as RFC 4180 has it.</summary>
+/// <summary><see cref="ReportTable"/> as CSV.</summary>
 internal static class CsvReport
 {
-    public static string Of(Report report)
+    /// <param name="style">Null: for scripts.</param>
+    public static string Of(Report report, CsvStyle? style = null)
     {
-        var text = new StringBuilder().AppendJoin(',', ReportTable.Columns).Append("\r\n");
+        var (separator, point, mark) = style ?? CsvStyle.Script;
+        var text = new StringBuilder(mark ? "\ufeff" : "").AppendJoin(separator, ReportTable.Columns).Append("\r\n");
         foreach (var row in ReportTable.Rows(report))
         {
             text.AppendJoin(
-                ',', row.Section, row.At?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture), Number(row.Offset), Cell(row.Site),
+                separator, row.Section, row.At?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture), Number(row.Offset), Cell(row.Site),
                 Cell(row.Name), Cell(row.Text ?? Number(row.Number)), Cell(row.By)).Append("\r\n");
         }
         return text.ToString();
+
+        string? Number(double? number) => number?.ToString(CultureInfo.InvariantCulture).Replace('.', point);
+        string Cell(string? value) => Escaped(value, separator);
     }
 
-    private static string? Number(double? number) => number?.ToString(CultureInfo.InvariantCulture);
-
     /// <summary>A text that a spreadsheet would take for a formula gets a quote before it.</summary>
-    private static string Cell(string? text)
+    private static string Escaped(string? text, char separator)
     {
         var safe = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text ?? "";
-        return safe.AsSpan().IndexOfAny(",\"\r\n") < 0 ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        return safe.AsSpan().IndexOfAny([separator, '"', '\r', '\n']) < 0
+            ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 }

@@ -54,7 +54,7 @@ internal static class HtmlReport
         }
         var at = $"/api/v1/reports/{report.Id}?format=";
         text.Html($"<p class=\"report-links\"><a href=\"/replay/{report.Id}\">Replay</a> <a href=\"{at}md\">Markdown</a> ");
-        text.Html($"<a href=\"{at}json\">JSON</a> <a href=\"{at}csv-spreadsheet\">Spreadsheet</a></p>");
+        text.Html($"<a href=\"{at}json\">JSON</a> <a href=\"{at}xlsx\">Spreadsheet</a> <a href=\"{at}csv-spreadsheet\">CSV</a></p>");
     }
 
     private static void Figures(StringBuilder text, Report report)

@@ -54,16 +54,19 @@ internal static class ReportEndpoints
         {
             return TypedResults.Problem(none, statusCode: 404, title: id is null ? "No run yet" : "No such report");
         }
-        if (form is ReportForm.Csv or ReportForm.Spreadsheet)
+        if (form is ReportForm.Csv or ReportForm.Spreadsheet or ReportForm.Workbook)
         {
-            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.{(form == ReportForm.Csv ? "csv" : "xlsx")}\"";
+            var extension = form == ReportForm.Workbook ? "xlsx" : "csv";
+            http.Response.Headers.ContentDisposition = $"attachment; filename=\"report-{report.Id}.{extension}\"";
         }
         var mediaType = ReportFormat.MediaTypeOf(form);
         return form switch
         {
             ReportForm.Markdown => ReportAnswer.Text(MarkdownReport.Of(report), mediaType),
             ReportForm.Csv => ReportAnswer.Text(CsvReport.Of(report), mediaType),
-            ReportForm.Spreadsheet => ReportAnswer.Workbook(report, mediaType),
+            ReportForm.Spreadsheet => ReportAnswer.Text(
+                CsvReport.Of(report, CsvStyle.ForSpreadsheet(http.Request.GetTypedHeaders().AcceptLanguage)), mediaType),
+            ReportForm.Workbook => ReportAnswer.Workbook(report, mediaType),
             ReportForm.Html => ReportAnswer.Text(HtmlReport.Of(report, await shelf.ListAsync(http.RequestAborted)), mediaType),
             _ => ReportAnswer.Json(report, mediaType),
         };

@@ -10,8 +10,11 @@ internal enum ReportForm
     Html,
     Csv,
 
-    /// <summary>The table of the CSV as a workbook, for Excel and LibreOffice.</summary>
+    /// <summary>CSV that a spreadsheet opens right by a double click.</summary>
     Spreadsheet,
+
+    /// <summary>The same table as XLSX.</summary>
+    Workbook,
 }
 
 internal static class ReportFormat
@@ -20,15 +23,16 @@ internal static class ReportFormat
     [
         (ReportForm.Json, "application/json", ["json"]), (ReportForm.Markdown, "text/markdown", ["markdown", "md"]),
         (ReportForm.Html, "text/html", ["html"]), (ReportForm.Csv, "text/csv", ["csv"]),
-        (ReportForm.Spreadsheet, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ["xlsx", "csv-spreadsheet"]),
+        (ReportForm.Spreadsheet, "text/csv", ["csv-spreadsheet"]),
+        (ReportForm.Workbook, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ["xlsx"]),
     ];
 
     public static string Names => string.Join(", ", All.Select(one => one.Names[0]));
 
-    public static string MediaTypes => string.Join(", ", All.Select(one => one.MediaType));
+    public static string MediaTypes => string.Join(", ", All.Select(one => one.MediaType).Distinct());
 
     public static string MediaTypeOf(ReportForm form) =>
-        Array.Find(All, one => one.Form == form).MediaType + (form == ReportForm.Spreadsheet ? "" : "; charset=utf-8");
+        Array.Find(All, one => one.Form == form).MediaType + (form == ReportForm.Workbook ? "" : "; charset=utf-8");
 
     /// <returns>Null: there is no such form.</returns>
     public static ReportForm? Named(string name) =>

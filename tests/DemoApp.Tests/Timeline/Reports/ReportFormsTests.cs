@@ -60,8 +60,26 @@ public sealed class ReportFormsTests
     [Fact]
     public void Link_OfThePage_IsTheFormForSpreadsheets()
     {
-        Assert.Contains("?format=csv-spreadsheet\">Spreadsheet</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
+        Assert.Contains("?format=xlsx\">Spreadsheet</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
+        Assert.Contains("?format=csv-spreadsheet\">CSV</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
         Assert.Equal(ReportForm.Spreadsheet, ReportFormat.Named("csv-spreadsheet"));
+    }
+
+    [Theory]
+    [InlineData("en-GB,en;q=0.9,de;q=0.8", "run,2026-01-02T03:04:05.0000000Z,0,,began", "0.1,")]
+    [InlineData("en;q=0.5,de-DE", "run;2026-01-02T03:04:05.0000000Z;0;;began", "0,1;")]
+    [InlineData("de-CH", "run,2026", "0.1,")]
+    [InlineData("", "run,2026", "0.1,")]
+    public void Csv_ForASpreadsheet_IsAsItsRegionWritesTables(string languages, string row, string number)
+    {
+        var style = CsvStyle.ForSpreadsheet(StringWithQualityHeaderValue.ParseList([languages]).ToList());
+        var csv = CsvReport.Of(Samples.Report(events: Samples.Event("Serving → Down; =1+1", "=1+1") with { At = Samples.Began.AddSeconds(0.1) }), style);
+        // It begins with the mark by which Excel knows UTF-8, and is otherwise what scripts get.
+        Assert.Equal('\ufeff', csv[0]);
+        Assert.Contains(row, csv, StringComparison.Ordinal);
+        Assert.Contains(number, csv, StringComparison.Ordinal);
+        Assert.Contains("'=1+1\r\n", csv, StringComparison.Ordinal);
+        Assert.StartsWith("section,", CsvReport.Of(Samples.Report()), StringComparison.Ordinal);
     }
 
     [Fact]
