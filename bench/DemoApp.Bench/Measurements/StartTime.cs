@@ -49,13 +49,16 @@ internal sealed class StartTime : IMeasurement
         {
             yield return figure;
         }
-        foreach (var figure in await FirstPagesAsync(browser, "dotnet run, built before", [.. Run, "--"], 3.5, ct))
+        var run = await FirstPagesAsync(browser, "dotnet run, built before", [.. Run, "--"], 3.5, ct);
+        foreach (var figure in run)
         {
             yield return figure;
         }
-        yield return new($"dotnet run of an empty web program, built before, until it listens, median of {Times}", await EmptyAsync(ct), "s", null);
+        var empty = await EmptyAsync(ct);
+        yield return new($"dotnet run of an empty web program, built before, until it listens, median of {Times}", empty, "s", null);
+        yield return new("dotnet run: the later first page, minus the empty web program", run.Max(one => one.Value) - empty, "s", 0.7);
         using var published = await Published.MakeAsync(ct);
-        foreach (var figure in await FirstPagesAsync(browser, "published", [published.Program], 1, ct))
+        foreach (var figure in await FirstPagesAsync(browser, "published", [published.Program], 0.8, ct))
         {
             yield return figure;
         }

@@ -22,8 +22,8 @@ internal sealed class PageThroughput : IMeasurement
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(25);
     private static readonly int Rounds = Runs.Of(9, quick: 1);
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(5);
-    private static readonly (string Script, string Who, double LeastOfBare)[] Visitors =
-        [("first", "first visitor", 0.8), ("returning", "returning attendee, GET and POST", 0.6)];
+    private static readonly (string Script, string Who, double LeastOfBare, double MostP99)[] Visitors =
+        [("first", "first visitor", 0.8, 1.5), ("returning", "returning attendee, GET and POST", 0.7, 1.4)];
 
     public string Name => "page";
 
@@ -51,7 +51,7 @@ internal sealed class PageThroughput : IMeasurement
             await Task.WhenAll(Visitors.Select(visitor => Wrk.RunAsync(shop.Address, visitor.Script, Connections / 2, WarmUp, ct)));
         }
         yield return new("size of a returning attendee's page, with Redis / without", (double)sizes[ours] / sizes[bare], "", 1.05);
-        foreach (var (script, who, least) in Visitors)
+        foreach (var (script, who, least, mostP99) in Visitors)
         {
             var seen = all.ToDictionary(shop => shop, _ => new List<WrkResult>());
             for (var round = 0; round < Rounds; round++)
@@ -61,7 +61,7 @@ internal sealed class PageThroughput : IMeasurement
                     seen[shop].Add(await Wrk.RunAsync(shop.Address, script, Connections, Turn, ct));
                 }
             }
-            foreach (var figure in Figures(who, least, ours, bare, naive, express, seen))
+            foreach (var figure in Figures(who, least, mostP99, ours, bare, naive, express, seen))
             {
                 yield return figure;
             }
@@ -69,11 +69,12 @@ internal sealed class PageThroughput : IMeasurement
     }
 
     private static IEnumerable<Figure> Figures(
-        string who, double leastOfBare, Child ours, Child bare, Child naive, Child express, Dictionary<Child, List<WrkResult>> seen)
+        string who, double leastOfBare, double mostP99, Child ours, Child bare, Child naive, Child express,
+        Dictionary<Child, List<WrkResult>> seen)
     {
         yield return new(
             $"{who}: requests, with Redis / without", Rate(ours) / Rate(bare), "", leastOfBare) { IsLeast = true };
-        yield return new($"{who}: p99, with Redis / without", P99(ours) / P99(bare), "", 1.5);
+        yield return new($"{who}: p99, with Redis / without", P99(ours) / P99(bare), "", mostP99);
         yield return new($"{who}: requests, DemoApp / {naive.Name}", Rate(ours) / Rate(naive), "", 2.5) { IsLeast = true };
         yield return new($"{who}: requests, DemoApp / {express.Name}", Rate(ours) / Rate(express), "", 5) { IsLeast = true };
         foreach (var shop in seen.Keys)
