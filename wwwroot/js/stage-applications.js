@@ -17,7 +17,7 @@ export function fateOf({ connections, commandsPerSecond, outage, backAfterSecond
 }
 
 /**
- * { shown, total }: [{ key, name, state, words }], and how many others there are; nothing while only our own page is there.
+ * { shown, total }: [{ key, site, name, state, words }], and how many others there are; nothing while only our own page is there.
  * most: how many others there is room for.
  */
 export function tilesOf(all, now, most) {
@@ -28,7 +28,7 @@ export function tilesOf(all, now, most) {
   if (others.length === 0) return { shown: [], total: 0 };
   const own = met.find((one) => one.isOwn && one.site === others[0].site);
   const shown = [...others.slice(0, most), ...(own ? [{ ...own, label: "this shop" }] : [])]
-    .map((one) => ({ key: `${one.site} ${one.name}`, name: one.label ?? one.name, ...fateOf(one, now) }));
+    .map((one) => ({ key: `${one.site} ${one.name}`, site: one.site, name: one.label ?? one.name, ...fateOf(one, now) }));
   return { shown, total: others.length };
 }
 
@@ -37,8 +37,8 @@ const rank = ({ outage, backAfterSeconds }) => (!outage ? 0 : backAfterSeconds =
 
 /** Fills the strip; hidden while there is nobody to tell of. */
 export function createStageApplications(element) {
-  const list = el("ul.stage-fates"), count = el("span");
-  element.append(el("p", {}, el("span", {}, "Applications"), count), list);
+  const list = el("ul.stage-fates"), title = el("span"), site = el("span");
+  element.append(el("p", {}, title, site), list);
   let known = { all: [], at: 0 }, heardAt = 0;
 
   async function ask() {
@@ -53,7 +53,9 @@ export function createStageApplications(element) {
       setText(node.firstChild, shown[i].name);
       setText(node.lastChild, shown[i].words);
     });
-    setText(count, total > most ? `${most} of ${total}` : "");
+    setText(title, total > most ? `${most} of ${total} apps` : "Applications");
+    // The strip runs below all clusters: without a name, "no database" would seem to be about the one above it.
+    setText(site, new Set(shown.map((one) => one.site)).size === 1 ? shown[0].site : "");
     setTimeout(ask, EVERY_MS);
   }
 

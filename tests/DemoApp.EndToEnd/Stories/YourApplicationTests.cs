@@ -51,6 +51,7 @@ public sealed class YourApplicationTests
         await Browsers.KeepAsync(console, "applications-console");
         var stage = await browsers.OpenAsync(new Uri(program.Address, "/stage").ToString(), 1920, 1080);
         await Expect(stage.Locator("#applications li")).ToHaveCountAsync(3);
+        await Expect(stage.Locator("#applications > p")).ToContainTextAsync("demo-clustera");
         Assert.True(await stage.Locator("#applications li").First.EvaluateAsync<double>("e => parseFloat(getComputedStyle(e).fontSize)") >= 28);
         Assert.True(await stage.EvaluateAsync<bool>("() => document.documentElement.scrollHeight <= innerHeight"));
         await Browsers.KeepAsync(stage, "applications-stage");
