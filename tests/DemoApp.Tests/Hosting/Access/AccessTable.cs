@@ -83,9 +83,6 @@ internal static partial class AccessTable
         new("GET", "/api/v1/strategies/", Caller.Anonymous),
         new("POST", "/api/v1/strategies/{site}", Caller.Presenter, "/api/v1/strategies/none", "{}"),
         new("DELETE", "/api/v1/strategies/", Caller.Presenter),
-        // Files of wwwroot that came after the build; a published program has none.
-        new("GET", "/{path}", Caller.Anonymous, "/css/none.css"),
-        new("HEAD", "/{path}", Caller.Anonymous, "/css/none.css"),
         // Answered before the endpoints.
         new("GET", "/swagger/v1/swagger.json", Caller.Anonymous),
         new("GET", "/swagger/index.html", Caller.Anonymous),
