@@ -15,17 +15,18 @@ export function sendFormsInPlace({ onFailed }) {
     // Pressed twice it is meant twice; sent again by a fail page it is the same wish.
     fields.set("request", newRequestId());
     // One after the other: an answer says what the cart was then.
-    before = before.then(() => send(form.getAttribute("action"), fields, onFailed));
+    before = before.then(() => send(form, fields, onFailed));
   });
 }
 
-async function send(action, fields, onFailed) {
+async function send(form, fields, onFailed) {
+  const action = form.getAttribute("action");
   const answer = await askForPage(action, fields), page = answer.responseXML;
   if (!answer.getResponseHeader("X-DemoApp")) {
     say("Not sent: connection lost. Try again.", true);
     onFailed();
   } else if (answer.status === 200 && page) {
-    exchange(document, page, { isSent: true });
+    exchange(document, page, { sent: form });
     say(page.querySelector(".news")?.textContent ?? "");
   } else if (answer.status < 500 || answer.status === 503) {
     say(page?.querySelector(".sentence")?.textContent ?? "Not accepted.", true);

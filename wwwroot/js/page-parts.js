@@ -3,7 +3,7 @@
 const PARTS = ["notice", "served", "cart", "visits", "orders"];
 const BAR = "cart-bar";
 export const PATIENCE_MS = 10_000;
-let pressed = null;
+let pressed = null, formAnsweredAt = -Infinity;
 
 // Not every browser gives a pressed button the focus.
 document.addEventListener("pointerdown", (event) => { pressed = event.target; });
@@ -16,14 +16,22 @@ export function askForPage(path, fields = null) {
     request.open(fields === null ? "GET" : "POST", path);
     request.responseType = "document";
     request.timeout = PATIENCE_MS;
-    request.onloadend = () => done(request);
+    if (fields !== null) formAnsweredAt = Infinity;
+    request.onloadend = () => {
+      if (fields !== null) formAnsweredAt = performance.now();
+      done(request);
+    };
     request.send(fields);
   });
 }
 
-/** Puts the fresh parts in the place of the old ones, but for those somebody is at; those too after their own form was sent. */
-export function exchange(page, fresh, { isSent = false } = {}) {
-  const isKept = (part) => !isSent && isInUse(part);
+/** Whether a page asked for at that time raced with a form: it may show the cart before or after the change. */
+export const overlapsForm = (askedAt) => askedAt <= formAnsweredAt;
+
+/** Puts the fresh parts in the place of the old ones, but for those somebody is at; those too after a form was sent. */
+export function exchange(page, fresh, { sent = null } = {}) {
+  const isKept = (part) => sent === null && isInUse(part);
+  const typing = page.activeElement?.matches("input") && page.activeElement.form !== sent ? page.activeElement : null;
   for (const id of PARTS) {
     const old = page.getElementById(id), now = fresh.getElementById(id);
     if (!old || !now || old.isEqualNode(now) || isKept(old)) continue;
@@ -34,6 +42,14 @@ export function exchange(page, fresh, { isSent = false } = {}) {
   if (old && !now && !isKept(old)) old.remove();
   else if (now && !old) page.getElementById("main").after(page.importNode(now, true));
   else if (now && old && !isKept(old)) replace(old, page.importNode(now, true));
+  if (typing && !typing.isConnected) resume(page, typing);
+}
+
+/** On a slow network one is typing the next quantity by the time the last form is answered. */
+function resume(page, old) {
+  const now = Array.from(page.querySelectorAll("input")).find((field) => field.getAttribute("aria-label") === old.getAttribute("aria-label"));
+  if (now && old.value !== old.defaultValue) now.value = old.value;
+  now?.focus({ preventScroll: true });
 }
 
 /** The focus goes on from where it was: what it was on may be gone. */

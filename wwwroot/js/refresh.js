@@ -1,5 +1,5 @@
 // The shop refreshes itself at the rate the server names.
-import { askForPage, exchange, PATIENCE_MS } from "./page-parts.js";
+import { askForPage, exchange, overlapsForm, PATIENCE_MS } from "./page-parts.js";
 
 const ASK_RATE_MS = 20_000;    // while off: how soon a page hears that it is on
 let left = -Infinity;
@@ -60,7 +60,7 @@ async function refresh(onFailed) {
   if (!answer.getResponseHeader("X-DemoApp")) return onFailed();
   if (answer.status === 200 && answer.responseXML) {
     // One that was asked for before a form was sent may not know of it.
-    if (asked > left) exchange(document, answer.responseXML);
+    if (asked > left && !overlapsForm(asked)) exchange(document, answer.responseXML);
     return;
   }
   // Another page than the shop: the browser shows it whole. Who is only told to wait has a shop to look at.

@@ -79,6 +79,29 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     }
 
     [Fact]
+    public async Task Quantity_TypedWhileAnotherFormIsOnItsWay_IsKept()
+    {
+        var page = await lab.OpenAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Add Eventual Clock" }).ClickAsync();
+        var quantity = page.GetByLabel("Quantity of Eventual Clock");
+        await Expect(quantity).ToHaveValueAsync("1");
+        var typed = new TaskCompletionSource();
+        await page.RouteAsync("**/cart", async form =>
+        {
+            await typed.Task;
+            await form.ContinueAsync();
+        });
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Add Leader Lamp" }).ClickAsync();
+        await quantity.FillAsync("7");
+        typed.SetResult();
+
+        await Expect(page.Locator("#cart")).ToContainTextAsync("Leader Lamp");
+        Assert.Equal("7", await quantity.InputValueAsync());
+        await Expect(quantity).ToBeFocusedAsync();
+    }
+
+    [Fact]
     public async Task Form_OnItsWayWhileARefreshFails_Arrives()
     {
         var page = await lab.OpenAsync();
