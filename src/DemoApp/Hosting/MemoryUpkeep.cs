@@ -6,7 +6,7 @@ namespace DemoApp.Hosting;
 /// <summary>
 /// Gives back what the start needed and the rest of the day does not: once, and compacting, which stops the program for some hundredths of a
 /// second. Then, as long as all is quiet, a young collection now and then: the little that ticks would fill fresh memory for hours before one
-/// comes by itself.
+/// comes by itself. For the same reason, a full collection in the background when old garbage has piled up.
 /// </summary>
 internal sealed class MemoryUpkeep(TimeProvider time) : BackgroundService
 {
@@ -14,13 +14,14 @@ internal sealed class MemoryUpkeep(TimeProvider time) : BackgroundService
     public static readonly TimeSpan Settling = TimeSpan.FromSeconds(45);
     public static readonly TimeSpan Between = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan BetweenTrims = TimeSpan.FromMinutes(1);
+    private const long LeastGrowth = 1 << 20;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await Task.Delay(Settling, time, stoppingToken);
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         TrimNative();
-        var trimmed = time.GetTimestamp();
+        var (trimmed, collected) = (time.GetTimestamp(), OldBytes());
         using var timer = new PeriodicTimer(Between, time);
         for (var seen = GC.CollectionCount(0); await timer.WaitForNextTickAsync(stoppingToken); seen = GC.CollectionCount(0))
         {
@@ -32,8 +33,33 @@ internal sealed class MemoryUpkeep(TimeProvider time) : BackgroundService
             {
                 TrimNative();
                 trimmed = time.GetTimestamp();
+                collected = CollectIfGrown(collected);
             }
         }
+    }
+
+    /// <summary>
+    /// Under a light load the runtime lets the oldest generation grow for a quarter of an hour and more. Closed connections wait there,
+    /// with the native memory that their finalizers would free.
+    /// </summary>
+    /// <param name="least">The smallest size of the heap since the last such collection.</param>
+    /// <returns>The same, for the next call.</returns>
+    private static long CollectIfGrown(long least)
+    {
+        var now = OldBytes();
+        if (now - least < Math.Max(LeastGrowth, least / 32))
+        {
+            return Math.Min(least, now);
+        }
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);
+        return now;
+    }
+
+    /// <summary>What the last collection left.</summary>
+    private static long OldBytes()
+    {
+        var heap = GC.GetGCMemoryInfo();
+        return heap.HeapSizeBytes - heap.FragmentedBytes;
     }
 
     /// <summary>
