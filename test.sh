@@ -84,7 +84,8 @@ clients() { # what the tests of other languages' clients need, from their lock f
 }
 
 tools() { # what the tests need and the build does not, so both can go on at once
-  need chromium-headless-shell chromium-headless-shell
+  need chromium chromium
+  need chromium-headless-shell chromium-headless-shell >/dev/null # faster, but the tests fall back to chromium
   need firefox-esr firefox-esr
   need redis-server redis-server
   need redis-cli redis-tools
