@@ -83,7 +83,7 @@ internal static class ReportEndpoints
 
     private static string NoRun(RunBook runs) => runs.IsVerified
         ? "Everything is well. The report starts with the first break."
-        : "Waiting until every cluster is healthy. The report starts with the first break after that.";
+        : "Not every cluster is healthy yet. The report starts with the next break.";
 
     /// <returns>The report, or why there is none.</returns>
     private static async Task<(Report? Report, string None)> FindAsync(ReportShelf shelf, string id, CancellationToken cancellationToken)

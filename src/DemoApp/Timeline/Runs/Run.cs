@@ -21,7 +21,7 @@ internal sealed record Run(
 }
 
 /// <summary>Where the timeline is between outages.</summary>
-/// <param name="IsVerified">Everything was seen to be well for a moment; only then can a run begin.</param>
+/// <param name="IsVerified">Everything was seen to be well for a moment. Until then only a deliberate break begins a run.</param>
 /// <param name="WellSince">Since when all is well, while it is.</param>
 /// <param name="OverSince">Since when, besides, nothing is under way and the routes are as before, while it is so.</param>
 /// <param name="Failing">
@@ -32,6 +32,12 @@ internal sealed record RunState(
     ImmutableSortedDictionary<string, RunInput.Turned> Failing)
 {
     public static readonly RunState Start = new(false, null, null, "", null, ImmutableSortedDictionary<string, RunInput.Turned>.Empty);
+
+    /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
+    public DateTimeOffset? WatchingSince { get; init; }
+
+    /// <summary>The clusters that have been healthy at least once.</summary>
+    public ImmutableHashSet<string> SeenHealthy { get; init; } = [];
 }
 
 /// <summary>A run that is over.</summary>

@@ -20,7 +20,7 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     /// <summary>Handlers must be quick and must not throw.</summary>
     public event Action<RunPage, RunEnd>? Ended;
 
-    /// <summary>Everything was seen to be well since the start: a break would begin a run.</summary>
+    /// <summary>Everything was seen to be well since the start: any failure would begin a run.</summary>
     public bool IsVerified
     {
         get

@@ -4,8 +4,9 @@ using System.Globalization;
 namespace DemoApp.Timeline.Runs;
 
 /// <summary>
-/// When a run begins and ends, and what is noted in between. Pure: no clock, no hands. A run begins with the first break after everything
-/// was seen to be well, and ends when everything is well again, the routes lead where they led, and no operation is under way.
+/// When a run begins and ends, and what is noted in between. Pure: no clock, no side effects. A run begins with a deliberate break, or with
+/// any failure after everything was seen to be well: a cluster that is still starting is no outage. It ends when everything is well again,
+/// the routes lead where they led, and no operation is under way.
 /// </summary>
 internal static class RunMachine
 {
@@ -52,7 +53,7 @@ internal static class RunMachine
         {
             (end, state) = (new(before, well, "healthy; the next break started another run"), state with { Run = null });
         }
-        if (state is { IsVerified: true, Run: null })
+        if (state.Run is null && (state.IsVerified || started.At >= state.WatchingSince))
         {
             var cause = $"{started.Kind} of {string.Join(" and ", started.Clusters)}";
             state = Begin(state, started.At, started.Clusters.FirstOrDefault() ?? "", cause, started.By, started.LastEvent);
@@ -68,27 +69,30 @@ internal static class RunMachine
     {
         var world = looked.World;
         RunEnd? end = null;
-        if (world.FirstBroken is { } broken)
+        if ((state.IsVerified ? world.FirstBroken : PutIntoRecovery(state, world)) is { } broken)
         {
             if (state is { Run: { Hurt: true } before, WellSince: { } well } && world.At - well >= Apart)
             {
                 (end, state) = (new(before, well, "healthy; the next break started another run"), state with { Run = null });
             }
-            if (state is { IsVerified: true, Run: null })
+            if (state.Run is null)
             {
                 state = Begin(state, world.At, broken.Name, $"{broken.Name}: {broken.Why}", null, looked.LastEvent);
             }
         }
         var wellSince = world.IsWell ? state.WellSince ?? world.At : (DateTimeOffset?)null;
-        state = state with { WellSince = wellSince };
-        return state.Run is null ? (AtRest(state, world), end) : Running(Noted(state, world), world, end);
+        state = state with
+        {
+            WellSince = wellSince,
+            IsVerified = state.IsVerified || world.At - wellSince >= Hold,
+            WatchingSince = state.WatchingSince ?? world.At,
+            SeenHealthy = state.SeenHealthy.Union(world.Clusters.Where(one => one.Health == Health.Well).Select(one => one.Name)),
+        };
+        return state.Run is null ? (state with { Routes = world.Routes }, end) : Running(Noted(state, world), world, end);
     }
 
-    private static RunState AtRest(RunState state, WorldHealth world) => state with
-    {
-        IsVerified = state.IsVerified || (state.WellSince is { } since && world.At - since >= Hold),
-        Routes = world.Routes,
-    };
+    private static ClusterHealth? PutIntoRecovery(RunState state, WorldHealth world) =>
+        world.Clusters.FirstOrDefault(cluster => cluster.Why == ClusterHealth.RecoveryIsSet && state.SeenHealthy.Contains(cluster.Name));
 
     private static RunState Noted(RunState state, WorldHealth world) => state with
     {
