@@ -23,24 +23,29 @@ internal sealed class RedisServer : IDisposable
 
     public int Port { get; }
 
-    public void Start()
+    /// <summary>Returns when the server listens: a client that comes earlier is refused, and connects at some later time.</summary>
+    public static Process Launch(IEnumerable<string> settings)
     {
         try
         {
-            process = Process.Start(new ProcessStartInfo(
-                "redis-server",
-                ["--port", $"{Port}", "--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath()])
+            string[] arguments = ["--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath(), .. settings];
+            var server = Process.Start(new ProcessStartInfo("redis-server", arguments) { RedirectStandardOutput = true })!;
+            var log = "";
+            while (!log.Contains("ready to accept connections", StringComparison.OrdinalIgnoreCase))
             {
-                RedirectStandardOutput = true,
-            });
-            process!.OutputDataReceived += (_, _) => { };
-            process.BeginOutputReadLine();
+                log += (server.StandardOutput.ReadLine() ?? throw new InvalidOperationException($"redis-server ended:\n{log}")) + "\n";
+            }
+            _ = server.StandardOutput.BaseStream.CopyToAsync(Stream.Null);
+            return server;
         }
         catch (Win32Exception) when (Environment.GetEnvironmentVariable("CI") != "true")
         {
             Assert.Skip("redis-server is not installed (Debian: apt-get install redis-server)");
+            throw;
         }
     }
+
+    public void Start() => process = Launch(["--port", $"{Port}"]);
 
     public void Stop()
     {
@@ -53,7 +58,7 @@ internal sealed class RedisServer : IDisposable
         process = null;
     }
 
-    /// <summary>A client beside the application's own; commands wait until the server listens.</summary>
+    /// <summary>A client beside the application's own.</summary>
     public Task<ConnectionMultiplexer> ConnectAsync() =>
         ConnectionMultiplexer.ConnectAsync(new ConfigurationOptions { EndPoints = { { "127.0.0.1", Port } }, AbortOnConnectFail = false });
 

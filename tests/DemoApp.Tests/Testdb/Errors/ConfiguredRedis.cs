@@ -13,18 +13,8 @@ internal sealed class ConfiguredRedis : IDisposable
 
     public ConfiguredRedis(params string[] settings)
     {
-        // Where there is none the test skips, as it does there.
-        using (new RedisServer())
-        {
-            Port = FreePort();
-        }
-        process = Process.Start(new ProcessStartInfo(
-            "redis-server", ["--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath(), .. settings.Select(s => s.Replace("{port}", $"{Port}", StringComparison.Ordinal))])
-        {
-            RedirectStandardOutput = true,
-        })!;
-        process.OutputDataReceived += (_, _) => { };
-        process.BeginOutputReadLine();
+        Port = FreePort();
+        process = RedisServer.Launch(settings.Select(setting => setting.Replace("{port}", $"{Port}", StringComparison.Ordinal)));
     }
 
     public int Port { get; }
@@ -34,7 +24,6 @@ internal sealed class ConfiguredRedis : IDisposable
 
     public async Task<RedisResult> ExecuteAsync(string command, params object[] arguments)
     {
-        await Until.TrueAsync(Listens);
         await using var client = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{Port},allowAdmin=true,abortConnect=true,password={Password}");
         return await client.GetServers()[0].ExecuteAsync(command, arguments);
     }
@@ -51,19 +40,5 @@ internal sealed class ConfiguredRedis : IDisposable
         using var probe = new TcpListener(IPAddress.Loopback, 0);
         probe.Start();
         return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
-
-    private bool Listens()
-    {
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            socket.Connect(IPAddress.Loopback, Port);
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
     }
 }
