@@ -34,13 +34,14 @@ internal sealed class Followers(Uri program, HttpClient http)
             {
                 last = number % 2 == 0 ? await EventsAsync(last, stay.Token) : await HubAsync(last, stay.Token);
             }
+            catch (Exception e) when (stay.IsCancellationRequested && e is OperationCanceledException or WebSocketException or IOException)
+            {
+                // It left by itself. Cancelling aborts a WebSocket, so if a message arrives at that moment, the next receive throws.
+            }
             catch (Exception e) when (e is HttpRequestException or WebSocketException or IOException)
             {
                 Interlocked.Increment(ref turnedAway);
-            }
-            catch (OperationCanceledException) when (stay.IsCancellationRequested)
-            {
-                // Lost in the middle of a word.
+                await Console.Error.WriteLineAsync($"Follower {number} was rejected: {e}");
             }
             await Task.Delay(Pause, TimeProvider.System, until).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
