@@ -18,6 +18,7 @@ public sealed partial class StartAndStopTests
 
         Assert.Equal(2, program.TestdbPorts.Count);
         Assert.Contains(program.Kubeconfig, program.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("is not a setting", program.Output, StringComparison.Ordinal);
         Assert.Contains("KUBECONFIG=", program.Output, StringComparison.Ordinal);
         Assert.StartsWith(program.Address.ToString(), program.SignInLink, StringComparison.Ordinal);
         Assert.Contains($"{program.Address}sites/demo-clusterb", program.Output, StringComparison.Ordinal);

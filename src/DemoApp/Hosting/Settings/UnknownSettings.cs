@@ -10,7 +10,8 @@ internal static class UnknownSettings
     private static readonly string[] Framework =
     [
         "AllowedHosts", "ApplicationName", "CaptureStartupErrors", "ContentRoot", "DetailedErrors", "Environment", "HostBuilder", "Http_Ports",
-        "Https_Ports", "Kestrel", "Logging", "PreferHostingUrls", "ShutdownTimeoutSeconds", "SuppressStatusMessages", "WebRoot",
+        "Https_Ports", "Kestrel", "Logging", "PreferHostingUrls", "ReloadStaticAssetsAtRuntime", "ShutdownTimeoutSeconds",
+        "SuppressStatusMessages", "WebRoot",
     ];
 
     /// <returns>A sentence for each.</returns>
