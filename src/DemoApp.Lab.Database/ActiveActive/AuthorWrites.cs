@@ -163,7 +163,7 @@ internal static class AuthorWrites
         }
     }
 
-    private static void Write(this Author author, Part part, byte[] key, CellChange[] changes, ExpiryChange? expiry) =>
+    public static void Write(this Author author, Part part, byte[] key, CellChange[] changes, ExpiryChange? expiry) =>
         author.Write(new Effect
         {
             Dot = author.NextDot(),

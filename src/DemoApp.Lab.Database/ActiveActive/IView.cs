@@ -33,6 +33,11 @@ internal interface IView
     /// <param name="before">The value that it follows; empty for the first.</param>
     void ListInsert(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value, ReadOnlySpan<byte> before);
 
+    /// <summary>Each value goes to that end, one after another.</summary>
+    void ListPush(ReadOnlySpan<byte> key, ReadOnlySpan<Cell> values, bool atFront);
+
+    void ListPop(ReadOnlySpan<byte> key, int count, bool atFront);
+
     void ListSet(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value);
 
     void ListRemove(ReadOnlySpan<byte> key, int index, bool isLast);

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>One change of one key: what was seen before, which cells it touched, and what the view must be told after. Reused.</summary>
@@ -54,9 +56,7 @@ internal sealed class KeyEdit
         var wasEmpty = false;
         if (after == Part.List)
         {
-            wasEmpty = touched is [(Part.List, var name, var wasLive)]
-                ? ListView.Change(state, [(name, wasLive)], view)
-                : ListView.Change(state, TouchedOfList(), view);
+            wasEmpty = !ListEnds.TryShow(state, CollectionsMarshal.AsSpan(touched), view) && ListView.Change(state, TouchedOfList(), view);
         }
         else
         {
@@ -85,7 +85,7 @@ internal sealed class KeyEdit
 
         foreach (var (part, element, _) in touched)
         {
-            if (state.Find(part, element) is { } cell && CellValue.HasDoubles(cell))
+            if (part != Part.List && state.Find(part, element) is { } cell && CellValue.HasDoubles(cell))
             {
                 ViewWriter.ShowElement(state, part, element, view);
             }

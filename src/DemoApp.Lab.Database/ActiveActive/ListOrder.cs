@@ -30,18 +30,18 @@ internal sealed class ListOrder
         }
     }
 
-    /// <summary>The names of <paramref name="count"/> elements, from an index on.</summary>
-    public byte[][] Range(int index, int count)
+    /// <summary>So many elements, from an index on.</summary>
+    public Element[] Range(int index, int count)
     {
-        var names = new byte[count][];
+        var range = new Element[count];
         var (block, at) = Locate(index);
         for (var i = 0; i < count; i++)
         {
-            names[i] = blocks[block][at].Key;
+            range[i] = blocks[block][at];
             (block, at) = at + 1 < blocks[block].Count ? (block, at + 1) : (block + 1, 0);
         }
 
-        return names;
+        return range;
     }
 
     public Cell? Find(ReadOnlySpan<byte> name) => Search(name) is (var block, >= 0 and var at) ? blocks[block][at].Value : null;

@@ -49,6 +49,14 @@ internal sealed class NoView : IView
     {
     }
 
+    public void ListPush(ReadOnlySpan<byte> key, ReadOnlySpan<Cell> values, bool atFront)
+    {
+    }
+
+    public void ListPop(ReadOnlySpan<byte> key, int count, bool atFront)
+    {
+    }
+
     public void ListSet(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value)
     {
     }

@@ -63,9 +63,9 @@ internal sealed class AskingRule(Action<WriteOutcome, Author> derive) : WriteRul
     public Action<byte[][], Author>? Failed { get; init; }
 
     /// <inheritdoc cref="WriteRule.Corrects"/>
-    public Func<byte[][], Author, RespValue?>? Right { get; init; }
+    public Func<byte[][], RespValue, RespValue?>? Right { get; init; }
 
-    public override RespValue? Corrects(byte[][] command, Author author) => Right?.Invoke(command, author);
+    public override RespValue? Corrects(byte[][] command, RespValue reply, Author author) => Right?.Invoke(command, reply);
 
     public override void Fail(byte[][] command, Author author) => Failed?.Invoke(command, author);
 

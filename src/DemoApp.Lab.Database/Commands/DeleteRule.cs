@@ -10,7 +10,7 @@ namespace DemoApp.Lab.Database.Commands;
 /// </summary>
 internal sealed class DeleteRule : WriteRule
 {
-    public override RespValue? Corrects(byte[][] command, Author author)
+    public override RespValue? Corrects(byte[][] command, RespValue reply, Author author)
     {
         var now = author.Replica.Clock.Now;
         var keys = command.Length == 2 ? command.Skip(1) : command.Skip(1).Distinct(ByteKeys.Instance);

@@ -44,10 +44,8 @@ internal static class ListRules
 
     private static AskingRule PopSome(bool atFront) => new((done, author) => Pop(author, done.Key, done.Reply, atFront))
     {
-        // Garnet 2.2.8 forgets that a count of 1 asks for an array too.
-        Right = (command, author) => command is [_, _, [(byte)'1']] && author.Replica.Find(command[1])?.List is { Count: > 0 } list
-            ? new RespValue((byte)'*', null, [new RespValue((byte)'$', CellValue.Text(list.Find((atFront ? list.Order!.First : list.Order!.Last)!)!), null)])
-            : null,
+        // A count asks for an array. Garnet 2.2.8 gives none when it pops one element, or finds no list.
+        Right = (command, reply) => command.Length == 3 && reply.Kind == (byte)'$' ? new((byte)'*', null, reply.IsNull ? null : [reply]) : null,
     };
 
     private static void Pop(Author author, byte[] key, RespValue popped, bool atFront)

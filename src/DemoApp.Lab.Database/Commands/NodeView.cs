@@ -75,6 +75,26 @@ internal sealed class NodeView(IBufferWriter<byte> to) : IView
         ListSet(key, index - 1, before);
     }
 
+    public void ListPush(ReadOnlySpan<byte> key, ReadOnlySpan<Cell> values, bool atFront)
+    {
+        var command = new byte[2 + values.Length][];
+        (command[0], command[1]) = ((atFront ? "LPUSH"u8 : "RPUSH"u8).ToArray(), key.ToArray());
+        for (var i = 0; i < values.Length; i++)
+        {
+            command[2 + i] = CellValue.Text(values[i]);
+        }
+
+        Commands++;
+        RespWriter.WriteCommand(to, command);
+    }
+
+    public void ListPop(ReadOnlySpan<byte> key, int count, bool atFront)
+    {
+        Span<byte> digits = stackalloc byte[10];
+        Utf8Formatter.TryFormat(count, digits, out var length);
+        Write(atFront ? "LPOP"u8 : "RPOP"u8, key, digits[..length]);
+    }
+
     public void ListSet(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value)
     {
         Span<byte> digits = stackalloc byte[10];

@@ -51,7 +51,7 @@ internal abstract class WriteRule
     public virtual LargeCommand? Beside(byte[][] command, Author author) => null;
 
     /// <summary>The reply to give instead of the node's, by the state before the effects; null in general.</summary>
-    public virtual RespValue? Corrects(byte[][] command, Author author) => null;
+    public virtual RespValue? Corrects(byte[][] command, RespValue reply, Author author) => null;
 
     /// <summary>The node answered with an error: for what it did all the same.</summary>
     public virtual void Fail(byte[][] command, Author author)

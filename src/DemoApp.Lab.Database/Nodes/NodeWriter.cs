@@ -73,11 +73,13 @@ internal sealed class NodeWriter(GarnetSession session) : IBufferWriter<byte>
 
     private void Look(ReadOnlySpan<byte> replies)
     {
-        var at = replies is [(byte)'-', ..] ? 0 : replies.IndexOf("\r\n-"u8) + 2;
-        if (Error is null && (at > 1 || replies is [(byte)'-', ..]))
+        // Most replies need no reading. But a line that starts with a minus may also be a value that was popped.
+        if (replies is [(byte)'-', ..] || replies.IndexOf("\r\n-"u8) >= 0)
         {
-            var line = replies[at..];
-            Error = System.Text.Encoding.UTF8.GetString(line[..Math.Max(0, line.IndexOf((byte)'\r'))]);
+            for (var at = 0; Error is null && RespReader.TryRead(replies, ref at, out var reply);)
+            {
+                Error = Array.Find(reply.Items ?? [reply], one => one.IsError)?.Text;
+            }
         }
     }
 }

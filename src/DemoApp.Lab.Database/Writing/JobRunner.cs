@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.Commands;
 using DemoApp.Lab.Database.Nodes;
@@ -67,10 +68,7 @@ internal sealed class JobRunner
             }
             else
             {
-                foreach (var command in job.Commands)
-                {
-                    Prepare(job, command, log);
-                }
+                PreparePipeline(job, log);
             }
         }
 
@@ -83,6 +81,24 @@ internal sealed class JobRunner
         done.Derive(by, log);
         Limits.Settle();
         flushView();
+    }
+
+    private void PreparePipeline(WriteJob job, LogBuilder log)
+    {
+        for (var rest = CollectionsMarshal.AsSpan(job.Commands); !rest.IsEmpty;)
+        {
+            var count = Limits.HasRoom ? QueueCommands.CountMergeable(rest) : 1;
+            if (count > 1)
+            {
+                round.Add(new Step(job, QueueCommands.Merge(rest[..count]), [], [], null) { Merged = count });
+            }
+            else
+            {
+                Prepare(job, rest[0], log);
+            }
+
+            rest = rest[count..];
+        }
     }
 
     /// <summary>

@@ -9,5 +9,8 @@ internal readonly record struct Step(
     string? Refusal,
     bool IsTransaction = false)
 {
+    /// <summary>How many of the job's commands it stands for; see <see cref="QueueCommands"/>.</summary>
+    public int Merged { get; init; } = 1;
+
     public int Questions => Before.Count + After.Count;
 }

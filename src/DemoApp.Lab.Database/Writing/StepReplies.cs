@@ -60,6 +60,12 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
             return;
         }
 
+        if (step.Merged > 1)
+        {
+            Merged(step, replies.Next());
+            return;
+        }
+
         var before = Answers(step.Before.Count, ref replies);
         var reply = step.Command.Info.Rule?.ReadsReply == false ? replies.Skip(out var bytes) : replies.Next(out bytes);
         var after = Answers(step.After.Count, ref replies);
@@ -74,7 +80,7 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         }
         else
         {
-            if (rule.Corrects(step.Command.Args, author) is { } right)
+            if (rule.Corrects(step.Command.Args, reply, author) is { } right)
             {
                 RespWriter.WriteValue(step.Job.Replies, right, step.Job.Protocol);
             }
@@ -84,6 +90,15 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
             }
 
             Derive(rule, new WriteOutcome(step.Command.Args, reply, before, after));
+        }
+    }
+
+    private void Merged(Step step, RespValue reply)
+    {
+        QueueCommands.SplitReply(reply, step.Merged, step.Job.Replies, step.Job.Protocol);
+        if (!reply.IsError)
+        {
+            Derive(step.Command.Info.Rule!, new WriteOutcome(step.Command.Args, reply, [], []));
         }
     }
 

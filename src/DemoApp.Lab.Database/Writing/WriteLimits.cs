@@ -36,6 +36,9 @@ internal sealed class WriteLimits(Replica replica)
     /// <summary>The answer to every write while no disk takes any; else null.</summary>
     public string? Disk { get; set; }
 
+    /// <summary>Memory and disk have room for the requests that are expected.</summary>
+    public bool HasRoom => !isNear && Disk is null;
+
     /// <summary>True for a command that is refused while the memory is full.</summary>
     public static bool NeedsMemory(CommandInfo command) => command.Rule is not null && !Freeing.Contains(command.Name);
 
@@ -64,7 +67,7 @@ internal sealed class WriteLimits(Replica replica)
     /// <returns>The error line; null: the command may run.</returns>
     public string? Refuses(CommandInfo info, byte[][] command)
     {
-        if ((!isNear && !info.Grows && Disk is null) || info.Rule is not { OnlyReads: false } rule)
+        if ((HasRoom && !info.Grows) || info.Rule is not { OnlyReads: false } rule)
         {
             return null;
         }

@@ -46,7 +46,7 @@ public sealed class ListPlacesTests
         var names = ListPlaces.Between(null, null, 1_000_000, new Stamp(1, ReplicaId.Of("site.1")));
         Array.ForEach(names, name => Assert.True(order.TryAdd(name, new Cell())));
         Assert.Same(names[777_777], order[777_777]);
-        Assert.Equal(names[777_777..778_777], order.Range(777_777, 1000));
+        Assert.Equal(names[777_777..778_777], order.Range(777_777, 1000).Select(element => element.Key));
         Array.ForEach(names[..500_000], name => Assert.NotNull(order.Remove(name)));
         Assert.Equal((500_000, 0), (order.Count, order.RankOf(names[500_000])));
         Assert.Same(names[^1], order.Last);

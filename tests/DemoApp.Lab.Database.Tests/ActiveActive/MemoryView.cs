@@ -53,6 +53,22 @@ internal sealed class MemoryView(Func<long> now) : IView
     public void ListInsert(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value, ReadOnlySpan<byte> before) =>
         Typed(key, Part.List).List.Insert(index, Text(value));
 
+    public void ListPush(ReadOnlySpan<byte> key, ReadOnlySpan<Cell> values, bool atFront)
+    {
+        foreach (var value in values)
+        {
+            ListInsert(key, atFront ? 0 : CountOf(Text(key)), CellValue.Text(value), []);
+        }
+    }
+
+    public void ListPop(ReadOnlySpan<byte> key, int count, bool atFront)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            ListRemove(key, atFront ? 0 : CountOf(Text(key)) - 1, !atFront);
+        }
+    }
+
     public void ListSet(ReadOnlySpan<byte> key, int index, ReadOnlySpan<byte> value) => Typed(key, Part.List).List[index] = Text(value);
 
     public void ListRemove(ReadOnlySpan<byte> key, int index, bool isLast)

@@ -1,0 +1,71 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text;
+using DemoApp.Lab.Database.Commands;
+
+namespace DemoApp.Lab.Database.Writing;
+
+/// <summary>
+/// Merges pipelined pushes or pops of single elements, at one end of one list, into one command, and splits its reply again.
+/// The node, the log and every peer then do the work for the key once.
+/// </summary>
+internal static class QueueCommands
+{
+    /// <summary>Together these two keep a merged command within the usual size of a log record.</summary>
+    private const int MostCommands = 64;
+    private const int LongestValue = 1024;
+
+    /// <summary>How many commands, from the first on, can run as one.</summary>
+    public static int CountMergeable(ReadOnlySpan<WriteCommand> commands)
+    {
+        var (first, count) = (commands[0], 0);
+        while (count < Math.Min(commands.Length, MostCommands) && commands[count] is var next && IsOfOneElement(next)
+            && ReferenceEquals(next.Info, first.Info) && next.Args[1].AsSpan().SequenceEqual(first.Args[1]))
+        {
+            count++;
+        }
+
+        return Math.Max(1, count);
+    }
+
+    public static WriteCommand Merge(ReadOnlySpan<WriteCommand> commands)
+    {
+        var first = commands[0];
+        if (first.Args is [var pop, var key])
+        {
+            return first with { Args = [pop, key, Encoding.ASCII.GetBytes(commands.Length.ToString(CultureInfo.InvariantCulture))] };
+        }
+
+        var args = new byte[2 + commands.Length][];
+        (args[0], args[1]) = (first.Args[0], first.Args[1]);
+        for (var i = 0; i < commands.Length; i++)
+        {
+            args[2 + i] = commands[i].Args[2];
+        }
+
+        return first with { Args = args };
+    }
+
+    /// <summary>Writes what each of the merged commands would have answered.</summary>
+    public static void SplitReply(RespValue reply, int count, IBufferWriter<byte> to, int protocol)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            if (reply.Kind == (byte)':')
+            {
+                RespWriter.WriteHeader(to, reply.Kind, reply.Number() - count + 1 + i);
+            }
+            else
+            {
+                RespWriter.WriteValue(to, reply.IsError ? reply : Popped(reply, i), protocol);
+            }
+        }
+    }
+
+    /// <summary>Garnet 2.2.8 answers without an array when the list had only one element.</summary>
+    private static RespValue Popped(RespValue reply, int index) =>
+        index < reply.Items?.Length ? reply.Items[index] : new((byte)'$', index == 0 ? reply.Bytes : null, null);
+
+    private static bool IsOfOneElement(WriteCommand command) =>
+        command is { Info.Name: "LPUSH" or "RPUSH", Args: [_, _, { Length: <= LongestValue }] } or { Info.Name: "LPOP" or "RPOP", Args.Length: 2 };
+}
