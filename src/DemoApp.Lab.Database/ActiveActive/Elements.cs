@@ -23,12 +23,16 @@ internal sealed class Elements
     /// <summary>None may be added or removed while they are enumerated.</summary>
     public IEnumerable<KeyValuePair<byte[], Cell>> Cells => cells ?? Order!.All;
 
-    public IEnumerable<Cell> Values => Cells.Select(element => element.Value);
+    /// <summary>Cheaper than <see cref="Cells"/> for a long list. They may be copies, and must not be changed.</summary>
+    public IEnumerable<KeyValuePair<byte[], Cell>> ReadOnlyCells => cells ?? Order!.Read();
+
+    /// <inheritdoc cref="ReadOnlyCells"/>
+    public IEnumerable<Cell> Values => ReadOnlyCells.Select(element => element.Value);
 
     public int Count => cells?.Count ?? Order!.Count;
 
     /// <summary>Of a list; null for a part without an order.</summary>
-    public ListOrder? Order { get; }
+    public ListOrder? Order { get; private init; }
 
     /// <summary>How many elements are visible.</summary>
     public int Live { get; set; }
@@ -70,7 +74,12 @@ internal sealed class Elements
 
     public Elements Clone()
     {
-        var copy = new Elements(Order is not null) { Live = Live };
+        if (Order is not null)
+        {
+            return new(isList: true) { Order = Order.Clone(), Live = Live, Bytes = Bytes };
+        }
+
+        var copy = new Elements { Live = Live };
         foreach (var (element, cell) in Cells)
         {
             copy.Put(element, cell.Clone());

@@ -28,7 +28,7 @@ internal static class KeyWire
             {
                 wire.Byte((byte)part);
                 wire.Count(elements.Count);
-                foreach (var (element, cell) in elements.Cells)
+                foreach (var (element, cell) in elements.ReadOnlyCells)
                 {
                     wire.Bytes(element);
                     Write(wire, cell);

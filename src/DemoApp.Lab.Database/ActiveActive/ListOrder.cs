@@ -4,31 +4,35 @@ namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>
 /// A list's cells, sorted by their names as bytes and found by name or by index. They are kept in blocks, so that a change in the middle
-/// of a long list moves little. Queues work at the ends, which are found without a search.
+/// of a long list moves little. Queues work at the ends, which are found without a search. A cell that was found may be changed only until
+/// the next is added, which may pack its block.
 /// </summary>
 internal sealed class ListOrder
 {
     private const int BlockSize = 256;
 
     /// <summary>None is empty.</summary>
-    private readonly List<List<Element>> blocks = [];
+    private readonly List<ListBlock> blocks = [];
 
     public int Count { get; private set; }
 
-    public byte[]? First => Count == 0 ? null : blocks[0][0].Key;
+    public byte[]? First => Count == 0 ? null : blocks[0].First;
 
-    public byte[]? Last => Count == 0 ? null : blocks[^1][^1].Key;
+    public byte[]? Last => Count == 0 ? null : blocks[^1].Elements[^1].Key;
 
-    public IEnumerable<Element> All => blocks.SelectMany(block => block);
+    public IEnumerable<Element> All => blocks.SelectMany(block => block.Elements);
 
     public byte[] this[int index]
     {
         get
         {
             var (block, at) = Locate(index);
-            return blocks[block][at].Key;
+            return blocks[block].Elements[at].Key;
         }
     }
+
+    /// <inheritdoc cref="ListBlock.Read"/>
+    public IEnumerable<Element> Read() => blocks.SelectMany(block => block.Read());
 
     /// <summary>So many elements, from an index on.</summary>
     public Element[] Range(int index, int count)
@@ -37,14 +41,14 @@ internal sealed class ListOrder
         var (block, at) = Locate(index);
         for (var i = 0; i < count; i++)
         {
-            range[i] = blocks[block][at];
+            range[i] = blocks[block].Elements[at];
             (block, at) = at + 1 < blocks[block].Count ? (block, at + 1) : (block + 1, 0);
         }
 
         return range;
     }
 
-    public Cell? Find(ReadOnlySpan<byte> name) => Search(name) is (var block, >= 0 and var at) ? blocks[block][at].Value : null;
+    public Cell? Find(ReadOnlySpan<byte> name) => Search(name) is (var block, >= 0 and var at) ? blocks[block].Elements[at].Value : null;
 
     /// <summary>True when there are elements both before and after the name.</summary>
     public bool Surrounds(ReadOnlySpan<byte> name) => Count > 1 && name.SequenceCompareTo(First) > 0 && name.SequenceCompareTo(Last) < 0;
@@ -58,7 +62,7 @@ internal sealed class ListOrder
         }
 
         (block, var at) = MakeRoom(block, ~found);
-        blocks[block].Insert(at, new(name, cell));
+        blocks[block].Elements.Insert(at, new(name, cell));
         Count++;
         return true;
     }
@@ -71,8 +75,8 @@ internal sealed class ListOrder
             return null;
         }
 
-        var cell = blocks[block][at].Value;
-        blocks[block].RemoveAt(at);
+        var cell = blocks[block].Elements[at].Value;
+        blocks[block].Elements.RemoveAt(at);
         Count--;
         if (blocks[block].Count == 0)
         {
@@ -88,6 +92,13 @@ internal sealed class ListOrder
         var (block, found) = Search(name);
         var before = block < blocks.Count / 2 ? CountIn(0, block) : Count - CountIn(block, blocks.Count);
         return before + (found < 0 ? ~found : found);
+    }
+
+    public ListOrder Clone()
+    {
+        var copy = new ListOrder { Count = Count };
+        copy.blocks.AddRange(blocks.Select(block => block.Clone()));
+        return copy;
     }
 
     private int CountIn(int fromBlock, int untilBlock)
@@ -107,10 +118,10 @@ internal sealed class ListOrder
         const int Half = BlockSize / 2;
         if (Count == 0)
         {
-            blocks.Add([]);
+            blocks.Add(new([]));
         }
 
-        var elements = blocks[block];
+        var elements = blocks[block].Elements;
         if (elements.Count < BlockSize)
         {
             return (block, at);
@@ -120,11 +131,17 @@ internal sealed class ListOrder
         {
             // A queue that grows leaves full blocks behind.
             var end = at == 0 ? block : block + 1;
-            blocks.Insert(end, new(BlockSize));
+            blocks.Insert(end, new(new List<Element>(BlockSize)));
+            if (blocks.Count > 3)
+            {
+                // Not the nearest: the next pops may need that one again.
+                blocks[end == 0 ? 2 : ^3].Pack();
+            }
+
             return (end, 0);
         }
 
-        blocks.Insert(block + 1, elements[Half..]);
+        blocks.Insert(block + 1, new(elements[Half..]));
         elements.RemoveRange(Half, Half);
         return at <= Half ? (block, at) : (block + 1, at - Half);
     }
@@ -161,9 +178,9 @@ internal sealed class ListOrder
             return (blocks.Count - 1, order == 0 ? blocks[^1].Count - 1 : ~blocks[^1].Count);
         }
 
-        var block = LastUpTo(name, blocks, static elements => elements[0].Key);
-        var at = LastUpTo(name, blocks[block], static element => element.Key);
-        return (block, name.SequenceEqual(blocks[block][at].Key) ? at : ~(at + 1));
+        var block = LastUpTo(name, blocks, static one => one.First);
+        var at = LastUpTo(name, blocks[block].Elements, static element => element.Key);
+        return (block, name.SequenceEqual(blocks[block].Elements[at].Key) ? at : ~(at + 1));
     }
 
     /// <summary>The index of the last item whose name is not after the given one. The first item's is not.</summary>

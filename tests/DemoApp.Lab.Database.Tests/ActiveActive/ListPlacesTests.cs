@@ -39,6 +39,33 @@ public sealed class ListPlacesTests
         }
     }, iter: 100);
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void LongQueue_ThatIsPacked_KeepsEveryEntry_AndItsCloneIsIndependent(bool atFront)
+    {
+        var (order, site) = (new ListOrder(), ReplicaId.Of("site.1"));
+        var names = ListPlaces.Between(null, null, 3000, new Stamp(1, site));
+        var indexes = Enumerable.Range(0, names.Length).ToArray();
+        foreach (var i in atFront ? indexes.Reverse() : indexes)
+        {
+            var cell = new Cell();
+            order.TryAdd(names[i], cell);
+            cell.Add(new Entry(new Dot(site, i + 1), 2, Content.Of(names[i])));
+            if (i == 1000)
+            {
+                cell.Add(new Entry(new Dot(ReplicaId.Of("other.1"), 1), 1, Content.Of([1])));
+            }
+        }
+
+        var clone = order.Clone();
+        Assert.All(indexes, i => Assert.True(order.Find(names[i])!.Remove(new Dot(site, i + 1))));
+
+        Assert.Equal([names[1000]], order.All.Where(element => element.Value.IsLive).Select(element => element.Key));
+        Assert.Equal(names, clone.All.Select(element => element.Key));
+        Assert.Equal(names, clone.All.Select(element => CellValue.Text(element.Value)));
+    }
+
     [Fact]
     public void Order_OfAQueueOfAMillion_FindsEveryPlace()
     {
