@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { actNext, federateNext, story } from "../../wwwroot/js/acts.js";
+import { markOf } from "../../wwwroot/js/results.js";
 
 const cluster = (name, change = {}) => ({
   name, connected: true, state: "Serving", rec: { name, state: "Running", clusterRecovery: false },
@@ -45,4 +46,10 @@ test("all serving but not as at the start asks for a reset", () => {
 
 test("with no cluster healthy nothing can be broken", () => {
   assert.match(story(feed(broken("a"))).find((act) => act.id === "break").reason, /No healthy cluster/);
+});
+
+test("watch and repair are still to come at first, and done after a repair", () => {
+  const marks = (operations) => story(feed(cluster("a"), cluster("b")), "healthy").map((act) => markOf(act, operations));
+  assert.deepEqual(marks([]), ["now", "", "not yet", "", "not yet", ""]);
+  assert.deepEqual(marks([{ id: "1", kind: "repair", status: "succeeded", clusters: ["a"] }]), ["now", "", "done", "", "done", ""]);
 });

@@ -2,7 +2,7 @@
 import { el, keyed, setSentence, setText } from "./dom.js";
 import { KINDS, actNext, story } from "./acts.js";
 import { followActs } from "./act-now.js";
-import { latestOf } from "./results.js";
+import { markOf } from "./results.js";
 import { createActPanel } from "./act-panel.js";
 import { clickerWord, followStory, isTold } from "./story.js";
 import { createStoryBar } from "./story-bar.js";
@@ -59,8 +59,7 @@ export function createStory({ onSignedOut, beside, now: time }) {
       const act = acts[i];
       setText(node.children[0], act.id === ALL ? "▶" : String(i + 1));
       setText(node.children[1], act.title);
-      const done = latestOf(KINDS[act.id], feed.operations)?.status === "succeeded";
-      setText(node.children[2], act.now ? "now" : act.id === ALL ? (isTold(told) ? "on" : "") : act.reason === null || act.id === "healthy" ? "" : done ? "done" : "not yet");
+      setText(node.children[2], act.id === ALL && isTold(told) ? "on" : markOf(act, feed.operations));
       node.toggleAttribute("data-now", act.now);
       node.toggleAttribute("data-closed", act.reason !== null);
       node.setAttribute("aria-selected", String(act.id === open));

@@ -61,7 +61,7 @@ const REASONS = {
     return ill.length === 0 ? null : `${names(ill)} ${ill.length === 1 ? "is" : "are"} not serving. Repair or reset first.`;
   },
   break: (clusters) => (clusters.some(serves) ? null : "No healthy cluster is left to break."),
-  watch: (clusters) => (clusters.every(serves) ? "Nothing is broken yet." : null),
+  watch: (clusters) => (clusters.every(serves) ? "Nothing is broken at the moment." : null),
   federate: (clusters) => (clusters.every((cluster) => cluster.connected) ? null : `The API server of ${names(clusters.filter((cluster) => !cluster.connected))} cannot be reached.`),
   repair: (clusters) => {
     if (clusters.some(needsRepair)) return null;

@@ -1,4 +1,5 @@
 // What became of an operation, said where it was started, and how long that holds. Pure.
+import { KINDS } from "./acts.js";
 import { duration, listOf } from "./format.js";
 
 /** What it is called before and while it is done. */
@@ -44,6 +45,13 @@ export function stands(operation, operations) {
 export function latestOf(kinds, operations) {
   const newest = operations.find((operation) => kinds.includes(operation.kind) && !operation.undoes);
   return newest && stands(newest, operations) ? newest : null;
+}
+
+/** The word on an act's tab. Watch starts no operation: it is done when the outage has been repaired. */
+export function markOf(act, operations) {
+  if (act.now) return "now";
+  if (act.reason === null || act.id === "healthy") return "";
+  return latestOf(KINDS[act.id === "watch" ? "repair" : act.id], operations)?.status === "succeeded" ? "done" : "not yet";
 }
 
 function meet(one, other) {
