@@ -72,7 +72,7 @@ internal static class RespWriter
         {
             to.Write(protocol == 3 ? "_\r\n"u8 : value.Kind == (byte)'*' ? "*-1\r\n"u8 : "$-1\r\n"u8);
         }
-        else if (value.Kind == (byte)'$')
+        else if (value.Kind == (byte)'$' || (value.Kind == (byte)',' && protocol != 3))
         {
             WriteBulk(to, value.Bytes);
         }

@@ -10,9 +10,10 @@ namespace DemoApp.Lab.Database.ActiveActive;
 internal sealed class Author(Replica replica, IView view)
 {
     private readonly List<Effect> written = [];
-    private readonly List<byte[]> toShow = [];
 
     public Replica Replica => replica;
+
+    public ViewCorrections Corrections { get; } = new();
 
     /// <summary>True while the writes are not executed on the view before, so that it must be told all of them.</summary>
     public bool IsViewBehind { get; set; }
@@ -20,34 +21,23 @@ internal sealed class Author(Replica replica, IView view)
     /// <summary>The effects written since the last call, in order.</summary>
     public Effect[] Take()
     {
+        Show();
         Effect[] taken = [.. Written()];
         Forget();
         return taken;
     }
 
-    /// <summary>The effects written and not yet forgotten, in order; all is shown. Good until the next is written.</summary>
-    public ReadOnlySpan<Effect> Written()
-    {
-        Show();
-        return CollectionsMarshal.AsSpan(written);
-    }
+    /// <summary>The effects written and not yet forgotten, in order. Good until the next is written.</summary>
+    public ReadOnlySpan<Effect> Written() => CollectionsMarshal.AsSpan(written);
 
-    /// <summary>Shows the keys that the view was to show again.</summary>
-    public void Show()
-    {
-        foreach (var key in toShow)
-        {
-            replica.Show(key, view);
-        }
-
-        toShow.Clear();
-    }
+    /// <inheritdoc cref="ViewCorrections.Apply"/>
+    public void Show() => Corrections.Apply(replica, view);
 
     /// <summary>The effects were taken.</summary>
     public void Forget() => written.Clear();
 
     /// <summary>Has the view show the key again as a whole: for what the node does otherwise than it should.</summary>
-    public void ShowAgain(byte[] key) => toShow.Add(key);
+    public void ShowAgain(byte[] key) => Corrections.Add(key);
 
     /// <summary>
     /// The key's state as a write finds it. Whatever is left of a key that cannot be seen is removed first, by an effect of its own:
@@ -64,7 +54,7 @@ internal sealed class Author(Replica replica, IView view)
         if (state.LiveParts > 0)
         {
             // Its time is over here, but the node may have executed the command in the very millisecond before.
-            toShow.Add(key);
+            Corrections.Add(key);
         }
 
         if (state.Expiry.Length > 0 || state.LiveParts > 0)
@@ -92,7 +82,7 @@ internal sealed class Author(Replica replica, IView view)
 
     internal void Write(Effect effect)
     {
-        replica.ApplyOwn(effect, view, IsViewBehind);
+        replica.ApplyOwn(effect, view, IsViewBehind ? null : Corrections);
         written.Add(effect);
     }
 }

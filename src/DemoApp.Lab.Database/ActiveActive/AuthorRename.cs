@@ -9,6 +9,7 @@ internal static class AuthorRename
         {
             author.Copy(from, to);
             author.End(state);
+            author.Corrections.Follow(from, to);
         }
     }
 

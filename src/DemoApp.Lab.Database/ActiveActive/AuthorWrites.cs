@@ -14,6 +14,12 @@ internal static class AuthorWrites
         if (state is { } other && !other.IsTextOnly && (other.Hash ?? other.Set ?? other.SortedSet ?? other.List ?? (object?)other.HyperLogLog) is not null)
         {
             author.Replace(Part.Text, key, [new CellWrite(NoElement, value)], expiry);
+            if (expiry.Keeps && other.Expiry.Length > 0)
+            {
+                // Garnet 2.2.8 drops the expiry along with a value of another type.
+                author.ShowAgain(key);
+            }
+
             return;
         }
 

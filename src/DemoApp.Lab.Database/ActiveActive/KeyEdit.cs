@@ -72,14 +72,13 @@ internal sealed class KeyEdit
     }
 
     /// <summary>
-    /// For a change that was executed on the view before: tells it only where the state shows something else than the command left there.
+    /// For a change that was executed on the view before: notes where the state shows something else than the command left there.
     /// </summary>
-    public void FinishOwn(IView view)
+    public void FinishOwn(ViewCorrections corrections)
     {
         if (partsBefore > 1 || state.LiveParts > 1)
         {
-            view.Delete(state.Key);
-            ViewWriter.Show(state, Visible.PartOf(state, now), view);
+            corrections.Add(state.Key);
             return;
         }
 
@@ -87,7 +86,7 @@ internal sealed class KeyEdit
         {
             if (part != Part.List && state.Find(part, element) is { } cell && CellValue.HasDoubles(cell))
             {
-                ViewWriter.ShowElement(state, part, element, view);
+                corrections.Add(state.Key, part, element);
             }
         }
     }

@@ -148,19 +148,19 @@ internal sealed class Replica
     /// <inheritdoc cref="KeyTable.Prefetch"/>
     internal long Prefetch(ReadOnlySpan<byte[]> keys, int next) => store.Keys.Prefetch(keys, next);
 
-    /// <summary>Applies an effect of this replica's own, which in general the view has executed already.</summary>
-    internal void ApplyOwn(Effect effect, IView view, bool isViewBehind)
+    /// <summary>Applies an effect of this replica's own. With corrections, the view has executed it already; without, it is told.</summary>
+    internal void ApplyOwn(Effect effect, IView view, ViewCorrections? corrections)
     {
         store.Context.Add(effect.Dot);
         edit.Begin(store.GetOrAdd(effect.Key), Clock.Now);
         application.Apply(effect, edit);
-        if (isViewBehind)
+        if (corrections is null)
         {
             edit.Finish(view);
         }
         else
         {
-            edit.FinishOwn(view);
+            edit.FinishOwn(corrections);
         }
     }
 }

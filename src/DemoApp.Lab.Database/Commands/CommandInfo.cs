@@ -16,6 +16,9 @@ internal sealed record CommandInfo(string Name, CommandKind Kind, WriteRule? Rul
     /// <summary>Garnet 2.2.8 answers "$-1" for what is not there also in RESP3, where redis-py reads on and loses its place.</summary>
     public bool HasOldNulls { get; } = Name is "MGET";
 
+    /// <summary>In RESP3, Garnet 2.2.8 ends the session when it pops an infinite score. The rule gives the reply its form.</summary>
+    public bool RunsInResp2 { get; } = Name is "ZMPOP";
+
     /// <inheritdoc cref="WriteRule.Grows"/>
     public bool Grows { get; } = Rule?.Grows == true;
 

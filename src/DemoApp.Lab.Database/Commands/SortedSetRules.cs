@@ -18,11 +18,22 @@ internal static class SortedSetRules
             {
                 Pop(key, popped, author);
             }
-        })),
+        })
+        {
+            Right = (_, reply) => OfZmpop(reply),
+        }),
         ("ZREMRANGEBYRANK", Range("ZRANGE")),
         ("ZREMRANGEBYSCORE", Range("ZRANGEBYSCORE")),
         ("ZREMRANGEBYLEX", Range("ZRANGEBYLEX")),
     ];
+
+    /// <summary>With its scores as doubles. For no member Garnet 2.2.8 answers a null string, where Redis has a null array.</summary>
+    private static RespValue OfZmpop(RespValue reply)
+    {
+        return new((byte)'*', null, reply.Items is [var key, { Items: { } pairs } all] ? [key, all with { Items = [.. pairs.Select(Scored)] }] : null);
+
+        static RespValue Scored(RespValue pair) => pair with { Items = [pair.Items![0], pair.Items[1] with { Kind = (byte)',' }] };
+    }
 
     /// <summary>What the range holds before is what is removed.</summary>
     private static AskingRule Range(string question) => new((done, author) =>

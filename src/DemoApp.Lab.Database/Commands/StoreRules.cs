@@ -18,11 +18,13 @@ internal static class StoreRules
 
     private static AskingRule Store(Func<byte[][], byte[]?> target, Func<byte[][], Replica, long>? added = null) => new((done, author) =>
     {
-        if (done.After is not [{ Items: { } items }] || target(done.Command) is not { } key)
+        if (done.After is not [{ Items: { } scored }] || target(done.Command) is not { } key)
         {
             return;
         }
 
+        // Members and scores by turns; RESP3 has them in pairs.
+        var items = scored.SelectMany(item => item.Items ?? [item]).ToArray();
         var writes = new CellWrite[items.Length / 2];
         for (var i = 0; i < writes.Length; i++)
         {

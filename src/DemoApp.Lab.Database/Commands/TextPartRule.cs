@@ -6,7 +6,8 @@ namespace DemoApp.Lab.Database.Commands;
 
 /// <summary>
 /// APPEND, SETRANGE and SETBIT. A long text is changed in the state and the node told the result: to ask the node for all of it afterwards
-/// would take several copies more. So is SETRANGE with nothing to write, for which Garnet 2.2.8 makes the key, or fills it up to the offset.
+/// would take several copies more. So is every SETRANGE and SETBIT. At SETRANGE, Garnet 2.2.8 leaves bytes of an earlier value in the gap
+/// before the offset, and makes a key even with nothing to write. At a SETBIT that lengthens the text, it forgets the expiry.
 /// </summary>
 /// <param name="derive">For short texts: the effects, by the text that the node has after it.</param>
 internal sealed class TextPartRule(Action<WriteOutcome, Author> derive) : WriteRule
@@ -26,7 +27,7 @@ internal sealed class TextPartRule(Action<WriteOutcome, Author> derive) : WriteR
         LengthNow(command, replica) is var now && LengthOf(command, now) is { } length and <= Longest ? length - now : 0;
 
     public override bool Waits(byte[][] command, Replica replica) =>
-        command is [_, _, _, []] || ValueSink.IsLarge(LengthOf(command, LengthNow(command, replica)) ?? 0);
+        !command[0].Is("APPEND") || ValueSink.IsLarge(LengthOf(command, LengthNow(command, replica)) ?? 0);
 
     public override RespValue? Answer(byte[][] command, Author author)
     {

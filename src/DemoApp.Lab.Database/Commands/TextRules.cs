@@ -42,7 +42,7 @@ internal static class TextRules
         ("APPEND", new TextPartRule(DeriveWhole)),
         ("SETRANGE", new TextPartRule(DeriveWhole)),
         ("SETBIT", new TextPartRule(DeriveWhole)),
-        ("BITFIELD", new AskingRule(DeriveWhole)
+        ("BITFIELD", new AskingRule(DeriveBitField)
         {
             AsksAfter = command => command.Length > 1 ? Args.Ask("GET", command[1]) : null,
             Added = (command, replica) => BitFieldWords.LengthOf(command) - (replica.Find(command[1])?.Text?.Bytes ?? 0),
@@ -92,6 +92,17 @@ internal static class TextRules
         else if (author.Replica.Find(done.Key) is not { Text: { IsLive: true } cell } || !CellValue.Text(cell).AsSpan().SequenceEqual(text))
         {
             author.SetText(done.Key, text, ExpiryWrite.Keep);
+        }
+    }
+
+    private static void DeriveBitField(WriteOutcome done, Author author)
+    {
+        DeriveWhole(done, author);
+
+        // Garnet 2.2.8 forgets the expiry of a text that it lengthens.
+        if (author.Replica.Find(done.Key) is { ExpireAt: not ExpiryChange.Never })
+        {
+            author.ShowAgain(done.Key);
         }
     }
 

@@ -108,7 +108,7 @@ internal sealed class JobRunner
     private void Transact(WriteJob job, LogBuilder log)
     {
         if (job.Commands.Exists(command =>
-            command.Info.Kind is CommandKind.Script || command.Info.Rule?.Waits(command.Args, author.Replica) == true))
+            command.Info is { Kind: CommandKind.Script } or { RunsInResp2: true } || command.Info.Rule?.Waits(command.Args, author.Replica) == true))
         {
             RunPrepared(log);
             RespWriter.WriteArrayHeader(job.Replies, job.Commands.Count);
@@ -159,7 +159,17 @@ internal sealed class JobRunner
             return;
         }
 
-        round.Add(new Step(job, command, rule?.Before(command.Args) ?? [], rule?.After(command.Args) ?? [], null));
+        var step = new Step(job, command, rule?.Before(command.Args) ?? [], rule?.After(command.Args) ?? [], null);
+        if (command.Info.RunsInResp2)
+        {
+            RunPrepared(log);
+            round.Add(step);
+            round.Execute(session2);
+            Derive(round, session2, log);
+            return;
+        }
+
+        round.Add(step);
     }
 
     /// <summary>Executes the command on the state, if it can be.</summary>

@@ -78,6 +78,7 @@ internal sealed class Round(Author author, ILogger logger)
             }
 
             Take(log, now);
+            author.Show();
         }
         finally
         {
@@ -92,8 +93,6 @@ internal sealed class Round(Author author, ILogger logger)
     {
         if (IsOneTransaction)
         {
-            // The next command may look at what the node did otherwise.
-            author.Show();
             return;
         }
 

@@ -97,13 +97,15 @@ internal sealed class NodeSite : IAsyncDisposable
     }
 
     /// <summary>Every key as the node tells it, in order.</summary>
-    public async Task<string> DumpAsync(CancellationToken ct)
+    public Task<string> DumpAsync(CancellationToken ct) => DumpAsync(async question => await node.AskAsync(ct, question));
+
+    public static async Task<string> DumpAsync(Func<byte[][], Task<RespValue>> ask)
     {
         var lines = new List<string>();
         foreach (var name in RandomCommands.AllKeys)
         {
             var key = Encoding.UTF8.GetBytes(name);
-            var type = (await node.AskAsync(ct, "TYPE"u8.ToArray(), key)).Text;
+            var type = (await ask(["TYPE"u8.ToArray(), key])).Text;
             if (type == "none")
             {
                 continue;
@@ -117,8 +119,8 @@ internal sealed class NodeSite : IAsyncDisposable
                 "list" => ["LRANGE"u8.ToArray(), key, "0"u8.ToArray(), "-1"u8.ToArray()],
                 _ => ["ZRANGE"u8.ToArray(), key, "0"u8.ToArray(), "-1"u8.ToArray(), "WITHSCORES"u8.ToArray()],
             };
-            var value = await node.AskAsync(ct, question);
-            var until = (await node.AskAsync(ct, "PEXPIRETIME"u8.ToArray(), key)).Text;
+            var value = await ask(question);
+            var until = (await ask(["PEXPIRETIME"u8.ToArray(), key])).Text;
             lines.Add($"{name} {type} {Show(type, value)} {until}");
         }
 
