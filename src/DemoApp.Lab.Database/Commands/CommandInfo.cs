@@ -19,6 +19,9 @@ internal sealed record CommandInfo(string Name, CommandKind Kind, WriteRule? Rul
     /// <summary>In RESP3, Garnet 2.2.8 ends the session when it pops an infinite score. The rule gives the reply its form.</summary>
     public bool RunsInResp2 { get; } = Name is "ZMPOP";
 
+    /// <summary>Within a transaction of Garnet 2.2.8, a scan waits forever for the keys that the same transaction has locked.</summary>
+    public bool ScansKeys { get; } = Name is "KEYS" or "SCAN" or "DBSIZE" or "INFO";
+
     /// <inheritdoc cref="WriteRule.Grows"/>
     public bool Grows { get; } = Rule?.Grows == true;
 

@@ -102,13 +102,14 @@ internal sealed class JobRunner
     }
 
     /// <summary>
-    /// The node runs a transaction in one go, so that nobody reads what is between. One with commands that the state answers, or with a script,
+    /// The node runs a transaction in one go, so that nobody reads what is between. One with commands that the state answers, a scan or a script
     /// cannot be: readers are kept waiting.
     /// </summary>
     private void Transact(WriteJob job, LogBuilder log)
     {
         if (job.Commands.Exists(command =>
-            command.Info is { Kind: CommandKind.Script } or { RunsInResp2: true } || command.Info.Rule?.Waits(command.Args, author.Replica) == true))
+            command.Info is { Kind: CommandKind.Script } or { RunsInResp2: true } or { ScansKeys: true }
+            || command.Info.Rule?.Waits(command.Args, author.Replica) == true))
         {
             RunPrepared(log);
             RespWriter.WriteArrayHeader(job.Replies, job.Commands.Count);

@@ -30,6 +30,17 @@ public sealed class RulesThroughEndpointTests
         }
     }
 
+    [Theory]
+    [InlineData("KEYS *", "*1\r\n$1\r\nk\r\n")]
+    [InlineData("SCAN 0", "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n")]
+    [InlineData("DBSIZE", ":1\r\n")]
+    public async Task Scan_InATransactionThatWrites_SeesTheWrite(string scan, string reply)
+    {
+        await using var sites = await Sites.StartAsync(1);
+        using var client = await RawClient.ConnectAsync(sites[0]);
+        await client.AskAsync($"MULTI\r\nSET k 1\r\n{scan}\r\nEXEC", $"+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n{reply}");
+    }
+
     private static Task<string> DumpAsync(RawClient client) =>
         NodeSite.DumpAsync(words => AskAsync(client, string.Join(' ', words.Select(Encoding.Latin1.GetString))));
 
