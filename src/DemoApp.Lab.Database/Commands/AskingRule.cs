@@ -29,6 +29,11 @@ internal sealed class AskingRule(Action<WriteOutcome, Author> derive) : WriteRul
     /// <inheritdoc cref="WriteRule.Answer"/>
     public Func<byte[][], Author, RespValue?>? OnState { get; init; }
 
+    /// <inheritdoc cref="WriteRule.Search"/>
+    public Func<byte[][], byte[][]?>? Searches { get; init; }
+
+    public override byte[][]? Search(byte[][] command) => Searches?.Invoke(command);
+
     public override bool Waits(byte[][] command, Replica replica) => IsOnState is not null && IsOnState(command);
 
     public override RespValue? Answer(byte[][] command, Author author)

@@ -32,7 +32,7 @@ internal static class CounterRules
         }),
         ("HINCRBYFLOAT", new AskingRule((done, author) => author.Add(Part.Hash, done.Key, done.Arg(2), done.Arg(3).Double()))
         {
-            Forbids = NumberWords.Float(3),
+            Forbids = NumberWords.FiniteFloat(3),
         }),
         ("ZINCRBY", new AskingRule((done, author) => author.Add(Part.SortedSet, done.Key, done.Arg(3), done.Arg(2).Double()))
         {

@@ -35,23 +35,37 @@ internal static class StoreRules
     })
     {
         Added = (command, replica) => target(command) is null ? 0 : (added ?? StoreWeight.OfLargest)(command, replica),
+
+        // A search of places that finds none must not be stored by Garnet 2.2.8: it leaves a record behind that breaks every later KEYS.
+        Searches = GeoSearch,
+        IsOnState = command => GeoSearch(command) is not null,
+        OnState = (command, author) =>
+        {
+            author.Delete(target(command)!);
+            return new((byte)':', "0"u8.ToArray(), null);
+        },
         Forbids = command => Args.WithoutEmpty(command, 3),
         AsksAfter = command => command.Length > 2 && target(command) is { } key
             ? Args.Ask("ZRANGE", key, "0"u8.ToArray(), "-1"u8.ToArray(), "WITHSCORES"u8.ToArray())
             : null,
     };
 
-    /// <summary>Without STORE they only read.</summary>
-    private static byte[]? Target(byte[][] command)
+    /// <summary>The same search without storing; null for a command that stores no places.</summary>
+    private static byte[][]? GeoSearch(byte[][] command)
     {
-        for (var i = command.Length - 2; i > 3; i--)
+        if (command is [var name, _, _, ..] && name.Is("GEOSEARCHSTORE"))
         {
-            if (command[i].IsAny("STORE", "STOREDIST"))
-            {
-                return command[i + 1];
-            }
+            return Args.Ask("GEOSEARCH", [.. command.Where((word, i) => i == 2 || (i > 2 && !word.Is("STOREDIST")))]);
         }
 
-        return null;
+        return command[0].IsAny("GEORADIUS", "GEORADIUSBYMEMBER") && StoreOption(command) is { } at
+            ? [[.. command[0], .. "_RO"u8], .. command[1..at], .. command[(at + 2)..]]
+            : null;
     }
+
+    /// <summary>Without STORE they only read.</summary>
+    private static byte[]? Target(byte[][] command) => StoreOption(command) is { } at ? command[at + 1] : null;
+
+    private static int? StoreOption(byte[][] command) =>
+        Array.FindLastIndex(command[..^1], word => word.IsAny("STORE", "STOREDIST")) is var at and > 3 ? at : null;
 }

@@ -44,6 +44,9 @@ internal abstract class WriteRule
     /// </summary>
     public virtual RespValue? Answer(byte[][] command, Author author) => null;
 
+    /// <summary>A read that runs first. If it finds anything or fails, the node gets the command and <see cref="Answer"/> is not asked.</summary>
+    public virtual byte[][]? Search(byte[][] command) => null;
+
     /// <summary>
     /// The command in a form that can run beside others, which do not name its key; null when its value is not that large, or it must run in
     /// its turn. What is asked before and after it, and its effects, are then up to that form's rule.

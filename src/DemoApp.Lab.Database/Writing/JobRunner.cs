@@ -19,7 +19,7 @@ internal sealed class JobRunner
     private readonly Round round;
     private readonly ScriptRunner scripts;
 
-    /// <summary>Takes the replies to what a script asks for.</summary>
+    /// <summary>Takes the replies to what a script or a rule asks for.</summary>
     private readonly WriteJob asked = new();
     private GarnetSession session;
 
@@ -177,6 +177,11 @@ internal sealed class JobRunner
     private bool Answers(WriteJob job, WriteCommand command, WriteRule rule, LogBuilder log)
     {
         RunPrepared(log);
+        if (rule.Search(command.Args) is { } search && Ask(new(CommandTable.Find(search[0]), search), job.Protocol, log) is not { Items: [] })
+        {
+            return false;
+        }
+
         // A key that is made as a whole takes the node many commands.
         var holds = rule is { NodeKnows: false, OnlyReads: false } && node.Held is null;
         if (holds)

@@ -48,7 +48,8 @@ internal sealed class NodeSite : IAsyncDisposable
             return await node.AskAsync(ct, command);
         }
 
-        if (rule.Waits(command, Replica) && rule.Answer(command, author) is { } answer)
+        var finds = rule.Search(command) is { } search && await node.AskAsync(ct, search) is not { Items: [] };
+        if (!finds && rule.Waits(command, Replica) && rule.Answer(command, author) is { } answer)
         {
             Unsent.AddRange(author.Take());
             await FlushAsync(ct);
