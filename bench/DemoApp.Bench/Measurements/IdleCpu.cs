@@ -19,12 +19,13 @@ internal sealed class IdleCpu : IMeasurement
     public string Title => "Idle";
 
     public string Method =>
-        "The program with a lab of two clusters that nobody uses, at normal pace. Memory is the resident set, without a forced garbage " +
-        "collection.";
+        "The program with a lab of two clusters that nobody uses, at normal pace. Dynamic PGO is off, as with `dotnet run` and in the " +
+        "installed tool. Memory is the resident set, without a forced garbage collection.";
 
     public async IAsyncEnumerable<Figure> RunAsync([EnumeratorCancellation] CancellationToken ct)
     {
-        await using var lab = await LabProgram.SettledAsync(ct, pace: "1");
+        await using var lab = LabProgram.LaunchBy(["env", "DOTNET_TieredPGO=0", "dotnet", Repository.Program]);
+        await lab.SettleAsync(ct);
         await Task.Delay(Settling, TimeProvider.System, ct);
         var (before, from) = (lab.ProcessorTime, Stopwatch.GetTimestamp());
         await Task.Delay(Watched, TimeProvider.System, ct);
