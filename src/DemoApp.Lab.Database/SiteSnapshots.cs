@@ -20,7 +20,7 @@ internal sealed class SiteSnapshots(SitePeers peers, TimeProvider time) : IDispo
         await one.WaitAsync(ct);
         try
         {
-            var (head, state, into) = await of.Writer.AskAsync(primary =>
+            var (head, writeState, into) = await of.Writer.AskAsync(primary =>
             {
                 foreach (var volume in of.Writer.Volumes.Current)
                 {
@@ -28,9 +28,9 @@ internal sealed class SiteSnapshots(SitePeers peers, TimeProvider time) : IDispo
                 }
 
                 var file = new SnapshotFile(primary.Replica.Self, of.Writer.Records.Tail);
-                return (file, primary.Replica.Save(), of.Writer.Volumes.Current.ToArray());
+                return (file, Freeze(primary.Replica, more), of.Writer.Volumes.Current.ToArray());
             });
-            var written = await Task.Run(() => SnapshotWriter.Write(head, more is null ? state : Joined(head.Self, state, more), into), ct);
+            var written = await Task.Run(() => SnapshotWriter.Write(head, writeState, into), ct);
             var needed = Needed(of);
             foreach (var volume in written)
             {
@@ -44,6 +44,17 @@ internal sealed class SiteSnapshots(SitePeers peers, TimeProvider time) : IDispo
     }
 
     public void Dispose() => one.Dispose();
+
+    private Action<IValueSink> Freeze(Replica replica, Snapshot? more)
+    {
+        if (more is null)
+        {
+            return new FrozenState(replica).WriteTo;
+        }
+
+        var state = replica.Save();
+        return to => SnapshotCodec.Write(to, Joined(replica.Self, state, more));
+    }
 
     private Snapshot Joined(ReplicaId self, Snapshot state, Snapshot more)
     {

@@ -91,9 +91,14 @@ internal sealed class KeyTable : IReadOnlyCollection<KeyState>
 
     public IEnumerator<KeyState> GetEnumerator()
     {
-        foreach (var (_, state) in places)
+        for (var i = 0; i < places.Length; i++)
         {
-            if (state is not null)
+            if (i % (2 * Ahead) == 0)
+            {
+                LookAt(i, Math.Min(2 * Ahead, places.Length - i));
+            }
+
+            if (places[i].State is { } state)
             {
                 yield return state;
             }
@@ -118,9 +123,39 @@ internal sealed class KeyTable : IReadOnlyCollection<KeyState>
             found[i] = places[PlaceOf(hashes[i])].State;
         }
 
-        for (var i = 0; i < keys.Length; i++)
+        return sum + Touch(found[..keys.Length]);
+    }
+
+    private void LookAt(int place, int length)
+    {
+        var (found, count) = (default(Some), 0);
+        for (var i = 0; i < length && count < Ahead; i++)
         {
-            sum += found[i]?.Touch() ?? 0;
+            found[count] = places[place + i].State;
+            count += found[count] is null ? 0 : 1;
+        }
+
+        Touch(found[..count]);
+    }
+
+    /// <summary>One level of objects at a time, so that no load waits for another. Inlined, unused loads would be dropped.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static long Touch(ReadOnlySpan<KeyState?> states)
+    {
+        var sum = 0L;
+        foreach (var state in states)
+        {
+            sum += state?.Version ?? 0;
+        }
+
+        foreach (var state in states)
+        {
+            sum += state?.Text is { } text ? state.Key.Length + text.EntryCount : 0;
+        }
+
+        foreach (var state in states)
+        {
+            sum += state?.Touch() ?? 0;
         }
 
         return sum;

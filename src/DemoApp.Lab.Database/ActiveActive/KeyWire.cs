@@ -4,6 +4,7 @@ namespace DemoApp.Lab.Database.ActiveActive;
 internal static class KeyWire
 {
     private static readonly Part[] WithElements = [Part.Hash, Part.Set, Part.SortedSet, Part.List];
+    private static readonly VersionVector NothingRemoved = new();
 
     public static void Write(WireWriter wire, KeyState state)
     {
@@ -15,7 +16,7 @@ internal static class KeyWire
             wire.Number(entry.At);
         }
 
-        wire.Vector(state.Removed ?? new VersionVector());
+        wire.Vector(state.Removed ?? NothingRemoved);
         if (state.Text is { } text)
         {
             wire.Byte((byte)Part.Text);

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>Bytes in one array, and large values beside it, each with its place. Reused.</summary>
@@ -83,6 +85,19 @@ internal sealed class PieceBuffer : IValueSink
         return Crc32C.Append(sum, bytes.AsSpan(from, Length - from));
     }
 
+    public void CopyTo(IValueSink to)
+    {
+        var at = 0;
+        foreach (var (place, value) in values)
+        {
+            to.Write(Span[at..place]);
+            to.Attach(value);
+            at = place;
+        }
+
+        to.Write(Span[at..]);
+    }
+
     public void Clear()
     {
         Length = 0;
@@ -90,7 +105,8 @@ internal sealed class PieceBuffer : IValueSink
         bytes = bytes.Length > Kept ? new byte[Initial] : bytes;
     }
 
-    private void Reserve(int count)
+    /// <summary>Makes room for so many more bytes.</summary>
+    public void Reserve(int count)
     {
         if (bytes.Length - Length < Math.Max(count, 1))
         {

@@ -125,9 +125,10 @@ internal sealed class WireWriter
         head.Advance(2 + Put(span[2..], (ulong)replicas.Count));
         foreach (var replica in replicas)
         {
-            var name = Encoding.UTF8.GetBytes(replica.Name);
-            head.Advance(Put(head.GetSpan(10), (ulong)name.Length));
-            head.Write(name);
+            var length = Encoding.UTF8.GetByteCount(replica.Name);
+            span = head.GetSpan(10 + length);
+            var at = Put(span, (ulong)length);
+            head.Advance(at + Encoding.UTF8.GetBytes(replica.Name, span[at..]));
         }
 
         if (large.Count == 0)

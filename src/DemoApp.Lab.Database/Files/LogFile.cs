@@ -47,7 +47,7 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
     {
         Dispose();
         (index, length, earlier) = (from, 0, 0);
-        file = Open(VolumeFiles.Log(directory, index), FileMode.Create);
+        file = Create(VolumeFiles.Log(directory, index));
     }
 
     /// <summary>Goes on in a file that has the value of the next record already.</summary>
@@ -74,7 +74,14 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
         file = null;
     }
 
-    public static SafeFileHandle Open(string path, FileMode mode) =>
+    /// <summary>
+    /// Opens an empty file. <see cref="FileMode.Create"/> would truncate even a new one, and ext4 writes a truncated file out when it is
+    /// closed (auto_da_alloc): every write of the database would wait for that.
+    /// </summary>
+    public static SafeFileHandle Create(string path) =>
+        Open(path, new FileInfo(path) is { Exists: true, Length: > 0 } ? FileMode.Create : FileMode.OpenOrCreate);
+
+    private static SafeFileHandle Open(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
 
     /// <summary>No half-written record stays. A disk that refuses this too has it overwritten by the next one.</summary>

@@ -27,11 +27,15 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
 
     /// <returns>The volumes that have the whole file, under its unfinished name.</returns>
     /// <exception cref="IOException">None has room for it.</exception>
-    public static IReadOnlyList<Volume> Write(SnapshotFile head, Snapshot state, IEnumerable<Volume> volumes)
+    public static IReadOnlyList<Volume> Write(SnapshotFile head, Snapshot state, IEnumerable<Volume> volumes) =>
+        Write(head, to => SnapshotCodec.Write(to, state), volumes);
+
+    /// <inheritdoc cref="Write(SnapshotFile, Snapshot, IEnumerable{Volume})"/>
+    public static IReadOnlyList<Volume> Write(SnapshotFile head, Action<IValueSink> writeState, IEnumerable<Volume> volumes)
     {
         using var writer = new SnapshotWriter(head, volumes);
         head.Write(writer);
-        SnapshotCodec.Write(writer, state);
+        writeState(writer);
         writer.Flush();
         return [.. writer.files.Select(file => file.Volume)];
     }

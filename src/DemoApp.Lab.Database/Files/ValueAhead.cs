@@ -35,7 +35,7 @@ internal sealed class ValueAhead : IDisposable
             var path = VolumeFiles.UnfinishedOf(Path.Combine(volume.Directory, $"value-{Interlocked.Increment(ref last)}"));
             try
             {
-                var file = ahead.files[volume] = new ValueFile(path, LogFile.Open(path, FileMode.Create));
+                var file = ahead.files[volume] = new ValueFile(path, LogFile.Create(path));
                 RandomAccess.Write(file.Handle, pieces, 0);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
