@@ -7,10 +7,15 @@ namespace DemoApp.Bench.Databases;
 /// <summary>testdb at its endpoint, with a peer that gets all writes, against the bare Garnet behind it and against redis-server: in turns, in one run.</summary>
 internal sealed class Throughput : IMeasurement
 {
-    private const int Rounds = 5;
+    private const int Rounds = 8;
     private const string Script = "EVAL";
     private static readonly (int Pipeline, int Requests)[] Loads = [(1, 60_000), (16, 400_000)];
     private static readonly string[] Eval = [Script, "return redis.call('SET', KEYS[1], ARGV[1])", "1", "key:__rand_int__", "value"];
+
+    /// <summary>
+    /// All rounds of one command come before the next. In a mixed round, the snapshot that the writes cause falls on the same command every time.
+    /// </summary>
+    private static readonly string[] Turns = ["set", "get", "incr", "lpush,rpop", Script];
 
     /// <summary>The least of bare Garnet's, which runs no scripts here.</summary>
     private static readonly (string Test, double? Least)[] Tests = [("GET", 0.8), ("SET", 0.4), ("INCR", 0.4), ("LPUSH", 0.4), ("RPOP", 0.4), (Script, null)];
@@ -19,7 +24,9 @@ internal sealed class Throughput : IMeasurement
 
     public string Title => "testdb compared with Garnet and redis-server";
 
-    public string Method => "redis-benchmark with 50 connections, one server after the other. testdb also replicates every write to a second cluster.";
+    public string Method =>
+        $"redis-benchmark with 50 connections. For each command the servers take turns, {Rounds} rounds after one to warm up; the rate is all " +
+        "requests divided by all their time. testdb also writes its logs and snapshots, and replicates every write to a second cluster.";
 
     public async IAsyncEnumerable<Figure> RunAsync([EnumeratorCancellation] CancellationToken ct)
     {
@@ -29,15 +36,18 @@ internal sealed class Throughput : IMeasurement
         foreach (var (pipeline, requests) in Loads)
         {
             var seen = new Dictionary<(Server, string), List<double>>();
-            for (var round = 0; round < Rounds; round++)
+            foreach (var turn in Turns.SelectMany(turn => Enumerable.Repeat(turn, 1 + Rounds)))
             {
                 foreach (var server in (Server[])[testdb, bare, redis])
                 {
-                    foreach (var (test, rate) in await RedisBenchmark.RunAsync(server.Ports[0], pipeline, requests, "set,get,incr,lpush,rpop", ct))
+                    if (turn != Script)
                     {
-                        Add(server, test, rate);
+                        foreach (var (test, rate) in await RedisBenchmark.RunAsync(server.Ports[0], pipeline, requests, turn, ct))
+                        {
+                            Add(server, test, rate);
+                        }
                     }
-                    if (server != bare)
+                    else if (server != bare)
                     {
                         Add(server, Script, await RedisBenchmark.RunAsync(server.Ports[0], pipeline, requests / 4, Eval, ct));
                     }
@@ -45,15 +55,17 @@ internal sealed class Throughput : IMeasurement
             }
             foreach (var (test, least) in Tests)
             {
-                var ours = new Sample(seen[(testdb, test)]).Median;
+                var ours = Rate(testdb, test);
                 var what = string.Create(CultureInfo.InvariantCulture, $"{test}, pipeline {pipeline}");
                 if (least is not null)
                 {
-                    yield return new($"{what}: testdb / Garnet", ours / new Sample(seen[(bare, test)]).Median, "", least) { IsLeast = true };
+                    yield return new($"{what}: testdb / Garnet", ours / Rate(bare, test), "", least) { IsLeast = true };
                 }
-                yield return new($"{what}: testdb / redis-server", ours / new Sample(seen[(redis, test)]).Median, "", null);
+                yield return new($"{what}: testdb / redis-server", ours / Rate(redis, test), "", null);
                 yield return new($"{what}: testdb", ours, "/s", null);
             }
+
+            double Rate(Server server, string test) => 1 / seen[(server, test)].Skip(1).Average(rate => 1 / rate);
 
             void Add(Server server, string test, double rate) =>
                 (seen.TryGetValue((server, test), out var rates) ? rates : seen[(server, test)] = []).Add(rate);
