@@ -12,15 +12,17 @@ internal sealed class IdleCpu : IMeasurement
 
     /// <summary>Longer than the program compiles anew what it used most, and than its probers keep their pace after the last request.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan Watched = TimeSpan.FromSeconds(20);
+
+    /// <summary>Whole minutes: bookmarks and memory upkeep come once a minute, and a shorter time would miss them or overweight them.</summary>
+    private static readonly TimeSpan Watched = TimeSpan.FromSeconds(120);
 
     public string Name => "idle";
 
     public string Title => "Idle";
 
     public string Method =>
-        "The program with a lab of two clusters that nobody uses, at normal pace. Dynamic PGO is off, as with `dotnet run` and in the " +
-        "installed tool. Memory is the resident set, without a forced garbage collection.";
+        "The program with a lab of two clusters that nobody uses, at normal pace, from a minute after it is ready. Dynamic PGO is off, as " +
+        "with `dotnet run` and in the installed tool. Memory is the resident set, without a forced garbage collection.";
 
     public async IAsyncEnumerable<Figure> RunAsync([EnumeratorCancellation] CancellationToken ct)
     {

@@ -18,12 +18,9 @@ internal sealed partial class ClusterWatcher : IDisposable
 
     private const string RecPath = "apis/app.redislabs.com/v1/namespaces";
 
-    /// <summary>
-    /// With <see cref="ProbeLimit"/> it is told within four seconds that a server has fallen silent. A broken one the watches tell at once.
-    /// </summary>
-    private static readonly TimeSpan ProbeEvery = TimeSpan.FromSeconds(2);
-
     private static readonly TimeSpan RetryEvery = TimeSpan.FromSeconds(1);
+
+    /// <summary>With <see cref="ApiProbePace"/>, users learn within four seconds that a server hangs.</summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(2);
 
     private readonly ClusterConfig config;
@@ -109,14 +106,14 @@ internal sealed partial class ClusterWatcher : IDisposable
         $"{RecPath}/{config.Namespace}/redisenterpriseclusters?includeObject=Object&fieldSelector=metadata.name%3D{config.Rec}";
 
     /// <summary>Watches until cancelled. An API server that was away is listed anew when it is back.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    public async Task RunAsync(ApiProbePace pace, CancellationToken ct)
     {
         while (!ct.IsCancellationRequested)
         {
             using var round = CancellationTokenSource.CreateLinkedTokenSource(ct);
             var watches = Task.WhenAll(
                 [.. Watches.Select(watch => watch.RunAsync(round.Token)), federations.RunAsync(round.Token), keeps ? Records.RunAsync(round.Token) : Task.CompletedTask]);
-            await ProbeUntilLostAsync(ct);
+            await ProbeUntilLostAsync(pace, ct);
             await round.CancelAsync();
             await watches;
         }
@@ -125,7 +122,7 @@ internal sealed partial class ClusterWatcher : IDisposable
     public void Dispose() => client.Dispose();
 
     /// <summary>Returns when the server answers again after it did not.</summary>
-    private async Task ProbeUntilLostAsync(CancellationToken ct)
+    private async Task ProbeUntilLostAsync(ApiProbePace pace, CancellationToken ct)
     {
         var lost = false;
         while (!ct.IsCancellationRequested)
@@ -169,8 +166,9 @@ internal sealed partial class ClusterWatcher : IDisposable
                 lost = true;
                 client.Renew(isNobody);
             }
-            var pause = lost ? RetryEvery : time.UntilNext(ProbeEvery);
-            await Task.Delay(busy > pause ? busy.Value : pause, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var pause = lost ? Task.Delay(RetryEvery, time, ct) : pace.WaitAsync(ct);
+            await Task.WhenAll(pause, Task.Delay(busy > TimeSpan.Zero ? busy.Value : TimeSpan.Zero, time, ct))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

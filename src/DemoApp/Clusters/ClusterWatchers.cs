@@ -17,7 +17,7 @@ internal sealed class ClusterWatchers : BackgroundService
     /// <exception cref="OptionsValidationException">A kubeconfig is not there, is none, or has no such context.</exception>
     public ClusterWatchers(ImmutableArray<ClusterConfig> clusters, TimeProvider time, ILogger<ClusterWatcher> logger)
     {
-        this.time = time;
+        (this.time, Pace) = (time, new(time));
         var mistakes = new List<string>();
         watchers = [.. clusters.SelectMany((cluster, n) => Create(cluster, n))];
         if (mistakes.Count > 0)
@@ -52,6 +52,8 @@ internal sealed class ClusterWatchers : BackgroundService
     /// waits for it, as kubectl waits for an API server.
     /// </summary>
     public Task Looked => looked.Task;
+
+    public ApiProbePace Pace { get; }
 
     public ImmutableArray<ClusterSnapshot> Current => FederatedSight.Join([.. watchers.Select(w => w.Current)]);
 
@@ -93,7 +95,7 @@ internal sealed class ClusterWatchers : BackgroundService
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await Task.Yield();
-        await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(stoppingToken))]);
+        await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(Pace, stoppingToken))]);
     }
 
     private async Task LookAsync(CancellationToken ct)

@@ -1,3 +1,4 @@
+using DemoApp.Clusters;
 using DemoApp.Failures;
 using DemoApp.Hosting.Edge;
 using DemoApp.Hosting.Telemetry;
@@ -10,6 +11,12 @@ internal static class RequestPipeline
 {
     public static void UseRequestPipeline(this WebApplication app)
     {
+        var pace = app.Services.GetRequiredService<ClusterWatchers>().Pace;
+        app.Use((context, next) =>
+        {
+            pace.NoteUse();
+            return next(context);
+        });
         app.UseTrustedProxies();
         app.UsePathPrefix();
         app.UseTelemetry();

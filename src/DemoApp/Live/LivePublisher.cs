@@ -58,6 +58,10 @@ internal sealed class LivePublisher(
         using var timer = new PeriodicTimer(BeatEvery, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
+            if (feed.Subscribers > 0)
+            {
+                clusters.Pace.NoteUse();
+            }
             feed.Beat(sequence => new HeartbeatMessage(
                 "heartbeat", sequence, time.GetUtcNow(), [.. clusters.Current.Select(PulseOf)]));
         }
