@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>
@@ -27,7 +29,7 @@ internal sealed class FrozenState
         }
     }
 
-    public void WriteTo(IValueSink to)
+    public void WriteTo(IBufferWriter<byte> to)
     {
         if (encoded is null)
         {

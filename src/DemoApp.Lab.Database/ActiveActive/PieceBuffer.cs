@@ -85,13 +85,13 @@ internal sealed class PieceBuffer : IValueSink
         return Crc32C.Append(sum, bytes.AsSpan(from, Length - from));
     }
 
-    public void CopyTo(IValueSink to)
+    public void CopyTo(IBufferWriter<byte> to)
     {
         var at = 0;
         foreach (var (place, value) in values)
         {
             to.Write(Span[at..place]);
-            to.Attach(value);
+            to.WriteValue(value);
             at = place;
         }
 

@@ -9,9 +9,9 @@ internal sealed partial class LinkTalk(SiteLink link, LiveSite source, LiveSite 
 {
     public async Task<DotContext> SendStateAsync(CancellationToken ct)
     {
-        var state = await source.Writer.AskAsync(primary => primary.Replica.Save());
+        var state = await source.Writer.AskAsync(primary => new FrozenState(primary.Replica));
         var bytes = new ArrayBufferWriter<byte>();
-        SnapshotCodec.Write(bytes, state);
+        state.WriteTo(bytes);
         Log.SendsState(logger, link.Source.Site, link.Target.Site, bytes.WrittenCount);
         await line.UntilAsync(line.ArrivalOf(bytes.WrittenCount, link.Conditions), ct);
         await target.MergeAsync(bytes.WrittenMemory, ct);
