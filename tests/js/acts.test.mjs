@@ -53,3 +53,8 @@ test("watch and repair are still to come at first, and done after a repair", () 
   assert.deepEqual(marks([]), ["now", "", "not yet", "", "not yet", ""]);
   assert.deepEqual(marks([{ id: "1", kind: "repair", status: "succeeded", clusters: ["a"] }]), ["now", "", "done", "", "done", ""]);
 });
+
+test("watch is done after a repair by kubectl, which leaves no operation", () => {
+  const marks = story(feed(cluster("a"), cluster("b")), "repair").map((act) => markOf(act, [], "repair"));
+  assert.deepEqual(marks, ["", "", "done", "", "now", ""]);
+});

@@ -59,7 +59,7 @@ export function createStory({ onSignedOut, beside, now: time }) {
       const act = acts[i];
       setText(node.children[0], act.id === ALL ? "▶" : String(i + 1));
       setText(node.children[1], act.title);
-      setText(node.children[2], act.id === ALL && isTold(told) ? "on" : markOf(act, feed.operations));
+      setText(node.children[2], act.id === ALL && isTold(told) ? "on" : markOf(act, feed.operations, now));
       node.toggleAttribute("data-now", act.now);
       node.toggleAttribute("data-closed", act.reason !== null);
       node.setAttribute("aria-selected", String(act.id === open));

@@ -47,10 +47,11 @@ export function latestOf(kinds, operations) {
   return newest && stands(newest, operations) ? newest : null;
 }
 
-/** The word on an act's tab. Watch starts no operation: it is done when the outage has been repaired. */
-export function markOf(act, operations) {
+/** The word on an act's tab. Watch starts no operation: it is done when the outage has been repaired, by whatever means. */
+export function markOf(act, operations, now) {
   if (act.now) return "now";
   if (act.reason === null || act.id === "healthy") return "";
+  if (act.id === "watch" && now === "repair") return "done";
   return latestOf(KINDS[act.id === "watch" ? "repair" : act.id], operations)?.status === "succeeded" ? "done" : "not yet";
 }
 
