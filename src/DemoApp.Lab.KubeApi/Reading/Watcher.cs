@@ -81,7 +81,8 @@ internal sealed class Watcher(ApiCluster cluster)
         public async Task FollowAsync(ChannelReader<Change> changes, TimeSpan bookmarkEvery, CancellationToken ct)
         {
             using var bookmarkTimer = new PeriodicTimer(bookmarkEvery, cluster.Time);
-            var tick = bookmarkTimer.WaitForNextTickAsync(ct).AsTask();
+            // Ends when the timer is disposed. Cancelling it would capture a stack trace, which costs more than all the rest of a quiet watch.
+            var tick = bookmarkTimer.WaitForNextTickAsync(CancellationToken.None).AsTask();
             var more = changes.WaitToReadAsync(ct).AsTask();
             try
             {
@@ -90,7 +91,7 @@ internal sealed class Watcher(ApiCluster cluster)
                     await Task.WhenAny(more, tick);
                     if (more.IsCompleted)
                     {
-                        if (!await more)
+                        if (ct.IsCancellationRequested || !await more)
                         {
                             return;
                         }
@@ -107,7 +108,7 @@ internal sealed class Watcher(ApiCluster cluster)
                         {
                             await SendObjectAsync("BOOKMARK", projection.Bookmark(cluster.Store.Version, null), ct);
                         }
-                        tick = bookmarkTimer.WaitForNextTickAsync(ct).AsTask();
+                        tick = bookmarkTimer.WaitForNextTickAsync(CancellationToken.None).AsTask();
                     }
                     await FlushAsync(ct);
                 }
