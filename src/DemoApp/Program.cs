@@ -30,6 +30,7 @@ try
         Console.WriteLine(answer);
         return 0;
     }
+    SystemCertificates.LoadInBackground();
     foreach (var ignored in typed.Ignored)
     {
         await Console.Error.WriteLineAsync($"Ignored: {ignored}");

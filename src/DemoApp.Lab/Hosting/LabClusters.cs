@@ -10,6 +10,7 @@ internal sealed class LabClusters : IAsyncDisposable
 {
     private readonly LabPlan plan;
     private readonly TimeProvider time;
+    private readonly long created;
     private readonly EarlyLoggers loggers = new();
     private readonly CancellationTokenSource stop = new();
     private readonly Task<LabNodes> nodes;
@@ -18,9 +19,12 @@ internal sealed class LabClusters : IAsyncDisposable
     /// <param name="prepare">Done before the host starts, and with it whatever reads an object of Kubernetes.</param>
     public LabClusters(LabPlan plan, TimeProvider time, Action? prepare)
     {
-        (this.plan, this.time) = (plan, time);
+        (this.plan, this.time, created) = (plan, time, time.GetTimestamp());
         nodes = Task.Run(() => ResumeAsync(prepare, stop.Token));
     }
+
+    /// <summary>The time since the databases began to start.</summary>
+    public TimeSpan Age => time.GetElapsedTime(created);
 
     /// <summary>Testdb answers where it did when the lab ended, and where it is new.</summary>
     /// <param name="hosts">Logs from now on, and what was told before.</param>

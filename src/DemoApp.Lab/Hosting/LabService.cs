@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Network;
 using k8s.Autorest;
@@ -10,9 +11,16 @@ namespace DemoApp.Lab.Hosting;
 internal sealed partial class LabService(
     LabPlan plan, LabClusters clusters, TimeProvider time, ILoggerFactory loggers, IHostApplicationLifetime lifetime) : BackgroundService
 {
-    /// <summary>Who asks for the page at once is served before what nobody waits for yet.</summary>
-    private static readonly TimeSpan PageFirst = TimeSpan.FromMilliseconds(200);
     private readonly ILogger logger = loggers.CreateLogger<LabService>();
+
+    /// <summary>Read before any hosted service starts, so the waiting client is kubectl or the like, and not the application itself.</summary>
+    private readonly bool isApiAwaited = plan.Apis.OfType<LabApiPlan.Own>().Any(api => api.Listener.Poll(0, SelectMode.SelectRead));
+
+    /// <summary>
+    /// The head start of the first page over the control planes, which nobody waits for yet. The page needs a little over half as long
+    /// as the start has taken so far, whether the program is precompiled or not.
+    /// </summary>
+    private TimeSpan PageFirst => TimeSpan.FromMilliseconds(Math.Clamp(clusters.Age.TotalMilliseconds * 0.6, 200, 600));
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
@@ -37,7 +45,7 @@ internal sealed partial class LabService(
         try
         {
             await clusters.ResumedAsync(loggers);
-            if (await clusters.HavePagesAsync())
+            if (!isApiAwaited && await clusters.HavePagesAsync())
             {
                 await HostStartedAsync(stoppingToken);
                 await Task.Delay(PageFirst, time, stoppingToken);
