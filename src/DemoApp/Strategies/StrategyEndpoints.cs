@@ -25,8 +25,9 @@ internal static class StrategyEndpoints
             "Returns the current or last comparison of the three routes and the client's defaults under the same light traffic.");
         group.MapPost("/{site}", StartAsync).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
             .WithSummary("Starts a comparison for a site, and ends the current one. A break starts one automatically.");
-        group.MapDelete("/", (StrategyLab lab) => lab.EndAsync()).RequireAuthorization(Presenter.Policy).WithSummary(
-            "Ends the current comparison.");
+        // For a bare return value, the generated handler would prepare its JSON contract at startup.
+        group.MapDelete("/", async (StrategyLab lab) => TypedResults.Ok(await lab.EndAsync())).RequireAuthorization(Presenter.Policy)
+            .WithSummary("Ends the current comparison.");
     }
 
     private static async Task<Results<Ok<StrategiesView>, ProblemHttpResult>> StartAsync(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using DemoApp.Hosting.Files;
 
 namespace DemoApp.Hosting.Keys;
@@ -18,7 +19,7 @@ internal sealed partial class SessionFile
     private readonly TimeProvider time;
     private readonly ILogger logger;
     private readonly string? path;
-    private Content content = new(Format, Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []);
+    private Content content = new(Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []);
     private bool isSaved;
 
     /// <param name="path">Null: nothing is kept.</param>
@@ -68,7 +69,7 @@ internal sealed partial class SessionFile
             }
             try
             {
-                WholeFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web), secret: true);
+                WholeFile.Write(path, content.ToJson(), secret: true);
                 return isSaved = true;
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -89,8 +90,7 @@ internal sealed partial class SessionFile
             }
             using var json = JsonDocument.Parse(File.ReadAllBytes(file));
             FileFormat.Check(json.RootElement, Format, file);
-            return json.Deserialize<Content>(JsonSerializerOptions.Web) is { Secret.Length: > 0, SignedOut: not null } kept
-                ? kept : throw new JsonException("it has no secret");
+            return Content.Of(json.RootElement);
         }
         catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException)
         {
@@ -99,7 +99,37 @@ internal sealed partial class SessionFile
         }
     }
 
-    private sealed record Content(int Format, string Secret, ImmutableDictionary<string, DateTimeOffset> SignedOut);
+    /// <summary>Read and written without the serializer, which would delay every start by 50 ms to prepare for these types.</summary>
+    private sealed record Content(string Secret, ImmutableDictionary<string, DateTimeOffset> SignedOut)
+    {
+        public static Content Of(JsonElement json)
+        {
+            try
+            {
+                var signedOut = ImmutableDictionary<string, DateTimeOffset>.Empty;
+                foreach (var session in json.GetProperty("signedOut").EnumerateObject())
+                {
+                    signedOut = signedOut.SetItem(session.Name, session.Value.GetDateTimeOffset());
+                }
+                return json.GetProperty("secret").GetString() is { Length: > 0 } secret
+                    ? new(secret, signedOut) : throw new JsonException("it has no secret");
+            }
+            catch (Exception e) when (e is KeyNotFoundException or InvalidOperationException or FormatException)
+            {
+                throw new JsonException("its secret or its list of sign-outs is missing or damaged", e);
+            }
+        }
+
+        public string ToJson()
+        {
+            var signedOut = new JsonObject();
+            foreach (var (session, until) in SignedOut)
+            {
+                signedOut[session] = until;
+            }
+            return new JsonObject { ["format"] = Format, ["secret"] = Secret, ["signedOut"] = signedOut }.ToJsonString();
+        }
+    }
 
     private static partial class Log
     {

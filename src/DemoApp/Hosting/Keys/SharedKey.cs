@@ -40,7 +40,9 @@ internal sealed class SharedKey(string secret) : IXmlRepository
         return Of(secret);
     }
 
-    public static IDataProtectionProvider Of(string secret)
+    public static IDataProtectionProvider Of(string secret) => new LazyProtection(new(() => Build(secret)));
+
+    private static IDataProtectionProvider Build(string secret)
     {
         var services = new ServiceCollection();
         services.AddDataProtection().SetApplicationName(Application).DisableAutomaticKeyGeneration();

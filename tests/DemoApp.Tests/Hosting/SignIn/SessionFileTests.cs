@@ -27,6 +27,16 @@ public sealed class SessionFileTests : IDisposable
     }
 
     [Fact]
+    public void File_OfVersion1_OpensWhole()
+    {
+        File.WriteAllText(FilePath, """{"format":1,"secret":"a\u002Bb","signedOut":{"Ab":"2030-01-02T03:04:05.5+00:00"}}""");
+
+        var file = Open();
+        Assert.Equal("a+b", file.Secret);
+        Assert.Equal(new DateTimeOffset(2030, 1, 2, 3, 4, 5, 500, TimeSpan.Zero), file.SignedOut["Ab"]);
+    }
+
+    [Fact]
     public void File_OfANewerVersion_IsLeftAsItIs()
     {
         const string newer = """{"format":2,"keys":["of another kind"]}""";
@@ -44,6 +54,9 @@ public sealed class SessionFileTests : IDisposable
     [InlineData("half a fi")]
     [InlineData("{}")]
     [InlineData("[]")]
+    [InlineData("""{"format":1,"secret":7,"signedOut":{}}""")]
+    [InlineData("""{"format":1,"secret":"s","signedOut":null}""")]
+    [InlineData("""{"format":1,"secret":"s","signedOut":{"a":"soon"}}""")]
     public void File_ThatIsDamaged_IsReplaced(string text)
     {
         File.WriteAllText(FilePath, text);

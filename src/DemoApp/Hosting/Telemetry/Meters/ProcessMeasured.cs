@@ -20,8 +20,8 @@ internal sealed class ProcessMeasured : IMeasured
         meter.Gauge("process.max_fds", null, "Limit of open file descriptors; near it, visitors get a 503.",
             () => OpenFiles.Limit is { } limit ? [Of(limit)] : []);
         meter.Gauge("dotnet.thread_pool.threads", null, "Threads in the thread pool.", () => [Of(ThreadPool.ThreadCount)]);
-        var started = new DateTimeOffset(Process.GetCurrentProcess().StartTime).ToUnixTimeMilliseconds() / 1000d;
-        meter.Gauge("process.start_time", "s", "Unix time at which the process started.", () => [Of(started)]);
+        var started = new Lazy<double>(StartTime);
+        meter.Gauge("process.start_time", "s", "Unix time at which the process started.", () => [Of(started.Value)]);
         meter.Gauge("dotnet.gc.heap", "By", "Heap size after the last garbage collection.",
             () => [Of(GC.GetGCMemoryInfo().HeapSizeBytes)]);
         meter.Counter("dotnet.gc.pause", "s", "Time the program was paused for garbage collection.",
@@ -30,6 +30,12 @@ internal sealed class ProcessMeasured : IMeasured
             () => [Of(ThreadPool.PendingWorkItemCount)]);
         meter.Gauge("demoapp.build_info", null, "1, with the versions of the program and the runtime.",
             () => [Of(true, Label("version", VersionInfo.Own.Version), Label("runtime", VersionInfo.Own.Runtime))]);
+    }
+
+    private static double StartTime()
+    {
+        using var process = Process.GetCurrentProcess();
+        return new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000d;
     }
 
     /// <summary>One of them is the look itself.</summary>
