@@ -55,7 +55,8 @@ try
     {
         AddLab(builder);
     }
-    builder.Services.AddClusters(builder.Configuration);
+    builder.Services.AddClusters(
+        builder.Configuration, areInProcess: mode == "lab" && string.IsNullOrWhiteSpace(builder.Configuration["Lab:Kubeconfig"]));
     builder.Services.AddTestdb(builder.Configuration);
     builder.Services.AddFailures();
     builder.Services.AddAudience(builder.Configuration);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -9,9 +10,9 @@ internal static class ClusterServices
 {
     /// <summary>Adds the watchers of every cluster in section <c>Clusters</c>.</summary>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in the section.</exception>
-    public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration, bool areInProcess = false)
     {
-        var clusters = ClusterConfig.ReadAll(configuration);
+        var clusters = ClusterConfig.ReadAll(configuration).Select(cluster => cluster with { IsInProcess = areInProcess }).ToImmutableArray();
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(
             s => new ClusterWatchers(clusters, s.GetRequiredService<TimeProvider>(), s.GetRequiredService<ILogger<ClusterWatcher>>()));

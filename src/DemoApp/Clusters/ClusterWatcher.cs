@@ -52,7 +52,7 @@ internal sealed partial class ClusterWatcher : IDisposable
     {
         (this.config, this.time, this.logger) = (config, time, logger);
         client = new(config);
-        api = new ApiReader(client);
+        api = new ApiReader(client, config.IsInProcess);
         var calls = new ApiCalls(config, client, time);
         (Maps, Accounts) = (new(calls, api), new(calls, api));
         (Commands, Access, Users) = (new(calls), new(calls), new(calls));
