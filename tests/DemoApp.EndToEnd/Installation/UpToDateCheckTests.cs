@@ -35,16 +35,17 @@ public sealed class UpToDateCheckTests : IDisposable
 
     private void WriteCheckout()
     {
-        var import = XElement.Load(Path.Combine(Repository.Root, Project)).Elements().SkipWhile(one => one.Element("UpToDateCheck") is null);
+        // The real project file, less everything that has nothing to do with the check.
+        var project = XElement.Load(Path.Combine(Repository.Root, Project));
+        project.Elements().Where(one => !one.ToString().Contains("UpToDateCheck", StringComparison.Ordinal)).Remove();
+        Write(Project, project.ToString());
         Write(Targets, File.ReadAllText(Path.Combine(Repository.Root, Targets)));
-        Write(Project, $"""
+        Write("Directory.Build.props", """
             <Project>
-              <Import Project="Sdk.props" Sdk="Microsoft.NET.Sdk" />
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
                 <TargetFramework>net10.0</TargetFramework>
-                <RepoRoot>{root}/</RepoRoot>
-                <ClientLibraryRoot>obj/client/</ClientLibraryRoot>
+                <RepoRoot>$(MSBuildThisFileDirectory)</RepoRoot>
               </PropertyGroup>
               <ItemGroup>
                 <Compile Include="../Other/*.cs" />
@@ -53,8 +54,6 @@ public sealed class UpToDateCheckTests : IDisposable
               <Target Name="NoteBuild" BeforeTargets="CoreCompile">
                 <Touch Files="$(RepoRoot)built" AlwaysCreate="true" />
               </Target>
-              <Import Project="Sdk.targets" Sdk="Microsoft.NET.Sdk" />
-              {string.Concat(import)}
             </Project>
             """);
         Write("src/DemoApp/Program.cs", "System.Console.Write(Word.Text);");
