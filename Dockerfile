@@ -19,7 +19,8 @@ ARG TARGETARCH
 WORKDIR /source
 # What restore reads first: the packages stay cached until one of these changes.
 COPY global.json Directory.Build.props Directory.Packages.props BannedSymbols.txt .editorconfig ./
-COPY src/DemoApp/DemoApp.csproj src/DemoApp/WebAssets.targets src/DemoApp/ReadyToRun.targets src/DemoApp/Runtime.props src/DemoApp/Tool.props src/DemoApp/
+COPY src/DemoApp/DemoApp.csproj src/DemoApp/WebAssets.targets src/DemoApp/ReadyToRun.targets src/DemoApp/UpToDateCheck.targets \
+     src/DemoApp/Runtime.props src/DemoApp/Tool.props src/DemoApp/
 COPY src/DemoApp.Lab/DemoApp.Lab.csproj src/DemoApp.Lab/
 COPY src/DemoApp.Lab.KubeApi/DemoApp.Lab.KubeApi.csproj src/DemoApp.Lab.KubeApi/
 COPY src/DemoApp.Lab.Database/DemoApp.Lab.Database.csproj src/DemoApp.Lab.Database/

@@ -1,6 +1,7 @@
 // The parts list: the same lock files give the same bytes, and each part says what it is.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { posix } from "node:path";
 import { test } from "node:test";
 import { bom, licenceTable } from "../../supply/sbom.mjs";
 
@@ -32,7 +33,7 @@ test("the image's restore has every file of ours that a project file imports", (
   const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
   const restored = read("Dockerfile").split("RUN dotnet restore")[0];
   const imports = PROJECTS.flatMap((project) =>
-    [...read(`src/${project}/${project}.csproj`).matchAll(/<Import Project="([^"]+)"(?! Sdk=)/g)].map(([, file]) => `src/${project}/${file}`));
+    [...read(`src/${project}/${project}.csproj`).matchAll(/<Import Project="([^"]+)"(?! Sdk=)/g)].map(([, file]) => posix.join("src", project, file)));
   assert.ok(imports.length > 1);
   assert.deepEqual(imports.filter((file) => !restored.includes(file)), []);
 });
