@@ -36,8 +36,8 @@ internal sealed record RunState(
     /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
     public DateTimeOffset? WatchingSince { get; init; }
 
-    /// <summary>The clusters that have been healthy at least once.</summary>
-    public ImmutableHashSet<string> SeenHealthy { get; init; } = [];
+    /// <summary>The clusters whose testdb has answered at least once, which may be before their API server is first seen.</summary>
+    public ImmutableHashSet<string> SeenServing { get; init; } = [];
 }
 
 /// <summary>A run that is over.</summary>

@@ -86,13 +86,13 @@ internal static class RunMachine
             WellSince = wellSince,
             IsVerified = state.IsVerified || world.At - wellSince >= Hold,
             WatchingSince = state.WatchingSince ?? world.At,
-            SeenHealthy = state.SeenHealthy.Union(world.Clusters.Where(one => one.Health == Health.Well).Select(one => one.Name)),
+            SeenServing = state.SeenServing.Union(world.Clusters.Where(one => one.Serves).Select(one => one.Name)),
         };
         return state.Run is null ? (state with { Routes = world.Routes }, end) : Running(Noted(state, world), world, end);
     }
 
     private static ClusterHealth? PutIntoRecovery(RunState state, WorldHealth world) =>
-        world.Clusters.FirstOrDefault(cluster => cluster.Why == ClusterHealth.RecoveryIsSet && state.SeenHealthy.Contains(cluster.Name));
+        world.Clusters.FirstOrDefault(cluster => cluster.Why == ClusterHealth.RecoveryIsSet && state.SeenServing.Contains(cluster.Name));
 
     private static RunState Noted(RunState state, WorldHealth world) => state with
     {

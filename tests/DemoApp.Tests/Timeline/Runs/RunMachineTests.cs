@@ -83,9 +83,9 @@ public sealed class RunMachineTests
 
     [Fact]
     public void Run_OfAStartingLab_OrOfABreakBeforeTheStart_DoesNotBegin() => Assert.Equal("", RunPlay.Play("""
-        10 see a!patched b
+        10 see a!patched-down b
         1 start break a
-        12 see a!patched b!Silent
+        12 see a!patched-down b!Silent
         13 turn a 504 testdb
         """));
 
@@ -93,6 +93,7 @@ public sealed class RunMachineTests
     [InlineData("0 see a b\n1 start break b", "break of b, presenter")]
     [InlineData("0 see a!Silent b\n1 start break b", "break of b, presenter")]
     [InlineData("0 see a b\n1 see a b!patched", "b: spec.clusterRecovery is set, observed")]
+    [InlineData("0 see a? b?\n1 see a b!patched-down", "b: spec.clusterRecovery is set, observed")]
     [InlineData("0 see a!Silent b\n1 see a!Silent b!patched", "b: spec.clusterRecovery is set, observed")]
     public void DeliberateBreak_BeforeAllWasWellForAWhile_BeginsARun(string script, string cause) =>
         Assert.Equal($"1 run 20260102-030406-b: {cause}\n", RunPlay.Play(script));

@@ -63,7 +63,9 @@ internal static class RunPlay
     {
         var parts = word.Split('!');
         return parts is [var name, var why]
-            ? new(name, Health.Broken, why == "patched" ? ClusterHealth.RecoveryIsSet : why, Serves: why is not ("Silent" or "Refused"))
+            ? new(
+                name, Health.Broken, why is "patched" or "patched-down" ? ClusterHealth.RecoveryIsSet : why,
+                Serves: why is not ("Silent" or "Refused" or "patched-down"))
             : word.EndsWith('?') ? new(word[..^1], Health.Unknown, null, true) : new(word, Health.Well, null, true);
     }
 
