@@ -22,6 +22,7 @@ internal sealed class LabCluster : IAsyncDisposable
     private readonly PodLogBook logs;
     private readonly LabContainers containers;
     private readonly LabNode node;
+    private readonly TaskCompletionSource<Task> takenOver = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private RemoteClusterApi remotes = RemoteClusterApi.Public;
     private LabControllers? controllers;
 
@@ -31,7 +32,7 @@ internal sealed class LabCluster : IAsyncDisposable
         (name, pace, federation) = (address.Name, plan.Options.Pace, plan.Options.Federation);
         (this.node, this.time, this.loggers) = (node, time, loggers);
         logs = new(time);
-        containers = new(logs, node.Pods, network);
+        containers = new(logs, node.Pods, network) { TakenOver = takenOver.Task.Unwrap() };
         var runtime = new ContainerRuntime(containers, containers, containers, time);
         api = plan.Apis[index] switch
         {
@@ -84,8 +85,8 @@ internal sealed class LabCluster : IAsyncDisposable
         };
         controllers = new(
             context, api, remotes, federation, others, new(node.Host, node.Pods, node.Proxy, node.Faults));
-        containers.TakenOver = controllers.TakenOver;
         containers.Shell = controllers.Shell;
+        takenOver.SetResult(controllers.TakenOver);
         controllers.Start();
     }
 

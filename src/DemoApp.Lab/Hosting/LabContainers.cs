@@ -20,7 +20,7 @@ internal sealed class LabContainers(PodLogBook logs, LabPodAddresses pods, PodNe
     /// <summary>
     /// Pods that ran before the lab was started again are shown as they were at once; what reaches into them waits until they are.
     /// </summary>
-    public Task TakenOver { get; set; } = Task.CompletedTask;
+    public Task TakenOver { get; init; } = Task.CompletedTask;
 
     public async Task<int> ExecAsync(PodCommand command, Stream stdin, Stream stdout, Stream stderr, CancellationToken ct)
     {
@@ -60,6 +60,7 @@ internal sealed class LabContainers(PodLogBook logs, LabPodAddresses pods, PodNe
     public async IAsyncEnumerable<PodLogLine> ReadAsync(
         string ns, string pod, string container, bool follow, [EnumeratorCancellation] CancellationToken ct)
     {
+        await TakenOver.WaitAsync(ct);
         var place = new ContainerPlace(ns, pod, container);
         await foreach (var (at, text) in logs.ReadAsync(place, follow, ct))
         {
