@@ -51,12 +51,8 @@ try
     builder.Configuration.CheckUrls();
     builder.AddEdge();
     var mode = builder.Configuration.NamesClusters() ? "real" : "lab";
-    if (mode == "lab")
-    {
-        AddLab(builder);
-    }
-    builder.Services.AddClusters(
-        builder.Configuration, areInProcess: mode == "lab" && string.IsNullOrWhiteSpace(builder.Configuration["Lab:Kubeconfig"]));
+    var ownApisStarting = mode == "lab" ? AddLab(builder) : null;
+    builder.Services.AddClusters(builder.Configuration, ownApisStarting);
     builder.Services.AddTestdb(builder.Configuration);
     builder.Services.AddFailures();
     builder.Services.AddAudience(builder.Configuration);
@@ -110,7 +106,7 @@ catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections
 }
 
 // Apart from the rest, so that the lab's library is not loaded without a lab.
-static void AddLab(WebApplicationBuilder builder)
+static Task? AddLab(WebApplicationBuilder builder)
 {
     try
     {
@@ -118,6 +114,7 @@ static void AddLab(WebApplicationBuilder builder)
         var lab = builder.AddLab(prepare: CarriedJson.Use);
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         builder.Configuration.AddClusters(lab.Kubeconfig, lab.Clusters.Select(c => (c.Name, $"{c.Testdb}", $"{c.TestdbFederated}")));
+        return lab.OwnApisStarting;
     }
     catch (LabConfigurationException e)
     {

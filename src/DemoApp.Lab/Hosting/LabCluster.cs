@@ -50,12 +50,13 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <inheritdoc cref="IClusterApi.ClaimAsync"/>
     public Task ClaimAsync(CancellationToken ct) => api.ClaimAsync(ct);
 
-    /// <summary>The API server answers and has the workshop's objects.</summary>
+    /// <inheritdoc cref="IClusterApi.StartAsync"/>
+    public Task OpenAsync(CancellationToken ct) => api.StartAsync(ct);
+
+    /// <summary>The API server has the workshop's objects.</summary>
     /// <returns>A kubeconfig for the other clusters' federation.</returns>
-    /// <exception cref="IOException">The API server's port is taken, or one that was given does not answer.</exception>
     public async Task<string> PrepareAsync(CancellationToken ct)
     {
-        await api.StartAsync(ct);
         var invitation = "";
         await OnceThereIsRoom.DoAsync(
             async () =>

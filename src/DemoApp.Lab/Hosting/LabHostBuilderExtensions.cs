@@ -12,7 +12,7 @@ public static class LabHostBuilderExtensions
     /// starts the databases in the background. The control planes follow once the host has started.
     /// </summary>
     /// <param name="prepare">
-    /// What the program changes for the whole process while the databases start, such as <see cref="Controllers.Json.CarriedJson.Use"/>.
+    /// What the program changes for the whole process before any object is read, such as <see cref="Controllers.Json.CarriedJson.Use"/>.
     /// </param>
     /// <exception cref="LabConfigurationException">The lab cannot start as configured; the message names the setting.</exception>
     public static LabAddresses AddLab(this IHostApplicationBuilder builder, Action? prepare = null)
@@ -25,6 +25,6 @@ public static class LabHostBuilderExtensions
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<LabService>(services, plan, clusters));
         builder.Services.AddHostedService(services => services.GetRequiredService<LabService>());
-        return plan.Addresses;
+        return plan.Addresses with { OwnApisStarting = plan.IsGuest ? null : clusters.Starting };
     }
 }

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Network;
 using k8s.Autorest;
@@ -12,9 +11,6 @@ internal sealed partial class LabService(
     LabPlan plan, LabClusters clusters, TimeProvider time, ILoggerFactory loggers, IHostApplicationLifetime lifetime) : BackgroundService
 {
     private readonly ILogger logger = loggers.CreateLogger<LabService>();
-
-    /// <summary>Read before any hosted service starts, so the waiting client is kubectl or the like, and not the application itself.</summary>
-    private readonly bool isApiAwaited = plan.Apis.OfType<LabApiPlan.Own>().Any(api => api.Listener.Poll(0, SelectMode.SelectRead));
 
     /// <summary>
     /// The head start of the first page over the control planes, which nobody waits for yet. The page needs a little over half as long
@@ -45,7 +41,7 @@ internal sealed partial class LabService(
         try
         {
             await clusters.ResumedAsync(loggers);
-            if (!isApiAwaited && await clusters.HavePagesAsync())
+            if (await clusters.HavePagesAsync())
             {
                 await HostStartedAsync(stoppingToken);
                 await Task.Delay(PageFirst, time, stoppingToken);

@@ -53,6 +53,9 @@ internal sealed class ClusterWatchers : BackgroundService
     /// </summary>
     public Task Looked => looked.Task;
 
+    /// <summary>The watches wait for this: until then no server would answer them, and they would only slow down the first page.</summary>
+    public Task ServersStarting { get; init; } = Task.CompletedTask;
+
     public ApiProbePace Pace { get; }
 
     public ImmutableArray<ClusterSnapshot> Current => FederatedSight.Join([.. watchers.Select(w => w.Current)]);
@@ -95,6 +98,8 @@ internal sealed class ClusterWatchers : BackgroundService
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await Task.Yield();
+        // Not forever: if the servers never start, the watches are what reports it.
+        await ServersStarting.WaitAsync(ClusterWatcher.FirstLimit, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(Pace, stoppingToken))]);
     }
 

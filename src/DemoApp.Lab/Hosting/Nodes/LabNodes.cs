@@ -21,18 +21,23 @@ internal sealed class LabNodes : IAsyncDisposable
 
     public IReadOnlyList<LabNode> All { get; }
 
-    /// <inheritdoc cref="LabNode.ResumeAsync"/>
-    public async Task ResumeAsync(CancellationToken ct)
+    /// <summary>What runs in a cluster that is not the lab's is for that cluster to say.</summary>
+    private IReadOnlyList<LabNode> Own => isGuest ? [] : All;
+
+    /// <inheritdoc cref="LabNode.Announce"/>
+    public void Announce()
     {
-        // What runs in a cluster that is not the lab's is for that cluster to say.
-        var own = isGuest ? [] : All;
-        foreach (var node in own)
+        foreach (var node in Own)
         {
             node.Announce();
         }
+    }
 
+    /// <inheritdoc cref="LabNode.ResumeAsync"/>
+    public async Task ResumeAsync(CancellationToken ct)
+    {
         // One after another: the home cluster's page comes first.
-        foreach (var node in own)
+        foreach (var node in Own)
         {
             await node.ResumeAsync(ct);
         }
