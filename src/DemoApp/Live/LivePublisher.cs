@@ -55,7 +55,7 @@ internal sealed class LivePublisher(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(BeatEvery, time);
+        using var timer = new CadenceTimer(BeatEvery, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             if (feed.Subscribers > 0)
