@@ -72,7 +72,7 @@ internal sealed class LabProgram : IAsyncDisposable
     /// <summary>Started in another way than from its build: with the user's own home, at the pace a user has.</summary>
     public static LabProgram LaunchBy(IEnumerable<string> command) => new(2, "1", LabPorts.Free, command);
 
-    /// <summary>Launched, and the rec of every cluster runs.</summary>
+    /// <summary>Launched, and the rec and the controllers of every cluster run.</summary>
     public static async Task<LabProgram> SettledAsync(CancellationToken ct, int clusters = 2, string pace = "0.1", LabPorts? ports = null)
     {
         var lab = Launch(clusters, pace, ports);
@@ -88,7 +88,7 @@ internal sealed class LabProgram : IAsyncDisposable
         }
     }
 
-    /// <summary>The rec of every cluster runs.</summary>
+    /// <summary>The rec and the controllers of every cluster run.</summary>
     public Task SettleAsync(CancellationToken ct, int clusters = 2) => UntilAsync("the recs run", () => RecsRunAsync(clusters, ct), ct, BetweenLooks);
 
     public Kubernetes Client(string cluster = FirstCluster) => new(Configuration(cluster));
@@ -166,7 +166,9 @@ internal sealed class LabProgram : IAsyncDisposable
             var api = new Api(Configuration(name));
             using (api)
             {
-                if (!(await api.TryGetAsync($"{Api.Recs}/{name}", ct)).Contains("\"state\":\"Running\"", StringComparison.Ordinal))
+                // An API server answers while the rest of the program still starts. A pod has a log once the controllers run.
+                if (!(await api.TryGetAsync($"{Api.Recs}/{name}", ct)).Contains("\"state\":\"Running\"", StringComparison.Ordinal)
+                    || await api.TryGetAsync($"api/v1/namespaces/redis/pods/{name}-0/log?container=redis-enterprise-node", ct) is "")
                 {
                     return false;
                 }
