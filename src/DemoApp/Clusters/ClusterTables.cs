@@ -31,9 +31,10 @@ internal sealed record ClusterTables
     /// <inheritdoc cref="FederationWatch.Found"/>
     public ImmutableArray<FederationApi>? Federations { get; init; }
 
-    /// <summary>What tells two states apart.</summary>
+    /// <summary>What tells two states apart. Of the rec only its cells: the rest of what is shown is in <see cref="RecSnapshot"/>.</summary>
     public string Fingerprint => string.Join(
         '|',
-        new[] { Recs, Pods, Slices, Endpoints, Routes, Databases, ActiveActive, Federated, Imports }.Select(table => table.Fingerprint)
+        new[] { Pods, Slices, Endpoints, Routes, Databases, ActiveActive, Federated, Imports }.Select(table => table.Fingerprint)
+            .Concat(Recs.Rows.Values.SelectMany(row => row.Cells))
             .Append(string.Join(',', Federations?.Select(api => api.Product) ?? [])));
 }

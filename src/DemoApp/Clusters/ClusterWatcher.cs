@@ -75,7 +75,10 @@ internal sealed partial class ClusterWatcher : IDisposable
             new(api, $"{group}/namespaces/{config.Namespace}/{resource}?includeObject=Object{query}", time, Refresh);
     }
 
-    /// <summary>Raised with every change worth showing; not for ages alone. Handlers must be quick and must not throw.</summary>
+    /// <summary>
+    /// Raised with every change worth showing; not for ages, or for fields of the rec that nobody reads. Handlers must be quick and must
+    /// not throw.
+    /// </summary>
     public event Action<ClusterSnapshot>? Changed;
 
     public string Name => config.Name;
@@ -210,9 +213,10 @@ internal sealed partial class ClusterWatcher : IDisposable
     {
         lock (gate)
         {
+            var rec = current.Rec;
             var next = current = change(current);
             var print = $"{next.Connected}|{next.Error}|{next.IsListed}|{shown.Fingerprint}{string.Join(' ', next.NotAllowed)}";
-            if (print == fingerprint)
+            if (print == fingerprint && next.Rec == rec)
             {
                 return;
             }
