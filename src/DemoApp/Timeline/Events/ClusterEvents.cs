@@ -21,7 +21,7 @@ internal static class ClusterEvents
 
     private static string Words(EventKind kind, string old, string value) => kind switch
     {
-        EventKind.Reach => value == "yes" ? "its API server answers again" : "its API server is not reachable",
+        EventKind.Reach => value == "yes" ? "its API server answers" : "its API server is not reachable",
         EventKind.State => $"{old} → {value}",
         EventKind.Recovery => value == "true" ? "spec.clusterRecovery set to true" : "spec.clusterRecovery cleared",
         EventKind.Rec => value == ClusterValues.None ? "rec is gone" : $"rec {value}",

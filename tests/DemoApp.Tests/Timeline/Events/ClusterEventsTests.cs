@@ -15,6 +15,7 @@ public sealed class ClusterEventsTests
     [InlineData(nameof(EventKind.Endpoints), "10.0.0.1:6379", "none", "endpoints <none>")]
     [InlineData(nameof(EventKind.Route), "testdb", "group", "route group")]
     [InlineData(nameof(EventKind.Reach), "yes", "no", "its API server is not reachable")]
+    [InlineData(nameof(EventKind.Reach), "no", "yes", "its API server answers")]
     public void Change_IsToldInWords(string kind, string before, string after, string words)
     {
         var told = Assert.Single(Between((Enum.Parse<EventKind>(kind), before), (Enum.Parse<EventKind>(kind), after)));
