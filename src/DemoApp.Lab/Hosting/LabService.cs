@@ -13,8 +13,8 @@ internal sealed partial class LabService(
     private readonly ILogger logger = loggers.CreateLogger<LabService>();
 
     /// <summary>
-    /// The head start of the first page over the control planes, which nobody waits for yet. The page needs a little over half as long
-    /// as the start has taken so far, whether the program is precompiled or not.
+    /// The head start of the first page over the controllers. The page needs a little over half as long as the start has taken so far,
+    /// whether the program is precompiled or not.
     /// </summary>
     private TimeSpan PageFirst => TimeSpan.FromMilliseconds(Math.Clamp(clusters.Age.TotalMilliseconds * 0.6, 200, 600));
 
