@@ -102,7 +102,7 @@ tools() { # what the tests need and the build does not, so both can go on at onc
 }
 
 run() { # project, filter (none: all)
-  dotnet test "tests/$1" --configuration Release --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
+  dotnet test "tests/$1" -p:Tier=Full --configuration Release --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
     --logger "console;verbosity=minimal" --blame-hang-timeout "$longest" --blame-hang-dump-type none --results-directory "$results" \
     >"$results/$1.log" 2>&1
   echo $? >"$results/$1.exit"

@@ -1,4 +1,3 @@
-using DemoApp.Testing;
 using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;

@@ -1,6 +1,5 @@
 using System.Net;
 using DemoApp.EndToEnd.Running;
-using DemoApp.Testing;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Operations;

@@ -1,5 +1,4 @@
 using DemoApp.EndToEnd.Running;
-using DemoApp.Testing;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

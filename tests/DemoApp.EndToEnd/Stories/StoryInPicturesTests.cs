@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using DemoApp.EndToEnd.Stories.Pictures;
-using DemoApp.Testing;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

@@ -1,5 +1,4 @@
 using DemoApp.EndToEnd.Running;
-using DemoApp.Testing;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Telemetry;

@@ -1,6 +1,5 @@
 using System.Text;
 using DemoApp.Lab.Tests.KubeApi;
-using DemoApp.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Golden;
