@@ -9,7 +9,6 @@ using DemoApp.Hosting.Edge;
 using DemoApp.Hosting.Files;
 using DemoApp.Hosting.Settings;
 using DemoApp.Hosting.Telemetry;
-using DemoApp.Lab.Controllers.Json;
 using DemoApp.Lab.Hosting;
 using DemoApp.Live;
 using DemoApp.Operations;
@@ -30,7 +29,6 @@ try
         Console.WriteLine(answer);
         return 0;
     }
-    SystemCertificates.LoadInBackground();
     foreach (var ignored in typed.Ignored)
     {
         await Console.Error.WriteLineAsync($"Ignored: {ignored}");
@@ -51,8 +49,11 @@ try
     builder.Configuration.CheckUrls();
     builder.AddEdge();
     var mode = builder.Configuration.NamesClusters() ? "real" : "lab";
-    var ownApisStarting = mode == "lab" ? AddLab(builder) : null;
-    builder.Services.AddClusters(builder.Configuration, ownApisStarting);
+    if (mode == "lab")
+    {
+        AddLab(builder);
+    }
+    builder.Services.AddClusters(builder.Configuration);
     builder.Services.AddTestdb(builder.Configuration);
     builder.Services.AddFailures();
     builder.Services.AddAudience(builder.Configuration);
@@ -106,15 +107,13 @@ catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections
 }
 
 // Apart from the rest, so that the lab's library is not loaded without a lab.
-static Task? AddLab(WebApplicationBuilder builder)
+static void AddLab(WebApplicationBuilder builder)
 {
     try
     {
-        // KubernetesClient's JSON options are one for the process: the application's own watches take less memory by them, too.
-        var lab = builder.AddLab(prepare: CarriedJson.Use);
+        var lab = builder.AddLab();
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         builder.Configuration.AddClusters(lab.Kubeconfig, lab.Clusters.Select(c => (c.Name, $"{c.Testdb}", $"{c.TestdbFederated}")));
-        return lab.OwnApisStarting;
     }
     catch (LabConfigurationException e)
     {

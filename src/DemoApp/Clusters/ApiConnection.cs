@@ -19,9 +19,6 @@ internal sealed class ApiConnection : IDisposable
     private readonly ClusterAddress address;
     private readonly X509Certificate2? own;
 
-    /// <summary>Of a type that is loaded anyway: the client's own takes a thirtieth of a second, whoever names it.</summary>
-    private readonly Lazy<IDisposable> client;
-
     /// <exception cref="KubeConfigException">The address is none, or the client's certificate cannot be read.</exception>
     public ApiConnection(ClusterAddress address)
     {
@@ -32,7 +29,7 @@ internal sealed class ApiConnection : IDisposable
         (ServerName, Credentials) = (read.TlsServerName, CredentialsOf(read));
         own = Own(read);
         Http = new(new CutConnections { InnerHandler = Connections() }) { Timeout = Timeout.InfiniteTimeSpan };
-        client = new(MakeClient);
+        Client = MakeClient();
     }
 
     /// <summary>Ends with a slash: what is asked for comes after all of it, also behind a proxy that has a path for each cluster.</summary>
@@ -47,7 +44,7 @@ internal sealed class ApiConnection : IDisposable
     public HttpClient Http { get; }
 
     /// <summary>For commands, over connections of its own.</summary>
-    public Kubernetes Client => (Kubernetes)client.Value;
+    public Kubernetes Client { get; }
 
     /// <summary>The server knows nobody by the token: where that can be had anew, it is.</summary>
     public void Forget() => (address.Read.TokenProvider as CredentialPlugin)?.Forget();
@@ -55,10 +52,7 @@ internal sealed class ApiConnection : IDisposable
     public void Dispose()
     {
         Http.Dispose();
-        if (client.IsValueCreated)
-        {
-            client.Value.Dispose();
-        }
+        Client.Dispose();
     }
 
     /// <summary>

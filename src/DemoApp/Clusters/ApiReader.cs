@@ -5,19 +5,17 @@ using System.Text.Json;
 namespace DemoApp.Clusters;
 
 /// <summary>Reads tables from one API server with the client's own connection and credentials.</summary>
-internal sealed class ApiReader(ClusterClient way, bool isInProcess)
+internal sealed class ApiReader(ClusterClient way)
 {
     private const string Plain = "application/json";
     private const string Table = $"{Plain};as=Table;v=v1;g=meta.k8s.io,{Plain}";
-
-    /// <summary>A connection within this process cannot die unnoticed, so its watches need not be reopened as often.</summary>
-    private readonly int watchSeconds = isInProcess ? 300 : 20;
+    private const int WatchSeconds = 20;
 
     /// <summary>
     /// The server is asked to end each watch, and to be asked anew, after a while: one that it has not ended by then goes over a
     /// connection that died without a word. A quiet collection looks the same, so nothing else would tell.
     /// </summary>
-    public TimeSpan WatchLimit => TimeSpan.FromSeconds(watchSeconds + 5);
+    public TimeSpan WatchLimit => TimeSpan.FromSeconds(WatchSeconds + 5);
 
     /// <returns>Null when the server does not know the collection (404): the definition is not installed.</returns>
     /// <exception cref="ApiAnswerException">The server refused.</exception>
@@ -35,7 +33,7 @@ internal sealed class ApiReader(ClusterClient way, bool isInProcess)
     public async IAsyncEnumerable<(string Type, JsonElement Table)> WatchAsync(
         string path, string version, Action begun, [EnumeratorCancellation] CancellationToken ct)
     {
-        var query = $"{path}&watch=true&allowWatchBookmarks=true&timeoutSeconds={watchSeconds}&resourceVersion={version}";
+        var query = $"{path}&watch=true&allowWatchBookmarks=true&timeoutSeconds={WatchSeconds}&resourceVersion={version}";
         using var answer = await SendAsync(query, Table, HttpCompletionOption.ResponseHeadersRead, ct);
         await EnsureAsync(answer, ct);
         begun();

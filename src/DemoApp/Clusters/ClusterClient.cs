@@ -12,18 +12,18 @@ namespace DemoApp.Clusters;
 internal sealed class ClusterClient : IDisposable
 {
     private readonly ClusterConfig config;
-    private volatile Lazy<ApiConnection> current;
-    private string? madeOf;
+    private volatile ApiConnection current;
+    private string madeOf;
 
     /// <exception cref="KubeConfigException">There is no such kubeconfig, or it has no such context.</exception>
     public ClusterClient(ClusterConfig config)
     {
         this.config = config;
-        // A mistake in a kubeconfig has to end the start. The lab has just written its own, so the first page need not wait for that one.
-        current = config.IsInProcess ? new(Connect) : new(Connect());
+        var address = Read();
+        (current, madeOf) = (new(address), Fingerprint(address));
     }
 
-    public ApiConnection Current => current.Value;
+    public ApiConnection Current => current;
 
     /// <summary>To be called while the server cannot be reached or knows nobody: it looks whether that has a reason here.</summary>
     /// <param name="isNobody">The server knows nobody: a token that is remembered may have been taken back.</param>
@@ -35,7 +35,7 @@ internal sealed class ClusterClient : IDisposable
             if (Fingerprint(address) is var now && now != madeOf)
             {
                 // What still waits on the old one ends by itself, or with the next round of the watches.
-                (current, madeOf) = (new(new ApiConnection(address)), now);
+                (current, madeOf) = (new(address), now);
                 return;
             }
             if (isNobody)
@@ -53,21 +53,7 @@ internal sealed class ClusterClient : IDisposable
         }
     }
 
-    public void Dispose()
-    {
-        if (current.IsValueCreated)
-        {
-            Current.Dispose();
-        }
-    }
-
-    private ApiConnection Connect()
-    {
-        var address = Read();
-        var connection = new ApiConnection(address);
-        madeOf = Fingerprint(address);
-        return connection;
-    }
+    public void Dispose() => current.Dispose();
 
     private ClusterAddress Read() => KubeconfigFile.Read(config.Kubeconfig, config.Context);
 

@@ -25,9 +25,6 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     /// <summary>The service that spreads over the databases of all clusters.</summary>
     public const string Federated = "testdb-federated";
 
-    /// <summary>Its API server is the lab's own, in this process.</summary>
-    public bool IsInProcess { get; init; }
-
     /// <summary>The beginning of every kubectl line for this cluster.</summary>
     public string Kubectl =>
         ShellLine.Of([.. Context is null ? ["kubectl"] : (string[])["kubectl", "--context", Context], "-n", Namespace]);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -9,18 +8,13 @@ namespace DemoApp.Clusters;
 internal static class ClusterServices
 {
     /// <summary>Adds the watchers of every cluster in section <c>Clusters</c>.</summary>
-    /// <param name="ownApisStarting">If the API servers are in this process: completes when they begin to start.</param>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in the section.</exception>
-    public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration, Task? ownApisStarting = null)
+    public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration)
     {
-        var clusters = ClusterConfig.ReadAll(configuration)
-            .Select(cluster => cluster with { IsInProcess = ownApisStarting is not null }).ToImmutableArray();
+        var clusters = ClusterConfig.ReadAll(configuration);
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(s => new ClusterWatchers(
-            clusters, s.GetRequiredService<TimeProvider>(), s.GetRequiredService<ILogger<ClusterWatcher>>())
-        {
-            ServersStarting = ownApisStarting ?? Task.CompletedTask,
-        });
+            clusters, s.GetRequiredService<TimeProvider>(), s.GetRequiredService<ILogger<ClusterWatcher>>()));
         services.AddHostedService(s => s.GetRequiredService<ClusterWatchers>());
         return services;
     }

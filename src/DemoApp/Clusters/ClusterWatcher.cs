@@ -20,7 +20,9 @@ internal sealed partial class ClusterWatcher : IDisposable
 
     private static readonly TimeSpan RetryEvery = TimeSpan.FromSeconds(1);
 
-    /// <summary>With <see cref="ApiProbePace"/>, users learn within four seconds that a server hangs.</summary>
+    private static readonly TimeSpan ProbeEvery = TimeSpan.FromSeconds(2);
+
+    /// <summary>With <see cref="ProbeEvery"/>, users learn within four seconds that a server hangs.</summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(2);
 
     private readonly ClusterConfig config;
@@ -52,7 +54,7 @@ internal sealed partial class ClusterWatcher : IDisposable
     {
         (this.config, this.time, this.logger) = (config, time, logger);
         client = new(config);
-        api = new ApiReader(client, config.IsInProcess);
+        api = new ApiReader(client);
         var calls = new ApiCalls(config, client, time);
         (Maps, Accounts) = (new(calls, api), new(calls, api));
         (Commands, Access, Users) = (new(calls), new(calls), new(calls));
@@ -109,14 +111,14 @@ internal sealed partial class ClusterWatcher : IDisposable
         $"{RecPath}/{config.Namespace}/redisenterpriseclusters?includeObject=Object&fieldSelector=metadata.name%3D{config.Rec}";
 
     /// <summary>Watches until cancelled. An API server that was away is listed anew when it is back.</summary>
-    public async Task RunAsync(ApiProbePace pace, CancellationToken ct)
+    public async Task RunAsync(CancellationToken ct)
     {
         while (!ct.IsCancellationRequested)
         {
             using var round = CancellationTokenSource.CreateLinkedTokenSource(ct);
             var watches = Task.WhenAll(
                 [.. Watches.Select(watch => watch.RunAsync(round.Token)), federations.RunAsync(round.Token), keeps ? Records.RunAsync(round.Token) : Task.CompletedTask]);
-            await ProbeUntilLostAsync(pace, ct);
+            await ProbeUntilLostAsync(ct);
             await round.CancelAsync();
             await watches;
         }
@@ -125,7 +127,7 @@ internal sealed partial class ClusterWatcher : IDisposable
     public void Dispose() => client.Dispose();
 
     /// <summary>Returns when the server answers again after it did not.</summary>
-    private async Task ProbeUntilLostAsync(ApiProbePace pace, CancellationToken ct)
+    private async Task ProbeUntilLostAsync(CancellationToken ct)
     {
         var lost = false;
         while (!ct.IsCancellationRequested)
@@ -169,9 +171,8 @@ internal sealed partial class ClusterWatcher : IDisposable
                 lost = true;
                 client.Renew(isNobody);
             }
-            var pause = lost ? Task.Delay(RetryEvery, time, ct) : pace.WaitAsync(ct);
-            await Task.WhenAll(pause, Task.Delay(busy > TimeSpan.Zero ? busy.Value : TimeSpan.Zero, time, ct))
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var pause = lost ? RetryEvery : ProbeEvery;
+            await Task.Delay(busy > pause ? busy.Value : pause, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

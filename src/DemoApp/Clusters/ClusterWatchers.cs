@@ -17,7 +17,7 @@ internal sealed class ClusterWatchers : BackgroundService
     /// <exception cref="OptionsValidationException">A kubeconfig is not there, is none, or has no such context.</exception>
     public ClusterWatchers(ImmutableArray<ClusterConfig> clusters, TimeProvider time, ILogger<ClusterWatcher> logger)
     {
-        (this.time, Pace) = (time, new(time));
+        this.time = time;
         var mistakes = new List<string>();
         watchers = [.. clusters.SelectMany((cluster, n) => Create(cluster, n))];
         if (mistakes.Count > 0)
@@ -52,11 +52,6 @@ internal sealed class ClusterWatchers : BackgroundService
     /// waits for it, as kubectl waits for an API server.
     /// </summary>
     public Task Looked => looked.Task;
-
-    /// <summary>The watches wait for this: until then no server would answer them, and they would only slow down the first page.</summary>
-    public Task ServersStarting { get; init; } = Task.CompletedTask;
-
-    public ApiProbePace Pace { get; }
 
     public ImmutableArray<ClusterSnapshot> Current => FederatedSight.Join([.. watchers.Select(w => w.Current)]);
 
@@ -97,10 +92,7 @@ internal sealed class ClusterWatchers : BackgroundService
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
-        // Not forever: if the servers never start, the watches are what reports it.
-        await ServersStarting.WaitAsync(ClusterWatcher.FirstLimit, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(Pace, stoppingToken))]);
+        await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(stoppingToken))]);
     }
 
     private async Task LookAsync(CancellationToken ct)

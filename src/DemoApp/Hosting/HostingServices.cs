@@ -31,7 +31,6 @@ internal static class HostingServices
         services.AddHostedService<ClusterFollower>();
         services.AddHostedService<DatabaseFollower>();
         services.AddHostedService<StopFollower>();
-        services.AddHostedService<MemoryUpkeep>();
         services.AddDrain();
         services.AddDataProtection();
         services.AddSingleton(s => Sessions(s, mode));

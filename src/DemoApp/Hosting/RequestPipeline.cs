@@ -11,12 +11,6 @@ internal static class RequestPipeline
 {
     public static void UseRequestPipeline(this WebApplication app)
     {
-        var pace = app.Services.GetRequiredService<ClusterWatchers>().Pace;
-        app.Use((context, next) =>
-        {
-            pace.NoteUse();
-            return next(context);
-        });
         app.UseTrustedProxies();
         app.UsePathPrefix();
         app.UseTelemetry();

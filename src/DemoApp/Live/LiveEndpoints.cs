@@ -53,15 +53,12 @@ internal static class LiveEndpoints
 
     public static void MapLive(this IEndpointRouteBuilder app)
     {
-        var ways = new HttpConnectionDispatcherOptions
+        var hub = app.MapHub<LiveHub>("/hubs/live", options =>
         {
             // Polling would leave connections that hold no request, and nobody counts those.
-            Transports = HttpTransportType.WebSockets | HttpTransportType.ServerSentEvents,
-            ApplicationMaxBufferSize = LiveHub.LargestMessage,
-        };
-        // MapHub would make the hub now, and for it a compiler of expressions. So its first connection does, and an idle program does without.
-        var made = new Lazy<HubConnectionHandler<LiveHub>>(app.ServiceProvider.GetRequiredService<HubConnectionHandler<LiveHub>>);
-        var hub = app.MapConnections("/hubs/live", ways, way => way.Run(connection => made.Value.OnConnectedAsync(connection)));
+            options.Transports = HttpTransportType.WebSockets | HttpTransportType.ServerSentEvents;
+            options.ApplicationMaxBufferSize = LiveHub.LargestMessage;
+        });
         hub.Add(FeedSeats.Need);
         hub.Add(HubOrigin.Demand);
         hub.Add(AnyReplica.Accept);

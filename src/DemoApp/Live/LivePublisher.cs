@@ -55,13 +55,9 @@ internal sealed class LivePublisher(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new CadenceTimer(BeatEvery, time);
+        using var timer = new PeriodicTimer(BeatEvery, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            if (feed.Subscribers > 0)
-            {
-                clusters.Pace.NoteUse();
-            }
             feed.Beat(sequence => new HeartbeatMessage(
                 "heartbeat", sequence, time.GetUtcNow(), [.. clusters.Current.Select(PulseOf)]));
         }

@@ -52,7 +52,7 @@ internal sealed class TimelineRecorder(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new CadenceTimer(Second, time);
+        using var timer = new PeriodicTimer(Second, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             seconds.Close(time.GetUtcNow(), runs.Add);

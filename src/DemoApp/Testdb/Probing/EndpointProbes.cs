@@ -58,7 +58,7 @@ internal sealed partial class EndpointProbes(
                 Log.Failed(logger, error);
             }
             pace.EndsQuiet(sites.All.Max(site => site.AskedAt));
-            await Task.Delay(time.UntilNext(pace.Pause), time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(pace.Pause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

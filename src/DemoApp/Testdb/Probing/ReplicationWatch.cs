@@ -52,7 +52,7 @@ internal sealed partial class ReplicationWatch(
             for (var (rest, step) = (pace.Pause, TimeSpan.Zero); rest > TimeSpan.Zero && !stoppingToken.IsCancellationRequested; rest -= step)
             {
                 step = rest < LongestStep ? rest : LongestStep;
-                await Task.Delay(time.UntilNext(step), time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(step, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (pace.EndsQuiet(LastAsked()))
                 {
                     break;

@@ -73,7 +73,7 @@ internal sealed partial class TestdbProber(
         {
             await SayAsync(seen, fresh: false, cancellationToken);
             await member.Connection.RenewAsync(cancellationToken);
-            await PauseAsync(seen.IsServing ? time.UntilNext(pace.Pause) : options.ProbeInterval, cancellationToken);
+            await PauseAsync(seen.IsServing ? pace.Pause : options.ProbeInterval, cancellationToken);
             return;
         }
         outage.Begin();

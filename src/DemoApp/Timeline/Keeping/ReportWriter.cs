@@ -45,7 +45,7 @@ internal sealed partial class ReportWriter(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var next = DateTimeOffset.MinValue;
-        using var timer = new CadenceTimer(LookEvery, time);
+        using var timer = new PeriodicTimer(LookEvery, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             // Applications may be back later than their testdb, and with it the run's end.
