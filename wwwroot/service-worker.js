@@ -3,9 +3,9 @@
 // Needs https or localhost; without it the pages look by themselves.
 
 const MARKER = "X-DemoApp";
-const KEPT = "away-2";
+const KEPT = "away-3";
 const PAGE = "/away.html";
-const FILES = [PAGE, "/css/away.css", "/js/away-page.js", "/js/away.js", "/js/network.js"];
+const FILES = [PAGE, "/css/away.css", "/js/shop/away-page.js", "/js/shop/away.js", "/js/shop/network.js"];
 const LOOPBACK = /^(localhost|127\.|\[::1\])/;
 
 self.addEventListener("install", (event) => event.waitUntil(keep()));

@@ -1,28 +1,29 @@
-using DemoApp.Admin;
-using DemoApp.Assistants;
-using DemoApp.Audience;
-using DemoApp.Clusters;
-using DemoApp.Failures;
-using DemoApp.Hosting;
-using DemoApp.Hosting.Commands;
-using DemoApp.Hosting.Edge;
-using DemoApp.Hosting.Files;
-using DemoApp.Hosting.Settings;
-using DemoApp.Hosting.Telemetry;
+using DemoApp.Auth;
+using DemoApp.Cli;
+using DemoApp.Composition;
+using DemoApp.Composition.Telemetry;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Console;
+using DemoApp.Features.Live;
+using DemoApp.Features.Mcp;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Reports;
+using DemoApp.Features.Shop;
+using DemoApp.Features.Stage;
+using DemoApp.Features.Strategies;
+using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
-using DemoApp.Live;
-using DemoApp.Operations;
-using DemoApp.Shop;
-using DemoApp.Stage;
-using DemoApp.Strategies;
-using DemoApp.Testdb;
-using DemoApp.Timeline;
+using DemoApp.Platform.Edge;
+using DemoApp.Platform.Errors;
+using DemoApp.Platform.Files;
+using DemoApp.Platform.Settings;
+using DemoApp.Redis;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.Options;
 
 try
 {
-    var folders = OwnFolders.Find(AppContext.BaseDirectory);
+    var folders = AppFolders.Find(AppContext.BaseDirectory);
     var typed = Arguments.Read(args);
     if (OtherCommands.Answer(typed, folders) is { } answer)
     {
@@ -62,8 +63,8 @@ try
     builder.Services.AddStrategies();
     builder.Services.AddLive(mode);
     builder.Services.AddTimeline(builder.Configuration, mode, builder.Environment.ContentRootPath);
-    builder.Services.AddAdmin(builder.Configuration);
-    builder.Services.AddAssistants(builder.Configuration);
+    builder.Services.AddAuth(builder.Configuration);
+    builder.Services.AddMcpTools(builder.Configuration);
     builder.Services.AddHosting(mode);
     builder.AddTelemetry();
 
@@ -75,13 +76,14 @@ try
     app.MapLive();
     app.MapAudience();
     app.MapStage();
-    app.MapAdmin();
+    app.MapSignIn();
+    app.MapConsole();
     app.MapOperations();
     app.MapStrategies();
     app.MapTimeline();
-    app.MapAssistants();
+    app.MapMcpTools();
     app.MapHosting();
-    app.PrintBanner(room: () => OwnNetwork.RoomAddressOf(app.Services.GetRequiredService<IServer>(), app.Configuration, typed.ToRoom));
+    app.PrintBanner(room: () => HostNetwork.RoomAddressOf(app.Services.GetRequiredService<IServer>(), app.Configuration, typed.ToRoom));
     await app.RunAsync();
     return Environment.ExitCode;
 }

@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { followActs } from "../../wwwroot/js/act-now.js";
+import { followActs } from "../../wwwroot/js/shared/act-now.js";
 
 const site = (database, change = {}) => ({
   name: "a", database: { name: "testdb", status: database }, route: { service: "testdb", status: database }, federated: null, ...change,

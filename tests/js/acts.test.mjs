@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { actNext, federateNext, story } from "../../wwwroot/js/acts.js";
-import { markOf } from "../../wwwroot/js/results.js";
+import { actNext, federateNext, story } from "../../wwwroot/js/shared/acts.js";
+import { markOf } from "../../wwwroot/js/console/results.js";
 
 const cluster = (name, change = {}) => ({
   name, connected: true, state: "Serving", rec: { name, state: "Running", clusterRecovery: false },

@@ -2,7 +2,7 @@ import test from "node:test";
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 
-const { planOperation } = await import("../../wwwroot/js/api.js");
+const { planOperation } = await import("../../wwwroot/js/shared/api.js");
 
 /** Asks a real server that answers so; onHead(response of the server) runs when the first line of the answer has come. */
 async function plan(answer, onHead = () => {}, signal) {

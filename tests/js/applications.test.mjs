@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ageWords, clustersOf, figuresOf, outageWords, silenceWords } from "../../wwwroot/js/application-words.js";
+import { ageWords, clustersOf, figuresOf, outageWords, silenceWords } from "../../wwwroot/js/shared/application-words.js";
 
 const now = Date.parse("2026-01-01T00:01:00Z");
 const cart = {

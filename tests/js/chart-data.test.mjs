@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { binned, emptyData, extend, stacked, toldOf, windowOf } from "../../wwwroot/js/chart-data.js";
+import { binned, emptyData, extend, stacked, toldOf, windowOf } from "../../wwwroot/js/shared/chart-data.js";
 
 const columns = (values) =>
   ({ refused: values.map(() => 0), silent: values.map(() => 0), busy: values.map(() => 0), other: values.map(() => 0),

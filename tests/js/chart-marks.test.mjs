@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { marksOf, placed } from "../../wwwroot/js/chart-marks.js";
+import { marksOf, placed } from "../../wwwroot/js/shared/chart-marks.js";
 
 const events = (...list) => list.map(([second, kind, value, cluster = "a"], i) =>
   ({ sequence: i + 7, at: new Date(second * 1000).toISOString(), kind, value, cluster, text: "" }));

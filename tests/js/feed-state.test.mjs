@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { emptyFeed, epochOf, reduce, resumePoint } from "../../wwwroot/js/feed-state.js";
+import { emptyFeed, epochOf, reduce, resumePoint } from "../../wwwroot/js/shared/feed-state.js";
 
 const snapshot = (sequence, more = {}) => ({
   kind: "snapshot", sequence, at: "2026-01-01T00:00:00Z", mode: "lab",

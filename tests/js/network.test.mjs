@@ -2,8 +2,8 @@ import test from "node:test";
 import assert from "node:assert/strict";
 
 globalThis.document = { addEventListener() {} };
-const { verdict } = await import("../../wwwroot/js/network.js");
-const { refreshDelay } = await import("../../wwwroot/js/refresh.js");
+const { verdict } = await import("../../wwwroot/js/shop/network.js");
+const { refreshDelay } = await import("../../wwwroot/js/shop/refresh.js");
 const answer = (headers, type = "basic") => ({ type, headers: new Headers(headers) });
 
 test("the demo's own answer is known by its mark, whatever its status", () => {

@@ -1,6 +1,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { posix } from "node:path";
 
 const read = (path) => readFileSync(new URL(`../../wwwroot${path}`, import.meta.url), "utf8");
 
@@ -8,7 +9,7 @@ const read = (path) => readFileSync(new URL(`../../wwwroot${path}`, import.meta.
 function closure(path, found = new Set()) {
   if (found.has(path)) return found;
   found.add(path);
-  for (const [, name] of read(path).matchAll(/^import .* from "\.\/(.+)";$/gm)) closure(`/js/${name}`, found);
+  for (const [, name] of read(path).matchAll(/^import .* from "(.+)";$/gm)) closure(posix.join(path, "..", name), found);
   return found;
 }
 
@@ -16,6 +17,6 @@ test("OfflinePage_EveryFileItAsksFor_IsKeptByTheServiceWorker", () => {
   const page = read("/away.html");
   const asked = [...page.matchAll(/(?:src|href)="(\/[^"]+)"/g)].flatMap(([, path]) => [...closure(path)]);
   const kept = /FILES = \[(.+)\]/.exec(read("/service-worker.js"))[1];
-  assert.ok(asked.includes("/js/network.js"));
+  assert.ok(asked.includes("/js/shop/network.js"));
   assert.deepEqual(asked.filter((path) => !kept.includes(`"${path}"`)), []);
 });

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { unknownRights } from "../../wwwroot/js/acts.js";
-import { operationNotes } from "../../wwwroot/js/operations.js";
-import { latestOf, operationTitle, resultSentence, stands } from "../../wwwroot/js/results.js";
-import { stopSentence } from "../../wwwroot/js/stop.js";
+import { unknownRights } from "../../wwwroot/js/shared/acts.js";
+import { operationNotes } from "../../wwwroot/js/console/operations.js";
+import { latestOf, operationTitle, resultSentence, stands } from "../../wwwroot/js/console/results.js";
+import { stopSentence } from "../../wwwroot/js/console/stop.js";
 
 const operation = (id, kind, change = {}) => ({
   id, kind, status: "succeeded", clusters: ["a"], steps: [], ...change,

@@ -1,8 +1,8 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { answersAt, clockOf, eventsAt, heldAt, momentsOf, pictureAt, spanOf, stopsOf } from "../../wwwroot/js/replay-state.js";
-import { siteWords } from "../../wwwroot/js/stage-site.js";
-import { refreshWords } from "../../wwwroot/js/audience.js";
+import { answersAt, clockOf, eventsAt, heldAt, momentsOf, pictureAt, spanOf, stopsOf } from "../../wwwroot/js/report/replay-state.js";
+import { siteWords } from "../../wwwroot/js/stage/stage-site.js";
+import { refreshWords } from "../../wwwroot/js/shared/audience.js";
 
 const began = Date.parse("2026-01-02T03:04:05Z") / 1000;
 const time = (offset) => new Date((began + offset) * 1000).toISOString();

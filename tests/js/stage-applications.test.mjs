@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fateOf, tilesOf } from "../../wwwroot/js/stage-applications.js";
+import { fateOf, tilesOf } from "../../wwwroot/js/stage/stage-applications.js";
 
 const now = Date.parse("2026-01-01T00:01:00Z");
 const over = { beganAt: "2026-01-01T00:00:00Z", endedAt: "2026-01-01T00:00:50Z" };

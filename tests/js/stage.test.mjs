@@ -1,11 +1,11 @@
 import test from "node:test";
 import assert from "node:assert/strict";
-import { oldSiteWords, siteWords } from "../../wwwroot/js/stage-site.js";
-import { gridOf } from "../../wwwroot/js/stage-sites.js";
-import { nextTheme, themeOf } from "../../wwwroot/js/stage-theme.js";
-import { actWords, unhurried, walk } from "../../wwwroot/js/stage-acts.js";
-import { audienceWords } from "../../wwwroot/js/audience.js";
-import { rateWords, ratesWith } from "../../wwwroot/js/refresh-rate.js";
+import { oldSiteWords, siteWords } from "../../wwwroot/js/stage/stage-site.js";
+import { gridOf } from "../../wwwroot/js/stage/stage-sites.js";
+import { nextTheme, themeOf } from "../../wwwroot/js/stage/stage-theme.js";
+import { actWords, unhurried, walk } from "../../wwwroot/js/stage/stage-acts.js";
+import { audienceWords } from "../../wwwroot/js/shared/audience.js";
+import { rateWords, ratesWith } from "../../wwwroot/js/console/refresh-rate.js";
 
 const cluster = (database, service, route, rec = "Running") =>
   ({ connected: true, rec: { state: rec }, database: { name: "testdb", status: database }, route: { service, status: route } });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { actWords } from "../../wwwroot/js/stage-acts.js";
-import { actLine, clickerWord, followStory, nextLine } from "../../wwwroot/js/story.js";
+import { actWords } from "../../wwwroot/js/stage/stage-acts.js";
+import { actLine, clickerWord, followStory, nextLine } from "../../wwwroot/js/shared/story.js";
 
 const told = (change = {}, status = "playing", id = "story-1") => ({
   id, kind: "story", status, steps: ["Healthy", "Break", "Watch"].map((name) => ({ name, detail: null })),

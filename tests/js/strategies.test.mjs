@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 globalThis.document = { addEventListener() {}, visibilityState: "hidden" };
-const { cellsOf } = await import("../../wwwroot/js/strategies.js");
+const { cellsOf } = await import("../../wwwroot/js/console/strategies.js");
 
 test("a way that failed once is never shown as wholly well", () => {
   const cells = cellsOf({ name: "group", success: 0.9999, requests: 10000, failed: 1, p50Ms: 0.7, p99Ms: 280, outageMs: 30, down: false });

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import {
   SHAPES, breakLabel, clusterStaleness, clusterState, connectionLost, databaseSentence, linkWords, needsRepair, pageLine, pageSentence, pageState, recWord, refusedRoute,
   repairCommand, stateWord,
-} from "../../wwwroot/js/words.js";
-import { duration, kubectlAge, latency } from "../../wwwroot/js/format.js";
-import { changesOf, spoken } from "../../wwwroot/js/timeline.js";
+} from "../../wwwroot/js/shared/words.js";
+import { duration, kubectlAge, latency } from "../../wwwroot/js/shared/format.js";
+import { changesOf, spoken } from "../../wwwroot/js/shared/timeline.js";
 
 const healthy = {
   name: "demo-clustera", kubectl: "kubectl --context demo-clustera -n redis", home: true, state: "Serving", connected: true,

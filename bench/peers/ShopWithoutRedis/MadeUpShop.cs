@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
-using DemoApp.Audience;
-using DemoApp.Shop;
-using DemoApp.Shop.Carts;
-using DemoApp.Shop.Catalog;
-using DemoApp.Shop.Orders;
-using DemoApp.Shop.Pages;
-using DemoApp.Shop.Writes;
-using DemoApp.Testdb;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Shop;
+using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Catalog;
+using DemoApp.Features.Shop.Orders;
+using DemoApp.Features.Shop.Pages;
+using DemoApp.Features.Shop.Writes;
+using DemoApp.Redis;
 
 namespace ShopWithoutRedis;
 

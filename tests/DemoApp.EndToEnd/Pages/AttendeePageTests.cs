@@ -45,7 +45,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
             ],
             TestContext.Current.CancellationToken);
         Assert.Contains(sizes, size => size.What.EndsWith("/css/shop.css", StringComparison.Ordinal));
-        Assert.Contains(sizes, size => size.What.EndsWith("/js/live.js", StringComparison.Ordinal));
+        Assert.Contains(sizes, size => size.What.EndsWith("/js/shared/live.js", StringComparison.Ordinal));
         Assert.True(sum <= Most, $"{sum} bytes:\n{string.Join('\n', sizes)}");
     }
 

@@ -1,8 +1,8 @@
 using System.Reflection;
+using DemoApp.Features.Shop;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.KubeApi;
-using DemoApp.Shop;
 using NetArchTest.Rules;
 using Xunit;
 

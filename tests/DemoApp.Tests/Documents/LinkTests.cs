@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using DemoApp.Hosting;
+using DemoApp.Platform.Files;
 using Xunit;
 
 namespace DemoApp.Tests.Documents;

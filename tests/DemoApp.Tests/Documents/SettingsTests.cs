@@ -1,11 +1,11 @@
 using System.Globalization;
-using DemoApp.Audience;
-using DemoApp.Hosting;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Reports;
+using DemoApp.Features.Shop;
 using DemoApp.Lab.Hosting;
-using DemoApp.Operations;
-using DemoApp.Shop;
-using DemoApp.Testdb;
-using DemoApp.Timeline;
+using DemoApp.Platform.Files;
+using DemoApp.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Documents;

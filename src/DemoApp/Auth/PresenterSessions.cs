@@ -1,0 +1,98 @@
+using System.Globalization;
+using System.Security.Claims;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+
+namespace DemoApp.Auth;
+
+/// <summary>
+/// The sign-ins by cookie. The cookie carries all, and so would a copy of it after the sign-out: therefore those that were signed out
+/// are remembered until none of their cookies could be valid.
+/// </summary>
+internal sealed class PresenterSessions(TimeProvider time)
+{
+    /// <summary>However busy: a forgotten browser does not stay signed in over a second day.</summary>
+    public static readonly TimeSpan Longest = TimeSpan.FromHours(24);
+
+    private const string Session = "session";
+    private const string Began = "began";
+    private const string Link = "link";
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, DateTimeOffset> ended = [];
+
+    /// <summary>Raised for a sign-in that was ended here, with the time until which it must be remembered.</summary>
+    public event Action<string, DateTimeOffset>? Ended;
+
+    /// <param name="name">Who it is, as the operations show it.</param>
+    /// <param name="link">The mark of the one-time link it came by; null: it came another way.</param>
+    public ClaimsPrincipal Begin(string scheme, string name = Presenter.AnyName, string? link = null)
+    {
+        var principal = Presenter.Principal(scheme, name);
+        ((ClaimsIdentity)principal.Identity!).AddClaims(
+        [
+            new(Session, RandomNumberGenerator.GetHexString(16, lowercase: true)),
+            new(Began, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)),
+            .. link is null ? [] : new Claim[] { new(Link, link) },
+        ]);
+        return principal;
+    }
+
+    public void End(ClaimsPrincipal user)
+    {
+        if (user.FindFirst(Session)?.Value is not { } session)
+        {
+            return;
+        }
+        var until = time.GetUtcNow() + Longest;
+        Learn(session, until);
+        Ended?.Invoke(session, until);
+    }
+
+    /// <summary>Remembers a sign-in that was ended here or elsewhere.</summary>
+    public void Learn(string session, DateTimeOffset until)
+    {
+        var now = time.GetUtcNow();
+        lock (gate)
+        {
+            foreach (var old in ended.Where(one => one.Value <= now).Select(one => one.Key).ToList())
+            {
+                ended.Remove(old);
+            }
+            if (until > now)
+            {
+                ended[session] = until;
+            }
+        }
+    }
+
+    public bool Holds(ClaimsPrincipal user)
+    {
+        if (user.FindFirst(Session)?.Value is not { } session
+            || !long.TryParse(user.FindFirst(Began)?.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var began)
+            || time.GetUtcNow() - DateTimeOffset.FromUnixTimeSeconds(began) >= Longest)
+        {
+            return false;
+        }
+        lock (gate)
+        {
+            return !ended.ContainsKey(session);
+        }
+    }
+
+    /// <summary>Asked with every request that brings the cookie.</summary>
+    public static Task CheckAsync(CookieValidatePrincipalContext context)
+    {
+        var sessions = context.HttpContext.RequestServices.GetRequiredService<PresenterSessions>();
+        if (context.Principal is { } user && sessions.Holds(user))
+        {
+            if (user.FindFirst(Link)?.Value is { } mark)
+            {
+                context.HttpContext.RequestServices.GetRequiredService<PresenterKeys>().Use(mark);
+            }
+            return Task.CompletedTask;
+        }
+        context.RejectPrincipal();
+        return context.HttpContext.SignOutAsync(context.Scheme.Name);
+    }
+}

@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Threading.Channels;
+using DemoApp.Auth.Keys;
+using DemoApp.Kubernetes;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace DemoApp.Auth;
+
+/// <summary>
+/// Keeps each sign-out for as long as a copy of its cookie could be valid: in the lab's data directory, which a restart reads before it
+/// answers anyone, and in the home cluster for replicas with the same key. Where that cannot be reached a sign-out holds here at once, and
+/// is written when it can be.
+/// </summary>
+internal sealed partial class SignOuts(
+    PresenterSessions sessions, SessionFile file, ClusterWatchers clusters, TimeProvider time, ILogger<SignOuts> logger) : BackgroundService
+{
+    private const string Prefix = "demoapp-signed-out-";
+    private const string Kind = "signed-out";
+    private const string Until = "until";
+    private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
+    private readonly Channel<(string Session, DateTimeOffset Until)> unwritten = Channel.CreateUnbounded<(string, DateTimeOffset)>();
+
+    private ClusterRecords Records => clusters.Records;
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        foreach (var (session, until) in file.SignedOut)
+        {
+            sessions.Learn(session, until);
+        }
+        sessions.Ended += OnEnded;
+        Records.Changed += OnRecords;
+        // The watch may have been quicker.
+        OnRecords();
+        return base.StartAsync(cancellationToken);
+    }
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        sessions.Ended -= OnEnded;
+        Records.Changed -= OnRecords;
+        await base.StopAsync(cancellationToken);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await foreach (var (session, until) in unwritten.Reader.ReadAllAsync(stoppingToken))
+        {
+            while (!await WriteAsync(session, until, stoppingToken))
+            {
+                await Task.Delay(Again, time, stoppingToken);
+            }
+        }
+    }
+
+    private static DateTimeOffset? UntilOf(ClusterRecord record) =>
+        record.Name.StartsWith(Prefix, StringComparison.Ordinal)
+        && long.TryParse(record.Data.GetValueOrDefault(Until), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+        && seconds <= DateTimeOffset.MaxValue.ToUnixTimeSeconds()
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
+
+    private void OnEnded(string session, DateTimeOffset until)
+    {
+        file.SignOut(session, until);
+        unwritten.Writer.TryWrite((session, until));
+    }
+
+    private void OnRecords()
+    {
+        foreach (var record in Records.Current)
+        {
+            if (UntilOf(record) is { } until)
+            {
+                sessions.Learn(record.Name[Prefix.Length..], until);
+            }
+        }
+    }
+
+    private async Task<bool> WriteAsync(string session, DateTimeOffset until, CancellationToken ct)
+    {
+        try
+        {
+            var seconds = until.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+            await Records.CreateAsync(Prefix + session, Kind, ImmutableDictionary<string, string>.Empty.Add(Until, seconds), ct);
+            foreach (var old in Records.Current.Where(record => UntilOf(record) <= time.GetUtcNow()))
+            {
+                await Records.DeleteAsync(old.Name, ct);
+            }
+            return file.Save();
+        }
+        catch (ApiAnswerException e)
+        {
+            Log.NotKept(logger, e.Message);
+            return false;
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not tell other replicas about a sign-out; retrying: {Why}")]
+        public static partial void NotKept(ILogger logger, string why);
+    }
+}

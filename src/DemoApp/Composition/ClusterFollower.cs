@@ -1,0 +1,57 @@
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using DemoApp.Redis.Probing;
+
+namespace DemoApp.Composition;
+
+/// <summary>
+/// Carries what each cluster says of its database to the site of the same name: the route its ConfigMap names, and the addresses behind its
+/// services to those who look at them. Clusters and Testdb do not know each other.
+/// </summary>
+internal sealed partial class ClusterFollower(
+    ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, ILogger<ClusterFollower> logger) : IHostedService
+{
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        clusters.Changed += Carry;
+        foreach (var cluster in clusters.Current)
+        {
+            Carry(cluster);
+        }
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken)
+    {
+        clusters.Changed -= Carry;
+        return Task.CompletedTask;
+    }
+
+    private void Carry(ClusterSnapshot cluster)
+    {
+        probes.Follow(
+            cluster.Name, [.. cluster.Endpoints.Concat(cluster.Federated?.Select(endpoint => endpoint.Address) ?? []).Distinct()]);
+        if (sites.Find(cluster.Name) is { } site)
+        {
+            CarryRoute(cluster, site);
+            site.LookAgain();
+        }
+    }
+
+    private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)
+    {
+        var before = site.RefusedRoute;
+        if (cluster.Route is { } service && !site.Follow(service) && before != service)
+        {
+            Log.Refused(logger, cluster.Name, service, site.Route.Service);
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Route of {Site}: the ConfigMap demoapp-route names '{Service}', which has no address here; still using {Current}")]
+        public static partial void Refused(ILogger logger, string site, string service, string current);
+    }
+}

@@ -1,0 +1,64 @@
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Composition;
+
+/// <summary>
+/// Tells a site the port and the password of its database, as the REDB in its cluster and the Secret of that say. Clusters and Testdb do not
+/// know each other.
+/// </summary>
+internal sealed partial class DatabaseFollower(
+    ClusterWatchers clusters, TestdbSites sites, TimeProvider time, ILogger<DatabaseFollower> logger) : BackgroundService
+{
+    /// <summary>The longest that a new password stays unnoticed.</summary>
+    private static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan RetryEvery = TimeSpan.FromSeconds(1);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await Task.Yield();
+        await Task.WhenAll(sites.All.Select(site => FollowAsync(site, stoppingToken)));
+    }
+
+    private async Task FollowAsync(TestdbSite site, CancellationToken cancellationToken)
+    {
+        string? told = null;
+        var isFirst = true;
+        while (site.Config.Redb is { } redb && !cancellationToken.IsCancellationRequested)
+        {
+            var access = site.Config.Access;
+            string? obstacle = null;
+            try
+            {
+                var account = await clusters.Accounts(site.Config.Name).ReadAsync(redb, !access.HasPassword, cancellationToken);
+                access.Tell(new(account.Port, account.Password, account.RequiresTls));
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                access.TellObstacle(obstacle = error.Message);
+            }
+            if (obstacle is not null && obstacle != told && !cancellationToken.IsCancellationRequested)
+            {
+                Log.NotKnown(logger, redb, site.Config.Name, obstacle);
+            }
+            if (obstacle is null && (isFirst || told is not null))
+            {
+                Log.Known(logger, redb, site.Config.Name);
+                site.LookAgain();
+            }
+            (told, isFirst) = (obstacle, false);
+            await Task.Delay(obstacle is null ? Every : RetryEvery, time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Information, Message = "RedisEnterpriseDatabase {Redb} of {Site}: port and password are known")]
+        public static partial void Known(ILogger logger, string redb, string site);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "RedisEnterpriseDatabase {Redb} of {Site}: port and password are not known: {Reason}")]
+        public static partial void NotKnown(ILogger logger, string redb, string site, string reason);
+    }
+}

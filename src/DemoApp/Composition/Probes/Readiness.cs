@@ -1,0 +1,49 @@
+using DemoApp.Platform.Draining;
+using DemoApp.Platform.Errors;
+
+namespace DemoApp.Composition.Probes;
+
+/// <summary>
+/// Whether requests may be sent here: pages can be served, the fail pages among them. Asks neither testdb nor Kubernetes, for without them
+/// the fail pages are the show.
+/// </summary>
+internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, IWebHostEnvironment environment, TimeProvider time)
+{
+    /// <summary>Without these a page, or a fail page, is bare text.</summary>
+    private static readonly string[] Needed = ["css/base.css", "css/shop.css", "css/failure.css", "js/shop/failure.js", "js/shop/shop.js"];
+
+    /// <summary>Files do not come and go while the program runs.</summary>
+    private string? fault;
+    private bool isLooked;
+
+    /// <returns>Why not; null: they may.</returns>
+    public string? Fault()
+    {
+        if (drain.Begun || lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            return "stopping";
+        }
+        if (!lifetime.ApplicationStarted.IsCancellationRequested)
+        {
+            return "starting";
+        }
+        if (!isLooked)
+        {
+            (fault, isLooked) = (Missing() ?? FailPage(), true);
+        }
+        return fault;
+    }
+
+    private string? Missing()
+    {
+        var missing = Needed.Where(file => !environment.WebRootFileProvider.GetFileInfo(file).Exists).ToArray();
+        return missing.Length == 0 ? null : $"files of the pages are missing: {string.Join(", ", missing)}";
+    }
+
+    private string? FailPage()
+    {
+        var failure = new Failure(
+            FailureKind.NoAnswer, StatusCodes.Status504GatewayTimeout, "ready", time.GetUtcNow(), "site", "testdb", time.GetUtcNow());
+        return FailurePage.Render(failure, []).AfterTrace.AsSpan().EndsWith("</html>\n"u8) ? null : "the error page cannot be rendered";
+    }
+}

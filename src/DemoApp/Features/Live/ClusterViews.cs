@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using DemoApp.Redis.Probing;
+
+namespace DemoApp.Features.Live;
+
+/// <summary>Joins what Kubernetes and Redis say about each cluster.</summary>
+internal sealed class ClusterViews(ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, EndpointProbes probes, TimeProvider time)
+{
+    public ImmutableArray<ClusterView> Current => [.. clusters.Current.Select((c, n) => Of(c, n == 0))];
+
+    public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);
+
+    public RouteView RouteOf(string cluster)
+    {
+        var site = sites.Find(cluster)!;
+        var health = site.Health;
+        return new(health.Service, health.Status, health.Since, health.Detail, site.RefusedRoute);
+    }
+
+    private ClusterView Of(ClusterSnapshot cluster, bool home)
+    {
+        var health = testdb[cluster.Name];
+        return new(
+            cluster.Name, cluster.Kubectl, home, ClusterStates.Of(cluster, health.Status), cluster.Connected, cluster.ObservedAt,
+            cluster.Error,
+            cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(Pod)],
+            new("testdb", health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
+                health.ObservedAt),
+            RouteOf(cluster.Name), FederatedOf(cluster))
+        {
+            NotAllowed = cluster.NotAllowed,
+        };
+    }
+
+    private ImmutableArray<EndpointView>? FederatedOf(ClusterSnapshot cluster) => cluster.Federated is { } endpoints
+        ? [.. endpoints.Select(endpoint => EndpointView.Of(endpoint, probes.Current, clusters.Current, site => testdb[site]))]
+        : null;
+
+    /// <summary>
+    /// kubectl prints restarts as <c>2 (5m ago)</c>: the number is the first word. The age in the table is that of the pod's last change.
+    /// </summary>
+    private PodView Pod(PodSnapshot pod) => new(
+        pod.Name, pod.Ready, pod.Status,
+        int.TryParse(pod.Restarts.Split(' ')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var restarts) ? restarts : 0,
+        pod.CreatedAt is { } created ? PodAge.Of(time.GetUtcNow() - created) : pod.Age, pod.CreatedAt);
+}

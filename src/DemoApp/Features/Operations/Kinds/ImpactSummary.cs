@@ -1,0 +1,27 @@
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Kinds;
+
+/// <summary>Who serves the room afterwards, as far as it is observed and as other operations leave it.</summary>
+internal static class ImpactSummary
+{
+    public const string NobodyAnswers = "No database answers now: attendees see errors until one does.";
+
+    /// <summary>The clusters whose database answers once others are broken.</summary>
+    public static ClusterSnapshot[] Left(IEnumerable<string> broken, ObservedState world) =>
+        [.. world.Clusters.Where(cluster => !broken.Contains(cluster.Name) && world.KeepsServing(cluster.Name))];
+
+    public static string Of(IEnumerable<string> broken, ObservedState world)
+    {
+        var left = Left(broken, world);
+        var healthy = left.Where(world.IsHealthy).ToArray();
+        return (left, healthy) switch
+        {
+            ([], _) => "No cluster will be left. Everyone will see errors.",
+            (_, []) => $"Only {Names(left)} still {(left.Length == 1 ? "answers, but is" : "answer, but are")} not healthy.",
+            _ => $"{Names(healthy)} {(healthy.Length == 1 ? "keeps" : "keep")} serving.",
+        };
+    }
+
+    public static string Names(IEnumerable<ClusterSnapshot> clusters) => string.Join(" and ", clusters.Select(cluster => cluster.Name));
+}

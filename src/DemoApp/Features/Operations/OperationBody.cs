@@ -1,0 +1,34 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>The body of a request, or the sentence that says what is wrong with it.</summary>
+internal static class OperationBody
+{
+    private const int Largest = 64 * 1024;
+
+    /// <exception cref="OperationRefusedException">It is no JSON of such a request.</exception>
+    public static async Task<T> BodyAsync<T>(this HttpRequest request) where T : class
+    {
+        if (!request.HasJsonContentType())
+        {
+            throw Malformed("Send the request as JSON, with Content-Type: application/json.");
+        }
+        if (request.ContentLength > Largest)
+        {
+            throw Malformed("The body is larger than 64 KiB.");
+        }
+        try
+        {
+            return await request.ReadFromJsonAsync<T>(request.HttpContext.RequestAborted) 
+                ?? throw Malformed("The body is null. Send an object.");
+        }
+        catch (JsonException e)
+        {
+            throw Malformed($"The body is not valid for this request: {e.Message}");
+        }
+    }
+
+    private static OperationRefusedException Malformed(string detail) => new(OperationRefusal.Malformed(detail));
+}

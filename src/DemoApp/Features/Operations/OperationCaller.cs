@@ -1,0 +1,12 @@
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>Who wants an operation.</summary>
+/// <param name="Name">As it is shown, and stands on the Events.</param>
+/// <param name="Token">Where it is let in by a token of a cluster: its own rights count too. Null: those of this program alone.</param>
+internal sealed record OperationCaller(string Name, ClusterToken? Token = null)
+{
+    /// <summary>The story that wants it, which a reset does not end then; null: a person, or a time limit.</summary>
+    public string? Story { get; init; }
+}

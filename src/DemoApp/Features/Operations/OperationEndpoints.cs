@@ -1,0 +1,155 @@
+using DemoApp.Auth;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Platform.Edge;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>Operations over HTTP: reading is everyone's, changing the presenter's.</summary>
+internal static class OperationEndpoints
+{
+    private const string Address = "/api/v1/operations";
+    private const string Key = "Idempotency-Key";
+
+    public static void MapOperations(this IEndpointRouteBuilder app)
+    {
+        var all = app.MapGroup(Address).WithTags("Operations");
+        all.MapGet("/", (OperationLog log) => TypedResults.Ok(log.Current)).WithSummary("Lists the stored operations: a story that runs, then the newest first.");
+        all.MapGet("/{id}", Find)
+            .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(404);
+        all.MapGet("/stop", (OperationLog log) => TypedResults.Ok(new OperationStopAnswer(log.Stop)))
+            .WithSummary("Returns the emergency stop, or null if there is none.");
+        all.MapPost("/{id}/stage", NoteStageAsync).FromOwnPages().AddEndpointFilter(RefusedAsync).Accepts<StageReport>("application/json")
+            .Produces<OperationView>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
+            .WithSummary("Tells a rehearsal that the stage page is open. The page does so itself.");
+
+        var presenter = app.MapGroup(Address).WithTags("Operations").RequireAuthorization(Presenter.Policy).AddEndpointFilter(RefusedAsync)
+            .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
+        presenter.MapPost("/", PostAsync).Accepts<OperationRequest>("application/json")
+            .Produces<OperationView>(202).Produces<OperationPlan>().ProducesProblem(400)
+            .WithSummary("Starts an operation. With ?validateOnly=true, only returns what it would do.");
+        presenter.MapPost("/{id}/cancel", CancelAsync).Produces<OperationView>().ProducesProblem(404)
+            .WithSummary("Cancels an operation: no further steps run, but clusters finish what they have started.");
+        presenter.MapPost("/{id}/pause", PauseAsync).Produces<OperationView>().ProducesProblem(404)
+            .WithSummary("Pauses a story: it starts nothing until it is told to go on. What has begun continues.");
+        presenter.MapPost("/{id}/next", NextAsync).Produces<OperationView>().ProducesProblem(404)
+            .WithSummary("Goes on with a story: the next act begins without a pause.");
+        presenter.MapPost("/{id}/undo", UndoAsync).Produces<OperationView>(202).Produces<OperationPlan>().ProducesProblem(404)
+            .WithSummary("Starts the operation that undoes this one. With ?validateOnly=true, only returns what it would do.");
+        presenter.MapPost("/stop", StopAsync).Accepts<OperationStopRequest>(isOptional: true, "application/json")
+            .Produces<OperationStopAnswer>().ProducesProblem(400)
+            .WithSummary("Emergency stop: cancels running operations. Only repair and reset can start until it is lifted.");
+        presenter.MapDelete("/stop", LiftAsync).Produces<OperationStopAnswer>().WithSummary("Lifts the emergency stop.");
+    }
+
+    private static IResult Find(string id, OperationLog log) => Found(id, log.Find(id));
+
+    private static IResult Found(string id, OperationView? view) =>
+        view is null ? Problem(OperationRefusal.Unknown(id)) : TypedResults.Ok(view);
+
+    private static async Task<IResult> PostAsync(
+        HttpContext http, OperationEngine engine, bool? validateOnly, [FromHeader(Name = Key)] string? key) =>
+        await StartAsync(http, engine, await http.Request.BodyAsync<OperationRequest>(), validateOnly == true, key, null);
+
+    private static Task<IResult> UndoAsync(
+        string id, HttpContext http, OperationEngine engine, bool? validateOnly, [FromHeader(Name = Key)] string? key) =>
+        StartAsync(http, engine, engine.Inverse(id), validateOnly == true, key, id);
+
+    private static async Task<IResult> StartAsync(
+        HttpContext http, OperationEngine engine, OperationRequest request, bool validateOnly, string? key, string? undoes)
+    {
+        if (validateOnly)
+        {
+            return TypedResults.Ok(await engine.PlanAsync(request, Caller(http), http.RequestAborted));
+        }
+        var view = await engine.StartAsync(request, Caller(http), string.IsNullOrEmpty(key) ? null : key, http.RequestAborted, undoes);
+        http.Response.Headers.RetryAfter = "2";
+        return TypedResults.Accepted($"{Address}/{view.Id}", view);
+    }
+
+    private static async Task<IResult> CancelAsync(string id, HttpContext http, OperationEngine engine) =>
+        Found(id, await engine.CancelAsync(id, Who(http), http.RequestAborted));
+
+    private static async Task<IResult> PauseAsync(string id, HttpContext http, OperationEngine engine) =>
+        Found(id, await engine.TellAsync(id, StoryWord.Pause, http.RequestAborted));
+
+    private static async Task<IResult> NextAsync(string id, HttpContext http, OperationEngine engine) =>
+        Found(id, await engine.TellAsync(id, StoryWord.Next, http.RequestAborted));
+
+    private static async Task<IResult> NoteStageAsync(string id, HttpContext http, OperationEngine engine, TimeProvider time)
+    {
+        var report = await http.Request.BodyAsync<StageReport>();
+        if (report is not { Width: > 0 and <= StageReport.Largest, Height: > 0 and <= StageReport.Largest })
+        {
+            return Problem(OperationRefusal.Malformed($"width and height must be whole numbers from 1 to {StageReport.Largest}."));
+        }
+        var sight = new StageSight(time.GetUtcNow(), report.Phones, report.Width, report.Height);
+        return Found(id, await engine.TellAsync(id, sight, http.RequestAborted));
+    }
+
+    private static async Task<IResult> StopAsync(HttpContext http, EmergencyStop stop)
+    {
+        // By its length a body that comes in chunks would be missed, and the reason with it.
+        var asked = http.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
+            ? await http.Request.BodyAsync<OperationStopRequest>() : new(null);
+        return asked.Reason is { } reason && (reason.Length > EmergencyStop.LongestReason || reason.Any(char.IsControl))
+            ? Problem(OperationRefusal.Malformed($"reason must be one line of at most {EmergencyStop.LongestReason} characters."))
+            : TypedResults.Ok(new OperationStopAnswer(await stop.SetAsync(Who(http), asked.Reason, CancellationToken.None)));
+    }
+
+    private static async Task<IResult> LiftAsync(HttpContext http, EmergencyStop stop)
+    {
+        await stop.LiftAsync(Who(http), http.RequestAborted);
+        return TypedResults.Ok(new OperationStopAnswer(null));
+    }
+
+    private static OperationCaller Caller(HttpContext http) => new(Who(http), http.User.Token());
+
+    private static string Who(HttpContext http) => http.User.Identity?.Name ?? Presenter.AnyName;
+
+    /// <summary>A refusal becomes a problem here, whichever of the calls it came of.</summary>
+    private static async ValueTask<object?> RefusedAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    {
+        try
+        {
+            return await next(context);
+        }
+        catch (OperationRefusedException e)
+        {
+            return Problem(e.Refusal);
+        }
+    }
+
+    private static IResult Problem(OperationRefusal refusal)
+    {
+        var more = new Dictionary<string, object?>();
+        if (refusal.Operation is { } id)
+        {
+            more["operation"] = $"{Address}/{id}";
+        }
+        if (refusal.Missing is { Need: var need } missing)
+        {
+            more["missing"] = new MissingRight(need.Verb, need.Group, need.RuleResource, need.Name, missing.Namespace, missing.Cluster);
+        }
+        return TypedResults.Problem(refusal.Detail, statusCode: refusal.Status, title: refusal.Title, extensions: more);
+    }
+}
+
+/// <param name="Phones">Whether phones can open the address on the stage.</param>
+internal sealed record StageReport(bool Phones, int Width, int Height)
+{
+    public const int Largest = 100_000;
+}
+
+/// <param name="Reason">Shown to all; null: none given.</param>
+internal sealed record OperationStopRequest(string? Reason);
+
+/// <param name="Stop">Null: there is none.</param>
+internal sealed record OperationStopAnswer(OperationStop? Stop);
+
+/// <summary>A right as a rule of a Role would grant it.</summary>
+internal sealed record MissingRight(string Verb, string Group, string Resource, string? Name, string Namespace, string Cluster);

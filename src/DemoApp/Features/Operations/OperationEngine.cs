@@ -1,0 +1,223 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>
+/// Plans, starts, undoes and stops operations of every kind. What a step does is the kind's, how it went is told by the log.
+/// </summary>
+internal sealed class OperationEngine(
+    OperationLog log, ObservedStates worlds, OperationGuards guards, OperationAccess access, OperationClaims claims, BreakLock turns,
+    OperationRegistry book, OperationKeeper keeper, OperationRunner runner, OperationOptions options, TimeProvider time) : IDisposable
+{
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(100);
+    private readonly SemaphoreSlim one = new(1);
+
+    /// <summary>What a request would do.</summary>
+    /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
+    public async Task<OperationPlan> PlanAsync(OperationRequest request, OperationCaller caller, CancellationToken ct)
+    {
+        var kind = OperationKinds.Of(request);
+        await worlds.Looked.WaitAsync(ct);
+        var draft = guards.Draft(kind, request, worlds.Current);
+        return OperationPlan.Of(kind.Name, request, draft, await access.ReviewAsync(draft, caller, fresh: false, ct));
+    }
+
+    /// <summary>Starts an operation; its first step is done after this returns.</summary>
+    /// <param name="key">The caller's Idempotency-Key: sent again, the operation it began is the answer. Null: none was sent.</param>
+    /// <param name="undoes">The operation it undoes.</param>
+    /// <exception cref="OperationRefusedException">It may not be done; nothing was.</exception>
+    public async Task<OperationView> StartAsync(
+        OperationRequest request, OperationCaller caller, string? key, CancellationToken ct, string? undoes = null)
+    {
+        var kind = OperationKinds.Of(request);
+        var id = IdempotencyKeys.IdOf(key, kind.Subject == OperationSubject.Story);
+        await worlds.Looked.WaitAsync(ct);
+        // Two presses at once: the second sees the first one running.
+        await one.WaitAsync(ct);
+        try
+        {
+            await book.ReadAsync(ct);
+            if (Begun(id, request) is { } begun)
+            {
+                return begun;
+            }
+            var draft = guards.Draft(kind, request, worlds.Current);
+            await using var turn = draft is { StopsTestdb: true, Refusal: null } ? await turns.TakeAsync(id, ct) : null;
+            if (turn is not null)
+            {
+                if (Begun(id, request) is { } meanwhile)
+                {
+                    return meanwhile;
+                }
+                draft = guards.Draft(kind, request, worlds.Current);
+            }
+            if ((draft.Refusal ?? (await access.ReviewAsync(draft, caller, fresh: true, ct)).Refusal) is { } refusal)
+            {
+                throw new OperationRefusedException(refusal);
+            }
+            if (kind.Subject == OperationSubject.Everything)
+            {
+                await StopOthersAsync(kind, caller, ct);
+            }
+            var (claim, heldFor) = await ClaimAsync(id, draft, kind, ct);
+            if (claim is null)
+            {
+                return Begun(id, request) ?? throw new OperationRefusedException(OperationGuards.Busy(log.Find(heldFor!), heldFor!));
+            }
+            var view = draft.Begin(id, kind.Name, caller.Name, undoes, time.GetUtcNow());
+            var origin = new OperationOrigin(request, draft.Marks, OperationOrigin.RoutesOf(worlds.Current));
+            return await BeginAsync(view, origin, draft, claim, turn is not null)
+                ?? Begun(id, request) ?? throw new OperationRefusedException(OperationGuards.Busy(null, id));
+        }
+        finally
+        {
+            one.Release();
+        }
+    }
+
+    /// <summary>The request that takes an operation back.</summary>
+    /// <exception cref="OperationRefusedException">There is no such operation, or nothing takes it back.</exception>
+    public OperationRequest Inverse(string id) => log.Find(id) is { } view && book.OriginOf(id) is { } origin
+        ? OperationUndo.Of(view, origin, worlds.Current)
+        : throw new OperationRefusedException(OperationRefusal.Unknown(id));
+
+    /// <summary>Does no further step. What a cluster has begun goes on: a recovery cannot be called back.</summary>
+    /// <returns>As it is; while another replica runs it, that one is asked, and it runs on for a moment. Null when there is none.</returns>
+    /// <exception cref="OperationRefusedException">The replica that runs it cannot be told.</exception>
+    public async Task<OperationView?> CancelAsync(string id, string by, CancellationToken ct)
+    {
+        if (runner.Cancel(id, "cancelled") is { } here)
+        {
+            return here;
+        }
+        if (log.Find(id) is not { IsRunning: true } view)
+        {
+            return log.Find(id);
+        }
+        try
+        {
+            await keeper.AskToCancelAsync(id, by, ct);
+            return view;
+        }
+        catch (ApiAnswerException e)
+        {
+            throw new OperationRefusedException(
+                OperationRefusal.Unreachable($"Operation {id} runs on another replica, which could not be told to cancel it: {e.Message}"));
+        }
+    }
+
+    /// <summary>Tells a story to pause, or to go on with its next act.</summary>
+    /// <returns>As it is; while another replica tells it, that one is asked. Null when there is none.</returns>
+    /// <exception cref="OperationRefusedException">It is no story that runs, or its replica cannot be told.</exception>
+    public async Task<OperationView?> TellAsync(string id, StoryWord word, CancellationToken ct) =>
+        await TellAsync(id, view => StoryCommands.Obey(view, word, time.GetUtcNow()), () => OperationRecord.OfAsk(StoryCommands.Text(word)), ct);
+
+    /// <summary>Notes that the projector's page is open, for a rehearsal.</summary>
+    /// <inheritdoc cref="TellAsync(string, StoryWord, CancellationToken)"/>
+    public async Task<OperationView?> TellAsync(string id, StageSight stage, CancellationToken ct) =>
+        // Anyone may say so: what is no news goes no further.
+        log.Find(id) is { Story: { } story } known && !(known.IsRunning && StoryCommands.IsNews(story, stage))
+            ? known : await TellAsync(id, view => StoryCommands.Note(view, stage), () => OperationRecord.Of(stage), ct);
+
+    public void Dispose() => one.Dispose();
+
+    private async Task<OperationView?> TellAsync(
+        string id, Func<OperationView, OperationView> here, Func<ImmutableDictionary<string, string>> elsewhere, CancellationToken ct)
+    {
+        if (log.Find(id) is not { } view)
+        {
+            return null;
+        }
+        if (view is not { IsRunning: true, Story: not null })
+        {
+            throw new OperationRefusedException(OperationRefusal.Conflict("No story runs", $"Operation {id} is not a story that is running."));
+        }
+        if (book.IsMine(id))
+        {
+            return log.Change(id, here);
+        }
+        try
+        {
+            await keeper.TellAsync(id, elsewhere(), ct);
+            return view;
+        }
+        catch (ApiAnswerException e)
+        {
+            throw new OperationRefusedException(
+                OperationRefusal.Unreachable($"Story {id} runs on another replica, which could not be told: {e.Message}"));
+        }
+    }
+
+    /// <exception cref="OperationRefusedException">The id is of an operation that began with another request.</exception>
+    private OperationView? Begun(string id, OperationRequest request)
+    {
+        if (log.Find(id) is not { } known)
+        {
+            return log.Find(IdempotencyKeys.Other(id)) is { } other
+                ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(other.Id)) : null;
+        }
+        return book.OriginOf(id)?.IsOf(request) == false ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(id)) : known;
+    }
+
+    private async Task StopOthersAsync(IOperationKind kind, OperationCaller caller, CancellationToken ct)
+    {
+        foreach (var other in log.Current.Where(o => o.IsRunning && o.Kind != kind.Name && o.Id != caller.Story))
+        {
+            await CancelAsync(other.Id, caller.Name, ct);
+        }
+    }
+
+    /// <summary>
+    /// One that has ended lets go in a moment: that is waited for. Who stops others waits until they have let go; a holder that has died
+    /// lets go when its lease runs out.
+    /// </summary>
+    private async Task<(OperationClaim? Claim, string? HeldFor)> ClaimAsync(
+        string id, OperationDraft draft, IOperationKind kind, CancellationToken ct)
+    {
+        var names = OperationClaims.NamesOf(draft.Clusters, kind.Subject);
+        var from = time.GetTimestamp();
+        while (true)
+        {
+            var (claim, heldFor) = await claims.TryAsync(id, names, ct);
+            var isWaitedFor = claim is null
+                && (kind.Subject == OperationSubject.Everything || log.Find(heldFor!) is { IsRunning: false }
+                    || await book.FindAsync(heldFor!, ct) is { View.IsRunning: false });
+            if (!isWaitedFor || time.GetElapsedTime(from) > options.Lease * 1.5)
+            {
+                return (claim, heldFor);
+            }
+            await Task.Delay(Between, time, ct);
+        }
+    }
+
+    /// <summary>From here on the caller's leaving stops nothing.</summary>
+    /// <returns>Null: another replica began one with the same id.</returns>
+    /// <exception cref="OperationRefusedException">Another break was accepted at the same moment; nothing was done.</exception>
+    private async Task<OperationView?> BeginAsync(
+        OperationView view, OperationOrigin origin, OperationDraft draft, OperationClaim claim, bool inTurn)
+    {
+        var opened = await keeper.OpenAsync(view, origin, CancellationToken.None);
+        if (opened == OperationOpening.Taken)
+        {
+            await claim.DisposeAsync();
+            return null;
+        }
+        view = view with { Kept = opened == OperationOpening.Kept };
+        runner.Announce(view.Id);
+        log.Begin(view);
+        if (inTurn && !await turns.WasOwnAsync(view.Id, CancellationToken.None))
+        {
+            runner.Finish(view.Id, "cancelled", "another break was accepted at the same time");
+            runner.Withdraw(view.Id);
+            await keeper.CloseAsync(view.Id, CancellationToken.None);
+            await claim.DisposeAsync();
+            throw new OperationRefusedException(OperationRefusal.Conflict(
+                "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."));
+        }
+        runner.Start(view, draft.Steps, claim);
+        return view;
+    }
+}

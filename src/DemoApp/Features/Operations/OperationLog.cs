@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>
+/// Every operation as far as it is kept, whichever replica runs it: a story that runs, then the newest first; and the emergency stop. Reading never
+/// waits. Changes
+/// are told in their order, so handlers must be quick and must not throw.
+/// </summary>
+internal sealed class OperationLog
+{
+    private const int Kept = 100;
+
+    private readonly Lock gate = new();
+    private volatile OperationView[] current = [];
+    private volatile OperationStop? stop;
+
+    public ImmutableArray<OperationView> Current => ImmutableCollectionsMarshal.AsImmutableArray(current);
+
+    /// <summary>Null: there is none.</summary>
+    public OperationStop? Stop => stop;
+
+    /// <summary>Raised with the new view of one operation, begun or moved on.</summary>
+    public event Action<OperationView>? Changed;
+
+    /// <summary>Raised when it was this program that began it or moved it on.</summary>
+    public event Action<OperationView>? ChangedHere;
+
+    public event Action? StopChanged;
+
+    public OperationView? Find(string id) => Array.Find(current, known => known.Id == id);
+
+    /// <summary>Puts an operation in front that this program begins.</summary>
+    public void Begin(OperationView view)
+    {
+        lock (gate)
+        {
+            Put(view);
+            ChangedHere?.Invoke(view);
+        }
+    }
+
+    /// <summary>Moves on an operation that runs here; one that has ended stays as it ended.</summary>
+    /// <returns>As it is now; null when there is none.</returns>
+    public OperationView? Change(string id, Func<OperationView, OperationView> change)
+    {
+        lock (gate)
+        {
+            if (Find(id) is not { IsRunning: true } view)
+            {
+                return Find(id);
+            }
+            var next = change(view);
+            if (next.Status != view.Status || next.Story != view.Story || !next.Steps.SequenceEqual(view.Steps))
+            {
+                Put(next);
+                ChangedHere?.Invoke(next);
+            }
+            return next;
+        }
+    }
+
+    /// <summary>Notes what is known of an operation beside its progress: whether it is kept, what became of its time limit.</summary>
+    public void Note(string id, Func<OperationView, OperationView> note)
+    {
+        lock (gate)
+        {
+            if (Find(id) is { } view && note(view) is var next && next != view)
+            {
+                Put(next);
+            }
+        }
+    }
+
+    /// <summary>Takes over what another replica, or this program before its restart, told of an operation.</summary>
+    public void Learn(OperationView view)
+    {
+        lock (gate)
+        {
+            // What was told before its end may be heard after it.
+            if (view.IsRunning && Find(view.Id) is { IsRunning: false })
+            {
+                return;
+            }
+            Put(view);
+        }
+    }
+
+    public void Say(OperationStop? next)
+    {
+        lock (gate)
+        {
+            if (next != stop)
+            {
+                stop = next;
+                StopChanged?.Invoke();
+            }
+        }
+    }
+
+    /// <summary>A story that runs all day stays in front of the many operations it starts.</summary>
+    private static bool IsStory(OperationView view) => view is { IsRunning: true, Story: not null };
+
+    private void Put(OperationView view)
+    {
+        var index = Array.FindIndex(current, known => known.Id == view.Id);
+        current = index >= 0
+            ? [.. current[..index], view, .. current[(index + 1)..]]
+            : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.StartedAt).Take(Kept)];
+        Changed?.Invoke(view);
+    }
+}

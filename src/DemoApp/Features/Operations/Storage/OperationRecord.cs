@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Storage;
+
+/// <summary>
+/// One operation as the home cluster keeps it: the ConfigMap <c>demoapp-operation-ID</c>, or <c>demoapp-story-ID</c>. Who runs it writes <c>operation</c>; others
+/// have keys of their own, so that no one overwrites another.
+/// </summary>
+/// <param name="Cancel">Who asked the replica that runs it to stop; null: nobody.</param>
+internal sealed record OperationRecord(OperationView View, OperationOrigin Origin, string? Cancel)
+{
+    public const string Kind = "operation";
+    private const string Prefix = "demoapp-operation-";
+    private const string StoryPrefix = "demoapp-";
+    private const string ViewKey = "operation";
+    private const string OriginKey = "origin";
+    private const string LimitKey = "timeLimit";
+    private const string CancelKey = "cancel";
+    private const string AskKey = "ask";
+    private const string StageKey = "stage";
+
+    /// <summary>
+    /// Characters of one text: ten times what the longest operation has. All of it goes to everyone who follows the feed.
+    /// </summary>
+    private const int Longest = 64 * 1024;
+
+    /// <summary>For kubectl and people: this JSON is never part of a page.</summary>
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    public static string NameOf(string id) => (IdempotencyKeys.IsStory(id) ? StoryPrefix : Prefix) + id;
+
+    public static bool Is(string name) => name.StartsWith(Prefix, StringComparison.Ordinal)
+        || (name.StartsWith(StoryPrefix, StringComparison.Ordinal) && IdempotencyKeys.IsStory(name[StoryPrefix.Length..]));
+
+    /// <summary>What a presenter wants of a story that another replica tells; null: nothing yet.</summary>
+    public string? Ask { get; init; }
+
+    /// <summary>The stage page that was opened at another replica; null: none was.</summary>
+    public StageSight? Stage { get; init; }
+
+    /// <summary>Whether it can be undone, and what a story has left, is for each replica to see.</summary>
+    public static ImmutableDictionary<string, string> Of(OperationView view) =>
+        Text(ViewKey, view with { Undo = null, Story = view.Story is { } story ? story with { Left = [] } : null });
+
+    public static ImmutableDictionary<string, string> Of(OperationOrigin origin) => Text(OriginKey, origin);
+
+    public static ImmutableDictionary<string, string> Of(TimeLimitView limit) => Text(LimitKey, limit);
+
+    public static ImmutableDictionary<string, string> OfCancel(string by) => ImmutableDictionary<string, string>.Empty.Add(CancelKey, by);
+
+    /// <param name="ask">Each is another text, so that the same word can be said twice.</param>
+    public static ImmutableDictionary<string, string> OfAsk(string ask) => ImmutableDictionary<string, string>.Empty.Add(AskKey, ask);
+
+    public static ImmutableDictionary<string, string> Of(StageSight stage) => Text(StageKey, stage);
+
+    /// <returns>Null: it is none that this program can read; a person, or another version, wrote it.</returns>
+    public static OperationRecord? Read(ClusterRecord record)
+    {
+        try
+        {
+            var (view, origin) = (Read<OperationView>(record, ViewKey), Read<OperationOrigin>(record, OriginKey));
+            return view is { Id: not null, Kind: not null, Status: not null, By: not null, Kubectl: not null }
+                    && view is { Clusters.IsDefault: false, Steps.IsDefault: false }
+                    && view is { Story: null or { IsSound: true } }
+                    && origin is { Request: not null, Marks: not null, Routes: not null } && NameOf(view.Id) == record.Name
+                ? new(
+                    view with
+                    {
+                        Kept = true, TimeLimit = Read<TimeLimitView>(record, LimitKey) ?? view.TimeLimit,
+                        // The first release did not write it.
+                        StopsTestdb = view.StopsTestdb || view.Kind == "break",
+                    },
+                    origin,
+                    record.Data.GetValueOrDefault(CancelKey))
+                {
+                    Ask = record.Data.GetValueOrDefault(AskKey), Stage = Read<StageSight>(record, StageKey),
+                }
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static T? Read<T>(ClusterRecord record, string key) where T : class =>
+        record.Data.TryGetValue(key, out var text) && text.Length <= Longest ? JsonSerializer.Deserialize<T>(text, Options) : null;
+
+    private static ImmutableDictionary<string, string> Text<T>(string key, T value) =>
+        ImmutableDictionary<string, string>.Empty.Add(key, JsonSerializer.Serialize(value, Options));
+}

@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Operations.Stories;
+
+/// <summary>The acts of the story in their order, by their names on the wire.</summary>
+internal static class StoryActs
+{
+    public const string Healthy = "healthy";
+    public const string Break = "break";
+    public const string Watch = "watch";
+    public const string Federate = "federate";
+    public const string Repair = "repair";
+    public const string Reset = "reset";
+
+    public static ImmutableArray<string> All { get; } = [Healthy, Break, Watch, Federate, Repair, Reset];
+
+    /// <summary>Null: it is the last.</summary>
+    public static string? After(string act) => All.IndexOf(act) is var index && index + 1 < All.Length ? All[index + 1] : null;
+
+    public static string Title(string act) => char.ToUpperInvariant(act[0]) + act[1..];
+}

@@ -1,0 +1,47 @@
+using System.Globalization;
+using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Limits;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Stories;
+
+/// <summary>A story as it was asked for.</summary>
+/// <param name="Cluster">The one that is broken.</param>
+/// <param name="Pause">Between two acts; null: each waits for the presenter.</param>
+/// <param name="Break">What the act Break asks for.</param>
+internal sealed record StoryRequest(string Cluster, TimeSpan? Pause, bool Repeat, bool Rehearsal, OperationRequest Break)
+{
+    private const string Press = "next";
+    private static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+
+    /// <exception cref="OperationRefusedException">A field cannot be read, or there is no such cluster.</exception>
+    public static StoryRequest Of(OperationRequest request, ObservedState world)
+    {
+        var cluster = request.Cluster is null ? world.Clusters[0].Name : world.Cluster(request.Cluster).Name;
+        if (request is { Repeat: true, Rehearsal: true })
+        {
+            throw Malformed("A rehearsal is told once. Leave out repeat or rehearsal.");
+        }
+        return new(
+            cluster, PauseOf(request), request.Repeat == true, request.Rehearsal == true,
+            new("break", [cluster], Confirm: request.Confirm, TimeLimit: request.TimeLimit, Then: request.Then));
+    }
+
+    /// <summary>What leads the page to another cluster's database: the federated service, or the client itself. Null: nothing can.</summary>
+    public OperationRequest? Away(ObservedState world) => world.Route(Cluster).Known is var known
+        && known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null ? new("federate", [Cluster])
+        : known.Contains("group") ? new("route", Cluster: Cluster, Service: "group")
+        : null;
+
+    private static TimeSpan? PauseOf(OperationRequest request) => request.Pause switch
+    {
+        null => request.Rehearsal == true ? TimeSpan.Zero : Usual,
+        Press => null,
+        var text => Durations.Read(text, Longest) is { } pause && pause >= TimeSpan.Zero ? pause : throw Malformed(string.Create(
+            CultureInfo.InvariantCulture,
+            $"pause is '{text}'. Use 0 seconds to 1 hour, as a number of seconds or a duration such as PT20S, or \"{Press}\" to begin each act yourself.")),
+    };
+
+    private static OperationRefusedException Malformed(string detail) => new(OperationRefusal.Malformed(detail));
+}

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace DemoApp.Features.Operations.Stories;
+
+/// <summary>What a rehearsal says of the real thing: what will work on stage, and what will not. Pure.</summary>
+internal static class StoryVerdict
+{
+    /// <param name="hasPasscode">Whether somebody has set one.</param>
+    public static ImmutableArray<StoryCheck> Of(OperationView view, bool hasPasscode, DateTimeOffset now)
+    {
+        var stage = view.Story!.Stage is { } sight && now - sight.At <= StageSight.Fresh ? sight : null;
+        return [Phones(stage), Stage(stage), Passcode(hasPasscode), Restart(view.Kept), Acts(view)];
+    }
+
+    private static StoryCheck Phones(StageSight? stage) => new("phones", stage?.Phones, stage switch
+    {
+        null => "Whether phones can open the shop is not known: the stage page finds that out.",
+        { Phones: true } => "Phones can open the address on the stage, unless the Wi-Fi separates its guests: try it with one phone.",
+        _ => "Phones cannot open the address on the stage. The stage shows the settings to start with.",
+    });
+
+    private static StoryCheck Stage(StageSight? stage) => new("stage", stage is not null, stage is null
+        ? "The stage page is not open. Open /stage on the projector."
+        : string.Create(CultureInfo.InvariantCulture, $"The stage page is open ({stage.Width} × {stage.Height})."));
+
+    private static StoryCheck Passcode(bool isSet) => new("passcode", isSet, isSet
+        ? "A passcode is set." : "No passcode is set: each start makes a new one. Set Presenter:Passcode.");
+
+    private static StoryCheck Restart(bool isKept) => new("restart", isKept, isKept
+        ? "Operations are stored, and continue after a restart." : "Operations cannot be stored: a restart would end them.");
+
+    private static string Words(StoryTime time) =>
+        string.Create(CultureInfo.InvariantCulture, $"{StoryActs.Title(time.Act)} {time.Seconds:0.#} s");
+
+    private static StoryCheck Acts(OperationView view)
+    {
+        var missing = StoryActs.All.Zip(view.Steps).Where(one => one.Second.Status != "succeeded").ToArray();
+        return new("acts", missing.Length == 0, missing.Length == 0
+            ? $"All six acts worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Words))}."
+            : string.Join(" ", missing.Select(one => $"{StoryActs.Title(one.First)} did not work: {one.Second.Detail ?? "it was left out."}")));
+    }
+}

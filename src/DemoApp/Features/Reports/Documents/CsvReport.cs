@@ -1,0 +1,33 @@
+using System.Globalization;
+using System.Text;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary><see cref="ReportTable"/> as CSV.</summary>
+internal static class CsvReport
+{
+    /// <param name="style">Null: for scripts.</param>
+    public static string Of(Report report, CsvStyle? style = null)
+    {
+        var (separator, point, mark) = style ?? CsvStyle.Script;
+        var text = new StringBuilder(mark ? "\ufeff" : "").AppendJoin(separator, ReportTable.Columns).Append("\r\n");
+        foreach (var row in ReportTable.Rows(report))
+        {
+            text.AppendJoin(
+                separator, row.Section, row.At?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture), Number(row.Offset), Cell(row.Site),
+                Cell(row.Name), Cell(row.Text ?? Number(row.Number)), Cell(row.By)).Append("\r\n");
+        }
+        return text.ToString();
+
+        string? Number(double? number) => number?.ToString(CultureInfo.InvariantCulture).Replace('.', point);
+        string Cell(string? value) => Escaped(value, separator);
+    }
+
+    /// <summary>A text that a spreadsheet would take for a formula gets a quote before it.</summary>
+    private static string Escaped(string? text, char separator)
+    {
+        var safe = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text ?? "";
+        return safe.AsSpan().IndexOfAny([separator, '"', '\r', '\n']) < 0
+            ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    }
+}

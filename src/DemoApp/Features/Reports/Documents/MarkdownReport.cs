@@ -1,0 +1,79 @@
+using System.Globalization;
+using System.Text;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>The report for a wiki or a ticket.</summary>
+internal static class MarkdownReport
+{
+    public static string Of(Report report)
+    {
+        var text = new StringBuilder();
+        Line(text, $"# {Cell(ReportWords.Title(report))} ({report.Mode.ToUpperInvariant()})");
+        Line(text, $"\n- Began: {Cell(ReportWords.Began(report))}\n- Ended: {Cell(ReportWords.Ended(report))}\n- Run: `{report.Id}`");
+        if (report.Cut is not null)
+        {
+            Line(text, $"- {report.Cut}");
+        }
+        foreach (var site in report.Sites)
+        {
+            Line(text, $"\n## {site.Site}\n");
+            if (site.Times.BrokenAt is not null)
+            {
+                Table(text, ["figure", "from → to", "time"], ReportWords.Times(site).Select(t => new[] { t.Name, t.From, t.Words }));
+                Line(text, "");
+            }
+            var counts = ReportWords.Requests(site.Requests).ToArray();
+            Table(text, ["requests", .. counts.Select(c => c.Name), "p50", "p99"],
+            [
+                [$"{site.Requests.Total}", .. counts.Select(c => $"{c.Count}"), ReportWords.Milliseconds(site.P50Ms),
+                ReportWords.Milliseconds(site.P99Ms)],
+            ]);
+        }
+        Line(text, "\n## Writes\n");
+        Table(text, ["writes", "count"], ReportWords.Writes(report.Writes).Select(w => new[] { w.Name, w.Count }));
+        if (ReportApplications.AreWorthATable(report))
+        {
+            Line(text, $"\n## {ReportApplications.Title}\n");
+            Table(text, [.. ReportApplications.Head], ReportApplications.Rows(report));
+            Line(text, "");
+            foreach (var (name, finding) in ReportApplications.Findings(report))
+            {
+                Line(text, $"- {Cell(name)}: {Cell(finding)}");
+            }
+        }
+        Line(text, "\n## What happened\n");
+        Table(text, ["UTC", "s from the break", "cluster", "what", "by"], EventText.Told(report.Events).Select(e => new[]
+        {
+            ReportWords.Clock(e.At), ReportWords.Offset(report, e), e.Cluster ?? "", e.Text, e.By ?? "",
+        }));
+        return text.ToString();
+    }
+
+    private static void Table(StringBuilder text, string[] head, IEnumerable<string[]> rows)
+    {
+        Line(text, $"| {string.Join(" | ", head)} |");
+        Line(text, $"|{string.Concat(head.Select(_ => "---|"))}");
+        foreach (var row in rows)
+        {
+            Line(text, $"| {string.Join(" | ", row.Select(Cell))} |");
+        }
+    }
+
+    private static void Line(StringBuilder text, string line) => text.Append(CultureInfo.InvariantCulture, $"{line}\n");
+
+    /// <summary>What was observed is text: no markup comes from it.</summary>
+    private static string Cell(string text)
+    {
+        var cell = new StringBuilder(text.Length);
+        foreach (var letter in text)
+        {
+            if (letter is '|' or '\\' or '`' or '*' or '[' or ']' or '<' or '>' or '&')
+            {
+                cell.Append('\\');
+            }
+            cell.Append(char.IsControl(letter) ? ' ' : letter);
+        }
+        return cell.ToString();
+    }
+}

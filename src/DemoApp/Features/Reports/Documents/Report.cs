@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>The record of one run: its figures, and everything on one time axis. What is null was not seen.</summary>
+/// <param name="Mode">lab or real.</param>
+/// <param name="Status">running, ended or stopped (the application ended before it).</param>
+/// <param name="Ended">Why it is over, for people; null while it runs.</param>
+/// <param name="Cause">What began it.</param>
+/// <param name="By">Who; null: observed, as a break by kubectl is.</param>
+/// <param name="Start">The clusters at its begin.</param>
+/// <param name="Cut">What was left out to fit, for people; null: nothing.</param>
+internal sealed record Report(
+    string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
+    ImmutableArray<SiteReport> Sites, WritesReport? Writes, ImmutableArray<OperationReport> Operations, ImmutableArray<ClusterStart> Start,
+    ImmutableArray<TimelineEvent> Events, SecondColumns Seconds, string? Cut = null)
+{
+    /// <summary>The highest that this program reads. Grows when an older program could not read a record any more.</summary>
+    public const int Newest = 2;
+
+    /// <summary>2 where there are findings, a kind of event that format 1 does not have; older programs read all others.</summary>
+    public int Format => Events.Any(seen => seen.Kind == EventKind.Finding) ? Newest : 1;
+
+    /// <summary>Those that met the outage, with their connections and commands as they were at its end. Older records have none.</summary>
+    public ImmutableArray<ApplicationView> Applications { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    public ReportSummary Summarize() =>
+        new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)]);
+
+    /// <summary>The site whose outage it is: the first that broke.</summary>
+    public SiteReport? FirstBroken() => Sites.Where(site => site.Times.BrokenAt is not null).MinBy(site => site.Times.BrokenAt);
+}
+
+/// <summary>A run in the list of those kept.</summary>
+internal sealed record ReportSummary(
+    string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
+    ImmutableArray<string> Clusters);
+
+/// <param name="P50Ms">Of all requests of the run; null without a request.</param>
+internal sealed record SiteReport(string Site, SiteMarks Times, SiteDurations Seconds, RequestsReport Requests, double? P50Ms,
+    double? P99Ms);
+
+/// <summary>In seconds; null: not seen.</summary>
+/// <param name="ToFirstFailure">Break → first request that failed.</param>
+/// <param name="ToNotice">Break → first observation on the console that is not a healthy one.</param>
+/// <param name="ToFailOver">First request that failed → first good one another way than by the site's own testdb.</param>
+/// <param name="ToRepair">Break → the site's own testdb answers again, for good.</param>
+/// <param name="Unserved">First request that failed → first good one.</param>
+internal sealed record SiteDurations(double? ToFirstFailure, double? ToNotice, double? ToFailOver, double? ToRepair, double? Unserved)
+{
+    public static SiteDurations Of(SiteMarks marks) => new(
+        FromBreak(marks, marks.FirstFailureAt), FromBreak(marks, marks.NoticedAt), Between(marks.FirstFailureAt, marks.FailedOverAt),
+        FromBreak(marks, marks.RepairedAt), Between(marks.FirstFailureAt, marks.BackAt));
+
+    /// <summary>The first sign of a break nobody told of says nothing of how long it took to come.</summary>
+    private static double? FromBreak(SiteMarks marks, DateTimeOffset? to) =>
+        !marks.IsTold && to == marks.BrokenAt ? null : Between(marks.BrokenAt, to);
+
+    private static double? Between(DateTimeOffset? from, DateTimeOffset? to) =>
+        from is { } begin && to is { } end ? Math.Round(Math.Max(0, (end - begin).TotalSeconds), 3) : null;
+}
+
+/// <summary>Requests by what they got, counted by whole seconds.</summary>
+internal sealed record RequestsReport(int Total, int Ok, int Refused500, int Silent504, int Busy429, int Other)
+{
+    public static RequestsReport Of(RequestCounts counts) =>
+        new(counts.Total, counts.Ok, counts.Refused, counts.Silent, counts.Busy, counts.Other);
+}
+
+/// <summary>What became of attendees' writes that were acknowledged in the run.</summary>
+/// <param name="NotHere">Missing at the last look, and not given up.</param>
+internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, long Lost);
+
+internal sealed record OperationReport(string Id, string Kind, string Status, ImmutableArray<string> Clusters, string By,
+    DateTimeOffset StartedAt, DateTimeOffset? FinishedAt);

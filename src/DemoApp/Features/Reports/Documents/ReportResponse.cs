@@ -1,0 +1,42 @@
+using System.IO.Pipelines;
+using System.Text;
+using System.Text.Json;
+using DemoApp.Features.Live;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>
+/// A report on its way to a client, sent piece by piece. The report of a long outage has hundreds of kilobytes. Written at once, each answer
+/// would leave that much behind in buffers that are kept for the next one.
+/// </summary>
+internal sealed class ReportResponse(string mediaType, int status, Func<PipeWriter, CancellationToken, Task> write) : IResult
+{
+    private const int Piece = 8 * 1024;
+
+    public static ReportResponse Json(Report report, string mediaType) => new(
+        mediaType, StatusCodes.Status200OK, (body, cancellationToken) => JsonSerializer.SerializeAsync(body, report, LiveMessage.Options, cancellationToken));
+
+    public static ReportResponse Workbook(Report report, string mediaType) => new(
+        mediaType, StatusCodes.Status200OK, (body, cancellationToken) => WorkbookReport.WriteAsync(report, body.AsStream(leaveOpen: true), cancellationToken));
+
+    public static ReportResponse Text(string text, string mediaType, int status = StatusCodes.Status200OK) => new(
+        mediaType, status, (body, cancellationToken) => WriteAsync(text, body, cancellationToken));
+
+    public async Task ExecuteAsync(HttpContext httpContext)
+    {
+        httpContext.Response.StatusCode = status;
+        httpContext.Response.ContentType = mediaType;
+        await write(httpContext.Response.BodyWriter, httpContext.RequestAborted);
+    }
+
+    private static async Task WriteAsync(string text, PipeWriter body, CancellationToken cancellationToken)
+    {
+        var encoder = Encoding.UTF8.GetEncoder();
+        for (var at = 0; at < text.Length; at += Piece)
+        {
+            var length = Math.Min(Piece, text.Length - at);
+            encoder.Convert(text.AsSpan(at, length), body, at + length == text.Length, out _, out _);
+            await body.FlushAsync(cancellationToken);
+        }
+    }
+}

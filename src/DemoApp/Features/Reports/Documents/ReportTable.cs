@@ -1,0 +1,81 @@
+using DemoApp.Features.Reports.Seconds;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>The report as one long table, a value a row, everything on the same time axis.</summary>
+internal static class ReportTable
+{
+    public static readonly IReadOnlyList<string> Columns = ["section", "at", "seconds_from_break", "site", "name", "value", "by"];
+
+    public static IEnumerable<ReportRow> Rows(Report report) =>
+        Totals(report)
+            .Concat(report.Events.Select(e => new ReportRow("event", e.Cluster, $"{e.Kind}") { At = e.At, Text = e.Text, By = e.By }))
+            .Concat(report.Seconds.Sites.SelectMany(site => Seconds(report, site)))
+            .Select(row => row with { Offset = Rounded((row.At - report.BeganAt)?.TotalSeconds), Number = Rounded(row.Number) });
+
+    private static IEnumerable<ReportRow> Totals(Report report)
+    {
+        yield return new("run", null, "began") { At = report.BeganAt, Text = report.Cause, By = report.By };
+        if (report.EndedAt is { } ended)
+        {
+            yield return new("run", null, "ended") { At = ended, Text = report.Ended };
+        }
+        foreach (var site in report.Sites)
+        {
+            foreach (var time in ReportWords.Times(site))
+            {
+                yield return new("time", site.Site, $"{time.Name}: {time.From}", time.Seconds);
+            }
+            foreach (var (name, count) in ReportWords.Requests(site.Requests))
+            {
+                yield return new("requests", site.Site, name, count);
+            }
+        }
+        foreach (var (name, count) in ReportWords.WriteCounts(report.Writes))
+        {
+            yield return new("writes", null, name, count) { Text = count is null ? ReportWords.NotSeen : null };
+        }
+        foreach (var one in report.Applications)
+        {
+            yield return new("application", one.Site, $"{one.Name}: back after testdb, in s", one.BackAfterSeconds);
+            yield return new("application", one.Site, $"{one.Name}: longest wait, in s", one.Outage?.LongestWaitSeconds);
+            yield return new("application", one.Site, $"{one.Name}: unanswered", one.Outage?.Unanswered);
+            yield return new("application", one.Site, $"{one.Name}: errors", one.Outage?.Errors);
+        }
+    }
+
+    private static IEnumerable<ReportRow> Seconds(Report report, SiteColumns site)
+    {
+        for (var i = 0; i < report.Seconds.At.Length; i++)
+        {
+            var at = DateTimeOffset.FromUnixTimeSeconds(report.Seconds.At[i]);
+            foreach (var (name, value) in new (string, double?)[]
+            {
+                ("200", site.Ok[i]), ("500", site.Refused[i]), ("504", site.Silent[i]), ("429", site.Busy[i]), ("other", site.Other[i]),
+                ("p50_ms", site.P50[i]), ("p99_ms", site.P99[i]), ("lag_ms", site.LagMs[i]), ("backlog", site.Backlog[i]),
+            })
+            {
+                // No request is no row; a lag of 0 was seen.
+                if (value is not null && (value != 0 || name is "lag_ms" or "backlog"))
+                {
+                    yield return new("second", site.Site, name, value) { At = at };
+                }
+            }
+        }
+    }
+
+    private static double? Rounded(double? number) => number is { } known ? Math.Round(known, 3) : null;
+}
+
+/// <summary>Its value is either <see cref="Number"/> or <see cref="Text"/>; neither if nobody observed it.</summary>
+internal readonly record struct ReportRow(string Section, string? Site, string Name, double? Number = null)
+{
+    public DateTimeOffset? At { get; init; }
+
+    /// <summary>Seconds from the break.</summary>
+    public double? Offset { get; init; }
+
+    public string? Text { get; init; }
+
+    public string? By { get; init; }
+}

@@ -1,0 +1,38 @@
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>
+/// <see cref="ReportTable"/> as an .xlsx workbook. No CSV file opens correctly everywhere: Excel takes the separator and the decimal point
+/// from its user's region, and LibreOffice 7.4, unless asked otherwise, reads Windows-1252 even after a byte-order mark.
+/// </summary>
+internal static class WorkbookReport
+{
+    /// <summary>In characters, in the order of <see cref="ReportTable.Columns"/>.</summary>
+    private static readonly int[] Widths = [12, 24, 21, 18, 64, 48, 16];
+
+    public static async Task WriteAsync(Report report, Stream to, CancellationToken cancellationToken)
+    {
+        var options = new SpreadCheetahOptions { DefaultDateTimeFormat = NumberFormat.Custom("yyyy-mm-dd hh:mm:ss.000") };
+        await using var workbook = await Spreadsheet.CreateNewAsync(to, options, cancellationToken);
+        var sheet = new WorksheetOptions { FrozenRows = 1 };
+        for (var i = 0; i < Widths.Length; i++)
+        {
+            sheet.Column(i + 1).Width = Widths[i];
+        }
+        await workbook.StartWorksheetAsync("Report (UTC)", sheet, cancellationToken);
+        await workbook.AddHeaderRowAsync(ReportTable.Columns.ToArray(), workbook.AddStyle(new() { Font = { Bold = true } }), cancellationToken);
+        foreach (var row in ReportTable.Rows(report))
+        {
+            DataCell[] cells =
+            [
+                new(row.Section), new(row.At?.UtcDateTime), new(row.Offset), new(row.Site), new(row.Name),
+                row.Text is null ? new(row.Number) : new(row.Text), new(row.By),
+            ];
+            await workbook.AddRowAsync(cells, cancellationToken);
+        }
+        await workbook.FinishAsync(cancellationToken);
+    }
+}

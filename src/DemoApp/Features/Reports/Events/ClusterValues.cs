@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Live;
+
+namespace DemoApp.Features.Reports.Events;
+
+/// <summary>A cluster as a text for each kind of event: what a timeline compares, keeps and replays.</summary>
+internal static class ClusterValues
+{
+    public const string None = "none";
+
+    public static ImmutableSortedDictionary<EventKind, string> Of(ClusterView cluster) => new Dictionary<EventKind, string>
+    {
+        [EventKind.Reach] = cluster.Connected ? "yes" : "no",
+        [EventKind.State] = cluster.State.ToString(),
+        [EventKind.Recovery] = cluster.Rec?.ClusterRecovery == true ? "true" : "false",
+        [EventKind.Rec] = cluster.Rec is { } rec ? rec.State ?? "no state yet" : None,
+        [EventKind.Pods] = Lines(cluster.Pods.Select(pod => $"{pod.Name} {pod.Ready} {pod.Status}")),
+        [EventKind.Database] = cluster.Database.Status.ToString(),
+        [EventKind.Endpoints] = Lines(cluster.Database.Endpoints),
+        [EventKind.Federated] = cluster.Federated is { } behind
+        ? Lines(behind.Select(one => $"{one.Target ?? one.Address} {one.Status}")) : None,
+        [EventKind.Route] = cluster.Route.Service,
+    }.ToImmutableSortedDictionary();
+
+    /// <summary>The lines of a value that is a list.</summary>
+    public static string[] LinesOf(string value) => value == None ? [] : value.Split('\n');
+
+    private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) is { Length: > 0 } text ? text : None;
+}

@@ -1,0 +1,46 @@
+using DemoApp.Features.Live;
+
+namespace DemoApp.Features.Reports.Events;
+
+/// <summary>What a line of the timeline is about.</summary>
+internal enum EventKind
+{
+    /// <summary>Whether the cluster's API server answers.</summary>
+    Reach,
+
+    /// <summary>The cluster in one word.</summary>
+    State,
+
+    /// <summary>spec.clusterRecovery of the rec.</summary>
+    Recovery,
+
+    /// <summary>status.state of the rec.</summary>
+    Rec,
+    Pods,
+
+    /// <summary>The cluster's own testdb.</summary>
+    Database,
+    Endpoints,
+
+    /// <summary>What is behind testdb-federated.</summary>
+    Federated,
+    Route,
+    Operation,
+
+    /// <summary>What a request of an attendee got: the first failure, the first success after it.</summary>
+    Attendees,
+
+    /// <summary>What somebody holds for the cause of a hidden outage.</summary>
+    Finding,
+}
+
+/// <summary>One thing that happened.</summary>
+/// <param name="Sequence">Its place on the axis; grows by one.</param>
+/// <param name="Cluster">Null when it is about no single one.</param>
+/// <param name="Text">For people, without time and cluster.</param>
+/// <param name="Value">What the cluster's <paramref name="Kind"/> is from now on, for a replay; null where nothing is replaced.</param>
+/// <param name="State">The state it means, for shape and colour; null for a quiet line.</param>
+/// <param name="By">Who asked for it; null: observed.</param>
+internal sealed record TimelineEvent(
+    long Sequence, DateTimeOffset At, EventKind Kind, string? Cluster, string Text, string? Value = null, ClusterState? State = null,
+    string? By = null);

@@ -1,0 +1,29 @@
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Runs;
+
+namespace DemoApp.Features.Reports.Findings;
+
+/// <summary>A report as whoever has to find the cause may read it: with everything that was observed, without what was done. Pure.</summary>
+internal static class HiddenReport
+{
+    public static Report Of(Report report) => report with
+    {
+        Cause = CauseOf(report.FirstBroken()?.Site),
+        By = null,
+        Operations = [],
+        Sites = [.. report.Sites.Select(site => site with { Times = Observed(site.Times) })],
+        Start = [.. report.Start.Select(cluster => cluster with { Values = cluster.Values.Remove(EventKind.Recovery) })],
+        Events = [.. report.Events.Where(seen => !TellsCause(seen))],
+    };
+
+    public static ReportSummary Of(ReportSummary report) => report with { Cause = CauseOf(null), By = null };
+
+    /// <summary>What was done, and what others hold for it.</summary>
+    public static bool TellsCause(TimelineEvent seen) => seen.Kind is EventKind.Operation or EventKind.Recovery or EventKind.Finding;
+
+    private static string CauseOf(string? cluster) => $"{cluster ?? "a cluster"} is not healthy";
+
+    private static SiteMarks Observed(SiteMarks marks) =>
+        marks with { IsTold = false, NoticedAs = marks.NoticedAs == ClusterHealth.RecoveryIsSet ? null : marks.NoticedAs };
+}

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Reports.Runs;
+
+/// <summary>One outage from its break to the start again, as far as it went.</summary>
+/// <param name="FirstEvent">Number of the last event before it.</param>
+/// <param name="RoutesBefore">What the routes must be again for it to be over.</param>
+/// <param name="Sites">Marks of the sites something was seen of.</param>
+internal sealed record Run(
+    string Id, DateTimeOffset BeganAt, string Cause, string? By, long FirstEvent, string RoutesBefore,
+    ImmutableSortedDictionary<string, SiteMarks> Sites)
+{
+    /// <summary>Something was seen to be broken: an operation alone breaks nothing.</summary>
+    public bool Hurt { get; init; }
+
+    /// <summary>Kind of the operation that was started last.</summary>
+    public string? LastOperation { get; init; }
+
+    public Run With(string site, Func<SiteMarks, SiteMarks> change) =>
+        this with { Sites = Sites.SetItem(site, change(Sites.GetValueOrDefault(site) ?? new SiteMarks())) };
+}
+
+/// <summary>Where the timeline is between outages.</summary>
+/// <param name="IsVerified">Everything was seen to be well for a moment. Until then only a deliberate break begins a run.</param>
+/// <param name="WellSince">Since when all is well, while it is.</param>
+/// <param name="OverSince">Since when, besides, nothing is under way and the routes are as before, while it is so.</param>
+/// <param name="Failing">
+/// The first failure of each site whose page fails, while there is no run: an attendee may be the first to see one.
+/// </param>
+internal sealed record RunState(
+    bool IsVerified, DateTimeOffset? WellSince, DateTimeOffset? OverSince, string Routes, Run? Run,
+    ImmutableSortedDictionary<string, RunInput.Turned> Failing)
+{
+    public static readonly RunState Start = new(false, null, null, "", null, ImmutableSortedDictionary<string, RunInput.Turned>.Empty);
+
+    /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
+    public DateTimeOffset? WatchingSince { get; init; }
+
+    /// <summary>The clusters whose testdb has answered at least once, which may be before their API server is first seen.</summary>
+    public ImmutableHashSet<string> SeenServing { get; init; } = [];
+}
+
+/// <summary>A run that is over.</summary>
+/// <param name="How">Why, for people.</param>
+internal sealed record RunEnd(Run Run, DateTimeOffset At, string How);

@@ -1,0 +1,109 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Requests;
+
+namespace DemoApp.Features.Reports.Runs;
+
+/// <summary>Holds the run that goes on, with what must be counted from its begin. Raises <see cref="Ended"/> outside the lock.</summary>
+internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
+{
+    public const string Stopped = "the application was stopped";
+
+    /// <summary>Written while a run goes on, and left standing where nobody came to write its end.</summary>
+    public const string Interrupted = "the application ended unexpectedly";
+
+    private readonly Lock gate = new();
+    private RunState state = RunState.Start;
+    private RunPage? page;
+
+    /// <summary>Handlers must be quick and must not throw.</summary>
+    public event Action<RunPage, RunEnd>? Ended;
+
+    /// <summary>Everything was seen to be well since the start: any failure would begin a run.</summary>
+    public bool IsVerified
+    {
+        get
+        {
+            lock (gate)
+            {
+                return state.IsVerified;
+            }
+        }
+    }
+
+    /// <summary>Time alone may change it: a run is to end, or the world to be believed.</summary>
+    public bool AwaitsTime
+    {
+        get
+        {
+            lock (gate)
+            {
+                return state is { IsVerified: false } or { Run: not null };
+            }
+        }
+    }
+
+    /// <summary>The run that goes on; null: there is none.</summary>
+    public RunPage? Current
+    {
+        get
+        {
+            lock (gate)
+            {
+                return page;
+            }
+        }
+    }
+
+    /// <param name="known">The clusters as they were before what the input tells of.</param>
+    public void Step(RunInput input, IEnumerable<ClusterStart> known)
+    {
+        (RunPage Page, RunEnd End)? ended = null;
+        lock (gate)
+        {
+            (state, var end) = RunMachine.Step(state, input);
+            if (end is not null && page is not null)
+            {
+                ended = (page with { Run = end.Run }, end);
+            }
+            page = state.Run is not { } run ? null
+                : page?.Run.Id == run.Id ? page with { Run = run }
+                : new(run, [.. known], audience.Current.Writes, [.. tallies.All.Select(_ => new LatencyHistogram())]);
+        }
+        if (ended is { } over)
+        {
+            Ended?.Invoke(over.Page, over.End);
+        }
+    }
+
+    /// <summary>Durations of a second, of the site at a place.</summary>
+    public void Add(int site, LatencyHistogram latencies)
+    {
+        lock (gate)
+        {
+            page?.Latencies[site].Add(latencies);
+        }
+    }
+
+    /// <summary>The application stops: what was seen so far is the record.</summary>
+    public void Stop(DateTimeOffset at)
+    {
+        RunPage? open;
+        lock (gate)
+        {
+            (open, page, state) = (page, null, RunState.Start);
+        }
+        if (open is { Run.Hurt: true })
+        {
+            Ended?.Invoke(open, new(open.Run, at, Stopped));
+        }
+    }
+}
+
+/// <summary>A run with what was so at its begin.</summary>
+internal sealed record RunPage(Run Run, ImmutableArray<ClusterStart> Start, WriteCounts WritesBefore,
+    ImmutableArray<LatencyHistogram> Latencies);
+
+/// <summary>A cluster at the begin of a run: what a replay starts from.</summary>
+internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<EventKind, string> Values);

@@ -1,0 +1,130 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace DemoApp.Features.Reports.Runs;
+
+/// <summary>
+/// When a run begins and ends, and what is noted in between. Pure: no clock, no side effects. A run begins with a deliberate break, or with
+/// any failure after everything was seen to be well: a cluster that is still starting is no outage. It ends when everything is well again,
+/// the routes lead where they led, and no operation is under way.
+/// </summary>
+internal static class RunMachine
+{
+    /// <summary>How long a state must last to be believed.</summary>
+    public static readonly TimeSpan Hold = TimeSpan.FromSeconds(2);
+
+    /// <summary>After so long all well, what breaks next is another outage, though the routes were not brought back.</summary>
+    public static readonly TimeSpan Apart = TimeSpan.FromSeconds(10);
+
+    public static readonly TimeSpan Longest = TimeSpan.FromHours(2);
+
+    public const string TooLong = "still not healthy after two hours";
+
+    private const string OwnService = "testdb";
+
+    public static (RunState State, RunEnd? End) Step(RunState state, RunInput input) => input switch
+    {
+        RunInput.Started started => Step(state, started),
+        RunInput.Turned turned => (Step(state, turned), null),
+        RunInput.Looked looked => Step(state, looked),
+        _ => (state, null),
+    };
+
+    private static RunState Step(RunState state, RunInput.Turned turned) => state.Run is { } run
+        ? state with { Run = run.With(turned.Site, marks => Noted(marks, turned)) }
+        : state with
+        {
+            Failing = turned.Status < 500 ? state.Failing.Remove(turned.Site)
+                : state.Failing.ContainsKey(turned.Site) ? state.Failing : state.Failing.Add(turned.Site, turned),
+        };
+
+    private static SiteMarks Noted(SiteMarks marks, RunInput.Turned turned) => turned.Status >= 500
+        ? marks.Failed(turned.At, turned.Status)
+        : marks.Succeeded(turned.At, turned.Way, OwnService);
+
+    private static (RunState, RunEnd?) Step(RunState state, RunInput.Started started)
+    {
+        if (!started.Breaks)
+        {
+            return (state.Run is { } going ? state with { Run = going with { LastOperation = started.Kind } } : state, null);
+        }
+        RunEnd? end = null;
+        if (state is { Run: { Hurt: true } before, WellSince: { } well })
+        {
+            (end, state) = (new(before, well, "healthy; the next break started another run"), state with { Run = null });
+        }
+        if (state.Run is null && (state.IsVerified || started.At >= state.WatchingSince))
+        {
+            var cause = $"{started.Kind} of {string.Join(" and ", started.Clusters)}";
+            state = Begin(state, started.At, started.Clusters.FirstOrDefault() ?? "", cause, started.By, started.LastEvent);
+        }
+        return state.Run is not { } run ? (state, end) : (state with
+        {
+            Run = started.Clusters.Aggregate(run with { LastOperation = started.Kind }, (r, cluster) =>
+                r.With(cluster, marks => marks.BrokenAt is null ? marks with { BrokenAt = started.At, IsTold = true } : marks)),
+        }, end);
+    }
+
+    private static (RunState, RunEnd?) Step(RunState state, RunInput.Looked looked)
+    {
+        var world = looked.World;
+        RunEnd? end = null;
+        if ((state.IsVerified ? world.FirstBroken : PutIntoRecovery(state, world)) is { } broken)
+        {
+            if (state is { Run: { Hurt: true } before, WellSince: { } well } && world.At - well >= Apart)
+            {
+                (end, state) = (new(before, well, "healthy; the next break started another run"), state with { Run = null });
+            }
+            if (state.Run is null)
+            {
+                state = Begin(state, world.At, broken.Name, $"{broken.Name}: {broken.Why}", null, looked.LastEvent);
+            }
+        }
+        var wellSince = world.IsWell ? state.WellSince ?? world.At : (DateTimeOffset?)null;
+        state = state with
+        {
+            WellSince = wellSince,
+            IsVerified = state.IsVerified || world.At - wellSince >= Hold,
+            WatchingSince = state.WatchingSince ?? world.At,
+            SeenServing = state.SeenServing.Union(world.Clusters.Where(one => one.Serves).Select(one => one.Name)),
+        };
+        return state.Run is null ? (state with { Routes = world.Routes }, end) : Running(Noted(state, world), world, end);
+    }
+
+    private static ClusterHealth? PutIntoRecovery(RunState state, WorldHealth world) =>
+        world.Clusters.FirstOrDefault(cluster => cluster.Why == ClusterHealth.RecoveryIsSet && state.SeenServing.Contains(cluster.Name));
+
+    private static RunState Noted(RunState state, WorldHealth world) => state with
+    {
+        Run = world.Clusters.Aggregate(state.Run!, (run, cluster) =>
+            cluster.Health == Health.Broken || run.Sites.ContainsKey(cluster.Name)
+                ? run.With(cluster.Name, marks => marks.See(cluster, world.At)) : run)
+            with { Hurt = state.Run!.Hurt || world.FirstBroken is not null },
+    };
+
+    private static (RunState, RunEnd?) Running(RunState state, WorldHealth world, RunEnd? end)
+    {
+        var run = state.Run!;
+        var isOver = world is { IsWell: true, Busy: false } && world.Routes == run.RoutesBefore;
+        state = state with { OverSince = isOver ? state.OverSince ?? world.At : null };
+        if (state.OverSince is { } over && world.At - over >= Hold)
+        {
+            var rest = state with { Run = null, OverSince = null, Routes = world.Routes };
+            return (rest, run.Hurt ? new(run, over, run.LastOperation == "reset" ? "reset to the initial state" : "healthy again") : end);
+        }
+        return world.At - run.BeganAt >= Longest
+            ? (RunState.Start with { Routes = world.Routes }, new(run, world.At, TooLong))
+            : (state, end);
+    }
+
+    private static RunState Begin(RunState state, DateTimeOffset at, string cluster, string cause, string? by, long lastEvent) => state with
+    {
+        WellSince = null,
+        OverSince = null,
+        Run = new(
+            $"{at.UtcDateTime.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}-{cluster}", at, cause, by, lastEvent, state.Routes,
+            state.Failing.Values.Where(failed => at - failed.At < Apart)
+                .ToImmutableSortedDictionary(failed => failed.Site, failed => Noted(new SiteMarks(), failed))),
+        Failing = state.Failing.Clear(),
+    };
+}

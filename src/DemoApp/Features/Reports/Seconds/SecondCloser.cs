@@ -1,0 +1,35 @@
+using DemoApp.Features.Reports.Requests;
+using DemoApp.Redis.Probing;
+
+namespace DemoApp.Features.Reports.Seconds;
+
+/// <summary>Closes a second: what was counted and what the databases said of themselves become one row.</summary>
+internal sealed class SecondCloser(RequestTallies tallies, ReplicationWatch replication, SecondLog log)
+{
+    private long last;
+
+    /// <param name="now">The end of the second, give or take what the timer was early or late.</param>
+    /// <param name="latencies">Told each site's durations of that second, by its place.</param>
+    public void Close(DateTimeOffset now, Action<int, LatencyHistogram> latencies)
+    {
+        last = Next(last, now);
+        log.Add(new(last, [.. tallies.All.Select((tally, n) => SecondOf(n, tally, latencies))]));
+    }
+
+    /// <summary>
+    /// The second to write down: the one after the last, so that an early or late tick makes neither a gap nor a second twice; the clock's
+    /// own after a sleep.
+    /// </summary>
+    public static long Next(long last, DateTimeOffset now) =>
+        now.ToUnixTimeSeconds() - 1 is var second && second - last is >= -1 and <= 2 ? last + 1 : second;
+
+    private SiteSecond SecondOf(int place, RequestTally tally, Action<int, LatencyHistogram> latencies)
+    {
+        var (counts, durations) = tally.Close();
+        latencies(place, durations);
+        var sight = replication.Current[place];
+        return new(
+            counts, (float?)durations.Percentile(0.5), (float?)durations.Percentile(0.99), (int?)sight.Lag?.TotalMilliseconds,
+            sight.Backlog);
+    }
+}

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Reports.Seconds;
+
+/// <summary>Seconds as charts want them and as they take little room: a column a figure, aligned with <paramref name="At"/>.</summary>
+/// <param name="At">Begin of each second, seconds since 1970; a second that is left out was not observed.</param>
+/// <param name="Step">
+/// Every so many seconds one is given; more than 1 only where a record was cut. Requests of those left out are added up.
+/// </param>
+internal sealed record SecondColumns(int Step, ImmutableArray<long> At, ImmutableArray<SiteColumns> Sites)
+{
+    public static SecondColumns Of(ImmutableArray<string> names, ImmutableArray<Second> seconds) => new(
+        1, [.. seconds.Select(second => second.At)],
+        [.. names.Select((name, n) => SiteColumns.Of(name, [.. seconds.Select(second => second.Sites[n])]))]);
+
+    /// <summary>Half as many: requests are added up, of the rest the worse is kept.</summary>
+    public SecondColumns Halved() => new(Step * 2, [.. At.Where((_, i) => i % 2 == 0)], [.. Sites.Select(site => site.Halved())]);
+}
+
+internal sealed record SiteColumns(
+    string Site, ImmutableArray<int> Ok, ImmutableArray<int> Refused, ImmutableArray<int> Silent, ImmutableArray<int> Busy,
+    ImmutableArray<int> Other,
+    ImmutableArray<float?> P50, ImmutableArray<float?> P99, ImmutableArray<int?> LagMs, ImmutableArray<long?> Backlog)
+{
+    public static SiteColumns Of(string site, ImmutableArray<SiteSecond> seconds) => new(
+        site, [.. seconds.Select(s => s.Requests.Ok)], [.. seconds.Select(s => s.Requests.Refused)],
+        [.. seconds.Select(s => s.Requests.Silent)],
+        [.. seconds.Select(s => s.Requests.Busy)], [.. seconds.Select(s => s.Requests.Other)],
+        [.. seconds.Select(s => s.P50)], [.. seconds.Select(s => s.P99)], [.. seconds.Select(s => s.LagMs)],
+        [.. seconds.Select(s => s.Backlog)]);
+
+    public SiteColumns Halved() => new(
+        Site, Pairs(Ok, Sum), Pairs(Refused, Sum), Pairs(Silent, Sum), Pairs(Busy, Sum), Pairs(Other, Sum),
+        Pairs(P50, Worse), Pairs(P99, Worse), Pairs(LagMs, Worse), Pairs(Backlog, Worse));
+
+    private static ImmutableArray<T> Pairs<T>(ImmutableArray<T> column, Func<T[], T?> join) =>
+        [.. column.Chunk(2).Select(pair => join(pair)!)];
+
+    private static int Sum(int[] pair) => pair.Sum();
+
+    private static T? Worse<T>(T[] pair) => pair.Max();
+}

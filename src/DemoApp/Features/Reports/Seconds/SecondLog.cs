@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Reports.Seconds;
+
+/// <summary>The last two hours, a second each.</summary>
+internal sealed class SecondLog
+{
+    public const int Kept = 2 * 60 * 60;
+
+    private readonly Lock gate = new();
+    private readonly Queue<Second> seconds = new();
+
+    public void Add(Second second)
+    {
+        lock (gate)
+        {
+            seconds.Enqueue(second);
+            if (seconds.Count > Kept)
+            {
+                seconds.Dequeue();
+            }
+        }
+    }
+
+    /// <summary>Those that began after the one and not after the other, oldest first.</summary>
+    public ImmutableArray<Second> Between(long after, long until = long.MaxValue)
+    {
+        lock (gate)
+        {
+            return [.. seconds.Where(second => second.At > after && second.At <= until)];
+        }
+    }
+}

@@ -1,0 +1,55 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>A ConfigMap a run, in the home cluster: every replica finds it, and <c>kubectl get configmap -l demoapp=report</c>.</summary>
+internal sealed class ConfigMapKeeper(ClusterWatchers clusters, ReportOptions options, ILogger<ConfigMapKeeper> logger) : IReportKeeper
+{
+    /// <summary>An object of Kubernetes may have 1 MiB, with all that is around the data.</summary>
+    public const int Largest = 900_000;
+
+    private const string Key = "report.json";
+    private const string Prefix = "demoapp-report-";
+
+    private readonly SummaryCache summaries = new(logger, shared: true);
+
+    private ClusterMaps Maps => clusters.Maps(clusters.Current[0].Name);
+
+    public async Task KeepAsync(Report report, CancellationToken cancellationToken)
+    {
+        var data = new Dictionary<string, string> { [Key] = ReportCut.Fit(report, Largest) };
+        await Maps.PutAsync(Prefix + report.Id, data, cancellationToken);
+        foreach (var old in (await IdsAsync(cancellationToken)).Skip(options.Most))
+        {
+            await DeleteAsync(old, cancellationToken);
+        }
+    }
+
+    public async Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken) =>
+        await summaries.OfAsync(await IdsAsync(cancellationToken), id => FindAsync(id, cancellationToken));
+
+    public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken) =>
+        ReportJson.IsId(id) && await Maps.FindAsync(Prefix + id, cancellationToken) is { } map
+            ? ReportJson.Read(map.GetValueOrDefault(Key) ?? "", $"Report {id}") : null;
+
+    /// <summary>What a later release wrote is not this program's to delete.</summary>
+    private async Task DeleteAsync(string id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await FindAsync(id, cancellationToken);
+            await Maps.DeleteAsync(Prefix + id, cancellationToken);
+        }
+        catch (NewerFormatException)
+        {
+        }
+    }
+
+    /// <summary>The newest first: an id begins with its time.</summary>
+    private async Task<IEnumerable<string>> IdsAsync(CancellationToken cancellationToken) =>
+        (await Maps.NamesAsync(cancellationToken)).Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Select(name => name[Prefix.Length..]).Where(ReportJson.IsId).OrderDescending(StringComparer.Ordinal);
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Reports.Documents;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>Where the records of runs are kept.</summary>
+internal interface IReportKeeper
+{
+    /// <summary>Keeps a record, and no more of them than are to be kept.</summary>
+    Task KeepAsync(Report report, CancellationToken cancellationToken);
+
+    /// <summary>Those kept, the newest first.</summary>
+    Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken);
+
+    /// <returns>Null: there is none of that id.</returns>
+    Task<Report?> FindAsync(string id, CancellationToken cancellationToken);
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using System.Security.Claims;
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>
+/// The records: the run that goes on, the last that ended, and those kept. A place that cannot be read loses its own records only.
+/// </summary>
+internal sealed partial class ReportShelf(
+    RunBook runs, ReportBuilder builder, ReportWriter writer, IReportKeeper keeper, ILogger<ReportShelf> logger, bool isHiding = false)
+{
+    /// <summary>For whom the story is hidden: until an outage is over, its report does not say what was done.</summary>
+    public ReportShelf For(ClaimsPrincipal? caller, HiddenStory story) =>
+        story.IsFrom(caller) ? new(runs, builder, writer, keeper, logger, isHiding: true) : this;
+
+    /// <summary>The run that goes on, else the last one; null: there was none.</summary>
+    public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)
+    {
+        if (Current is { } page)
+        {
+            return Shown(builder.Build(page, null));
+        }
+        return Shown(writer.Last)
+            ?? ((await ListAsync(cancellationToken)) is [var newest, ..] ? await FindAsync(newest.Id, cancellationToken) : null);
+    }
+
+    /// <summary>Those that ended, the newest first.</summary>
+    public async Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken)
+    {
+        ImmutableArray<ReportSummary> kept = [];
+        try
+        {
+            kept = await keeper.ListAsync(cancellationToken);
+        }
+        catch (Exception e) when (IsOfThePlace(e))
+        {
+            Log.NotRead(logger, e.Message);
+        }
+        // What is kept of the run that goes on is for the next start.
+        kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
+        kept = writer.Last is { } known && kept.All(report => report.Id != known.Id) ? [known.Summarize(), .. kept] : kept;
+        return isHiding ? [.. kept.Select(report => IsOver(report.Status, report.Ended) ? report : HiddenReport.Of(report))] : kept;
+    }
+
+    /// <exception cref="NewerFormatException">A later release wrote it.</exception>
+    public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken)
+    {
+        if (Current is { } page && page.Run.Id == id)
+        {
+            return Shown(builder.Build(page, null));
+        }
+        if (writer.Last is { } known && known.Id == id)
+        {
+            return Shown(known);
+        }
+        try
+        {
+            return Shown(await keeper.FindAsync(id, cancellationToken));
+        }
+        catch (Exception e) when (IsOfThePlace(e))
+        {
+            Log.NotRead(logger, e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>An operation alone says where something is about to happen: who may not know it waits for the first sign.</summary>
+    private RunPage? Current => runs.Current is { } page && (page.Run.Hurt || !isHiding) ? page : null;
+
+    private Report? Shown(Report? report) => report is null ? null
+        : isHiding && !IsOver(report.Status, report.Ended) ? HiddenReport.Of(report) : FindingComparison.Of(report);
+
+    /// <summary>The record of a run may end while its outage goes on: when the program is stopped, or after the longest time.</summary>
+    private bool IsOver(string status, string? how) =>
+        (status == "ended" && how != RunMachine.TooLong) || (status != "running" && runs is { Current: null, IsVerified: true });
+
+    private static bool IsOfThePlace(Exception e) => e is IOException or UnauthorizedAccessException or ApiAnswerException;
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not read the saved reports: {Why}")]
+        public static partial void NotRead(ILogger logger, string why);
+    }
+}

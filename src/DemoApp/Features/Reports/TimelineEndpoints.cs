@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Seconds;
+
+namespace DemoApp.Features.Reports;
+
+/// <summary>
+/// The axis for the charts. Not on the feed: a chart is for the few consoles that are looked at, and the feed goes to everyone in the
+/// room. Whoever asks for the same gets the same bytes, written once.
+/// </summary>
+internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, RequestTallies tallies, TimeProvider time)
+{
+    private const int FewestMinutes = 1;
+    private const int MostMinutes = SecondLog.Kept / 60;
+    private volatile Written? last;
+
+    /// <param name="minutes">How far back, without <paramref name="after"/>.</param>
+    /// <param name="after">Begin of the last second the caller has; only what came later is answered.</param>
+    /// <param name="seen">Number of the last event the caller has.</param>
+    /// <param name="isHidden">Without what tells the cause of an outage.</param>
+    public byte[] Since(int minutes, long? after, long seen, bool isHidden)
+    {
+        var now = time.GetUtcNow().ToUnixTimeSeconds();
+        var from = after ?? now - (Math.Clamp(minutes, FewestMinutes, MostMinutes) * 60L);
+        (long From, long Seen, long Now, long Sequence, bool IsHidden) key = (from, seen, now, events.Sequence, isHidden);
+        if (last is { } written && written.Key == key)
+        {
+            return written.Bytes;
+        }
+        ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
+        var begin = DateTimeOffset.FromUnixTimeSeconds(Math.Clamp(from, 0, now));
+        var bytes = JsonSerializer.SerializeToUtf8Bytes(
+            new TimelineAnswer(
+                DateTimeOffset.FromUnixTimeSeconds(now), SecondColumns.Of(names, seconds.Between(from)),
+                [.. events.After(seen).Where(e => (after is not null || e.At >= begin) && !(isHidden && HiddenReport.TellsCause(e)))], key.Sequence),
+            LiveMessage.Options);
+        last = new(key, bytes);
+        return bytes;
+    }
+
+    private sealed record Written((long, long, long, long, bool) Key, byte[] Bytes);
+}
+
+/// <param name="LastEvent">Number of the last event; smaller than one the caller has: the application has started anew.</param>
+internal sealed record TimelineAnswer(DateTimeOffset At, SecondColumns Seconds, ImmutableArray<TimelineEvent> Events, long LastEvent);
+
+internal static class TimelineEndpoints
+{
+    private const int UsualMinutes = 15;
+
+    public static void MapTimelineAnswers(this IEndpointRouteBuilder app) => app.MapGet(
+        "/api/v1/timeline",
+        (HttpContext http, TimelineAnswers answers, HiddenStory story, long? after, int? minutes, long? events) =>
+        {
+            http.Response.Headers.CacheControl = "no-store";
+            return TypedResults.Bytes(answers.Since(minutes ?? UsualMinutes, after, events ?? 0, story.IsFrom(http.User)), "application/json; charset=utf-8");
+        }).WithTags("Report").WithSummary(
+            "Returns what happened in the last 15 minutes, or ?minutes=N, and for each second and site: requests by outcome, latency, "
+            + "replication lag. Continue with ?after=<last second>&events=<last number>.")
+        .Produces<TimelineAnswer>();
+}

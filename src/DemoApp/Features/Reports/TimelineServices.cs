@@ -1,0 +1,73 @@
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Storage;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+
+namespace DemoApp.Features.Reports;
+
+/// <summary>What happened when, and the report of it.</summary>
+internal static class TimelineServices
+{
+    /// <param name="mode">lab or real: where records are kept by default, and what is written upon them.</param>
+    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in section <c>Report</c>.</exception>
+    public static IServiceCollection AddTimeline(this IServiceCollection services, IConfiguration configuration, string mode, string root)
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        var options = ReportOptions.Read(configuration, mode, root);
+        services.AddSingleton(options);
+        services.AddSingleton<EventLog>();
+        services.AddSingleton<SecondLog>();
+        services.AddSingleton<SecondCloser>();
+        services.AddSingleton<RequestTallies>();
+        services.AddSingleton<RunBook>();
+        services.AddSingleton<ReportBuilder>();
+        services.AddSingleton<TimelineAnswers>();
+        services.AddSingleton(typeof(IReportKeeper), options.Keep switch
+        {
+            KeepReports.Disk => typeof(DiskKeeper),
+            KeepReports.ConfigMap => typeof(ConfigMapKeeper),
+            _ => typeof(NoKeeper),
+        });
+        services.AddSingleton<ReportShelf>();
+        services.AddSingleton<ReportWriter>();
+        services.AddSingleton<FindingService>();
+        services.AddHostedService(s => s.GetRequiredService<ReportWriter>());
+        services.AddHostedService<TimelineRecorder>();
+        return services;
+    }
+
+    /// <summary>Must be outside of the border where errors become answers.</summary>
+    public static IApplicationBuilder UseTimeline(this IApplicationBuilder app) => app.UseMiddleware<RequestWatch>();
+
+    public static void MapTimeline(this IEndpointRouteBuilder app)
+    {
+        app.MapTimelineAnswers();
+        app.MapFindings();
+        if (app.ServiceProvider.GetRequiredService<HiddenStory>().IsOn)
+        {
+            app.MapGroup("").AddEndpointFilter(HideAsync).MapReports();
+            return;
+        }
+        app.MapReports();
+    }
+
+    /// <summary>Whoever may not know the cause gets another shelf: the same reports, as far as they are theirs to read.</summary>
+    private static ValueTask<object?> HideAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        var story = call.HttpContext.RequestServices.GetRequiredService<HiddenStory>();
+        for (var place = 0; place < call.Arguments.Count; place++)
+        {
+            if (call.Arguments[place] is ReportShelf shelf)
+            {
+                call.Arguments[place] = shelf.For(call.HttpContext.User, story);
+            }
+        }
+        return next(call);
+    }
+}

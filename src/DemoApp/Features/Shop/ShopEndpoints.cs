@@ -1,0 +1,44 @@
+using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Pages;
+using DemoApp.Features.Shop.Writes;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace DemoApp.Features.Shop;
+
+/// <summary>The demo page, as HTML and as JSON. Failures of testdb pass through: the outermost middleware answers them.</summary>
+internal static class ShopEndpoints
+{
+    public static IServiceCollection AddShop(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        services.AddSingleton(_ => ShopOptions.Read(configuration));
+        services.AddSingleton<AttendeeWrites>();
+        services.AddSingleton<ShopStore>();
+        services.AddSingleton<ShopPage>();
+        services.AddSingleton<PageEndpoint>();
+        services.AddSingleton<CartForm>();
+        return services;
+    }
+
+    public static IEndpointRouteBuilder MapShop(this IEndpointRouteBuilder app)
+    {
+        // The page and its forms are for everybody: what follows on the way to an endpoint, and asks who the presenter is, is left out.
+        var page = app.ServiceProvider.GetRequiredService<PageEndpoint>();
+        app.MapGet("/", (RequestDelegate)page.ShowHomeAsync).ExcludeFromDescription().ShortCircuit();
+        app.MapGet("/sites/{cluster}", (RequestDelegate)page.ShowAsync).ExcludeFromDescription().ShortCircuit();
+        app.MapPost("/sites/{cluster}/cart", (RequestDelegate)app.ServiceProvider.GetRequiredService<CartForm>().ChangeAsync)
+            .DisableAntiforgery().ExcludeFromDescription().ShortCircuit();
+        // Where a browser lands that repeats a failed form by its address bar.
+        app.MapGet("/sites/{cluster}/cart", (string cluster) => Results.Redirect(CartForm.PageOf(cluster))).ExcludeFromDescription();
+
+        var api = app.MapGroup("/api/v1/sites/{cluster}").WithTags("Shop");
+        api.MapGet("/shop", ShopApi.ReadAsync).ProducesProblem(404).ProducesProblem(500).ProducesProblem(504)
+            .WithSummary("Returns the shop page as JSON, and counts a visit like the page does.")
+            .WithDescription("While testdb refuses connections the answer is 500, while it is silent 504.");
+        api.MapPost("/cart", ShopApi.ChangeAsync).ProducesProblem(400).ProducesProblem(403)
+            .ProducesProblem(404).ProducesProblem(415).ProducesProblem(422).ProducesProblem(500).ProducesProblem(504)
+            .WithSummary("Adds a product to the caller's cart, and returns the cart. A cookie identifies the caller.")
+            .WithDescription($"Repeated with the same {RequestId.Header} header, the request changes nothing and returns the same answer.");
+        return app;
+    }
+}

@@ -1,0 +1,30 @@
+using StackExchange.Redis;
+
+namespace DemoApp.Features.Shop;
+
+/// <summary>
+/// The shop's keys. Only what can be written twice, late, and at two sites at once, and is the same as written once:
+/// <code>
+/// shop:visits:by-writer              sorted set: SITE|PROCESS, score its count, written with GT
+/// shop:orders                        sorted set: order, score its time in ms
+/// shop:cart:ID                       hash: one field a change
+/// shop:writes:{shop:cart:ID}:SITE    sorted set: number of the write, as member and score
+/// </code>
+/// A mark proves that the change before it was made, so both must be on one shard. The hash tag of the marks is the whole key of the cart:
+/// carts keep the key they have always had, and the marks go where the cart is.
+/// </summary>
+internal static class ShopKeys
+{
+    public const string Visits = "shop:visits:by-writer";
+    public const string Orders = "shop:orders";
+
+    /// <summary>Of carts, orders and marks, from the last time somebody used them.</summary>
+    public static readonly TimeSpan Life = TimeSpan.FromDays(7);
+
+    public static RedisKey Cart(string id) => "shop:cart:" + id;
+
+    public static RedisKey Writes(string id, string site) => $"shop:writes:{{shop:cart:{id}}}:{site}";
+
+    /// <summary>Where version 1 has the marks: on any shard.</summary>
+    public static RedisKey OlderWrites(string id, string site) => string.Concat("shop:writes:", id, ":", site);
+}

@@ -1,0 +1,35 @@
+using DemoApp.Auth;
+using DemoApp.Features.Audience;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace DemoApp.Features.Stage;
+
+/// <summary>How often the room's pages refresh themselves: known to all, set by the presenter.</summary>
+internal static class RefreshEndpoints
+{
+    public static void MapRefresh(this IEndpointRouteBuilder app)
+    {
+        var refresh = app.MapGroup("/api/v1/audience/refresh").WithTags("Live");
+        refresh.MapGet("/", (RefreshRate rate, HttpContext http) =>
+        {
+            http.Response.Headers.CacheControl = "no-store";
+            return TypedResults.Ok(new Refresh(rate.Seconds));
+        }).WithSummary("Returns how often shop pages refresh themselves, in seconds; 0 means never.");
+        refresh.MapPut("/", Set).RequireAuthorization(Presenter.Policy).ProducesProblem(401)
+            .WithSummary("Sets how often shop pages refresh themselves. Open pages follow within 30 seconds.");
+    }
+
+    private static Results<Ok<Refresh>, ProblemHttpResult> Set(Refresh wanted, RefreshRate rate)
+    {
+        if (wanted.Seconds is < 0 or > RefreshRate.Most)
+        {
+            return TypedResults.Problem(
+                $"seconds is {wanted.Seconds}. Use a whole number from 0 (never) to {RefreshRate.Most}.",
+                statusCode: 422, title: "Invalid refresh rate");
+        }
+        rate.Seconds = wanted.Seconds;
+        return TypedResults.Ok(wanted);
+    }
+}
+
+internal sealed record Refresh(int Seconds);

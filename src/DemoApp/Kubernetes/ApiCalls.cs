@@ -1,0 +1,65 @@
+using System.Net;
+using System.Text.Json;
+using k8s;
+using k8s.Autorest;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>Single questions to the API server of one cluster: each with a limit, each failure a sentence that names the cluster.</summary>
+internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeProvider time)
+{
+    public static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
+
+    public ClusterConfig Config => config;
+
+    public k8s.Kubernetes Client => client.Current.Client;
+
+    public TimeProvider Time => time;
+
+    /// <param name="what">Names what is asked, for the sentence.</param>
+    /// <exception cref="ApiAnswerException">It was refused, or nobody answered within the limit.</exception>
+    public async Task<T> AskAsync<T>(string what, Func<CancellationToken, Task<T>> ask, CancellationToken ct, TimeSpan? limit = null)
+    {
+        using var timeout = new CancellationTokenSource(limit ?? Usual, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
+        try
+        {
+            return await ask(either.Token);
+        }
+        catch (HttpOperationException e)
+        {
+            throw new ApiAnswerException($"the API server of {config.Name} refused {what}: {ApiReader.MessageOf(e.Response.Content)}")
+            {
+                Forbidden = e.Response.StatusCode == HttpStatusCode.Forbidden,
+            };
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested && e is HttpRequestException or IOException or OperationCanceledException)
+        {
+            throw new ApiAnswerException($"the API server of {config.Name} could not be reached: {e.Message}");
+        }
+        catch (JsonException e)
+        {
+            throw new ApiAnswerException($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({e.Message})");
+        }
+    }
+
+    /// <returns>False when it is not there; true when it was done.</returns>
+    public static Task<bool> FoundAsync(Func<Task> ask) => UnlessAsync(ask, HttpStatusCode.NotFound);
+
+    /// <returns>False when another was quicker, or it is there already.</returns>
+    public static Task<bool> UncontestedAsync(Func<Task> ask) => UnlessAsync(ask, HttpStatusCode.Conflict);
+
+    /// <returns>False when the answer is one of these; true when it was done.</returns>
+    public static async Task<bool> UnlessAsync(Func<Task> ask, params HttpStatusCode[] answers)
+    {
+        try
+        {
+            await ask();
+            return true;
+        }
+        catch (HttpOperationException e) when (answers.Contains(e.Response.StatusCode))
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,149 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using DemoApp.Kubernetes.Kubeconfigs;
+using k8s;
+using k8s.Authentication;
+using k8s.Exceptions;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>The connection to one API server, as a kubeconfig describes it.</summary>
+internal sealed class ApiConnection : IDisposable
+{
+    private readonly ClusterAddress address;
+    private readonly X509Certificate2? own;
+
+    /// <exception cref="KubeConfigException">The address is none, or the client's certificate cannot be read.</exception>
+    public ApiConnection(ClusterAddress address)
+    {
+        this.address = address;
+        var read = address.Read;
+        Address = Uri.TryCreate($"{read.Host.TrimEnd('/')}/", UriKind.Absolute, out var uri) && uri.Scheme is "https" or "http"
+            ? uri : throw new KubeConfigException($"'{read.Host}' is not a valid address of an API server");
+        (ServerName, Credentials) = (read.TlsServerName, CredentialsOf(read));
+        own = Own(read);
+        Http = new(new CutConnections { InnerHandler = Connections() }) { Timeout = Timeout.InfiniteTimeSpan };
+        Client = MakeClient();
+    }
+
+    /// <summary>Ends with a slash: what is asked for comes after all of it, also behind a proxy that has a path for each cluster.</summary>
+    public Uri Address { get; }
+
+    /// <summary>What the server's certificate is for, where that is not its address.</summary>
+    public string? ServerName { get; }
+
+    /// <summary>Null: those of the connection, or none.</summary>
+    public ServiceClientCredentials? Credentials { get; }
+
+    public HttpClient Http { get; }
+
+    /// <summary>For commands, over connections of its own.</summary>
+    public k8s.Kubernetes Client { get; }
+
+    /// <summary>The server knows nobody by the token: where that can be had anew, it is.</summary>
+    public void Forget() => (address.Read.TokenProvider as CredentialPlugin)?.Forget();
+
+    public void Dispose()
+    {
+        Http.Dispose();
+        Client.Dispose();
+    }
+
+    /// <summary>
+    /// The library's own way to a server knows no proxy, and with an authority of its own compares no name. It gets ours, for requests as
+    /// for the WebSockets of an exec.
+    /// </summary>
+    private k8s.Kubernetes MakeClient()
+    {
+        var read = address.Read;
+        var made = new k8s.Kubernetes(
+            new KubernetesClientConfiguration
+            {
+                Host = read.Host,
+                TlsServerName = read.TlsServerName,
+                AccessToken = read.AccessToken,
+                TokenProvider = read.TokenProvider,
+                Username = read.Username,
+                Password = read.Password,
+                FirstMessageHandlerSetup = Prepare,
+            },
+            new CutConnections(), new RetryAfterHandler(TimeProvider.System));
+        made.CreateWebSocketBuilder = () => new ClusterSocket(Connections(), read.TlsServerName);
+        return made;
+    }
+
+    private SocketsHttpHandler Connections()
+    {
+        var connections = new SocketsHttpHandler();
+        Prepare(connections);
+        return connections;
+    }
+
+    private void Prepare(SocketsHttpHandler connections)
+    {
+        var read = address.Read;
+        // The library looks for certificates here before it opens a WebSocket.
+        connections.SslOptions = new SslClientAuthenticationOptions { ClientCertificates = [] };
+        if (own is not null)
+        {
+            // Whatever authorities the server names: it knows best whom it lets in.
+            connections.SslOptions.LocalCertificateSelectionCallback = (_, _, _, _, _) => own;
+        }
+        // Where no authority is named, those of the machine count.
+        if (read.SkipTlsVerify || read.SslCaCerts is not null)
+        {
+            connections.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+                read.SkipTlsVerify || ServerTrust.Holds(certificate as X509Certificate2, errors, read.SslCaCerts!);
+        }
+        if (address.Proxy is { } proxy)
+        {
+            connections.Proxy = new WebProxy(proxy) { Credentials = CredentialsOf(proxy) };
+        }
+    }
+
+    private static NetworkCredential? CredentialsOf(Uri proxy) => proxy.UserInfo.Split(':', 2) is [{ Length: > 0 } name, .. var password]
+        ? new(Uri.UnescapeDataString(name), Uri.UnescapeDataString(string.Concat(password))) : null;
+
+    private static ServiceClientCredentials? CredentialsOf(KubernetesClientConfiguration read) =>
+        read.TokenProvider is { } provider ? new TokenCredentials(provider)
+        : !string.IsNullOrEmpty(read.AccessToken) ? new TokenCredentials(read.AccessToken)
+        : !string.IsNullOrEmpty(read.Username) ? new BasicAuthenticationCredentials { UserName = read.Username, Password = read.Password }
+        : null;
+
+    /// <summary>The client's certificate, from the kubeconfig or from the files it names.</summary>
+    private static X509Certificate2? Own(KubernetesClientConfiguration read)
+    {
+        var (certificate, key) = (
+            Text(read.ClientCertificateData, read.ClientCertificateFilePath), Text(read.ClientCertificateKeyData, read.ClientKeyFilePath));
+        if (certificate is null || key is null)
+        {
+            return null;
+        }
+        try
+        {
+            using var pem = X509Certificate2.CreateFromPem(certificate, key);
+            // Windows signs with no key that it has not stored.
+            return X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), null);
+        }
+        catch (CryptographicException e)
+        {
+            throw new KubeConfigException($"the client certificate cannot be read: {e.Message}", e);
+        }
+    }
+
+    private static string? Text(string? data, string? file)
+    {
+        try
+        {
+            return !string.IsNullOrEmpty(data) ? Encoding.UTF8.GetString(Convert.FromBase64String(data))
+                : !string.IsNullOrEmpty(file) ? File.ReadAllText(file) : null;
+        }
+        catch (Exception e) when (e is FormatException or IOException or UnauthorizedAccessException)
+        {
+            throw new KubeConfigException($"the client certificate cannot be read: {e.Message}", e);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using System.Security.Cryptography;
+using System.Text;
+using DemoApp.Kubernetes.Kubeconfigs;
+using k8s.Exceptions;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>
+/// The connection to one API server. Tokens come anew from where they are kept; where the address, an authority, a client's certificate or a
+/// token in the kubeconfig itself has been exchanged, there is a new connection.
+/// </summary>
+internal sealed class ClusterClient : IDisposable
+{
+    private readonly ClusterConfig config;
+    private volatile ApiConnection current;
+    private string madeOf;
+
+    /// <exception cref="KubeConfigException">There is no such kubeconfig, or it has no such context.</exception>
+    public ClusterClient(ClusterConfig config)
+    {
+        this.config = config;
+        var address = Read();
+        (current, madeOf) = (new(address), Fingerprint(address));
+    }
+
+    public ApiConnection Current => current;
+
+    /// <summary>To be called while the server cannot be reached or knows nobody: it looks whether that has a reason here.</summary>
+    /// <param name="isNobody">The server knows nobody: a token that is remembered may have been taken back.</param>
+    public void Renew(bool isNobody)
+    {
+        try
+        {
+            var address = Read();
+            if (Fingerprint(address) is var now && now != madeOf)
+            {
+                // What still waits on the old one ends by itself, or with the next round of the watches.
+                (current, madeOf) = (new(address), now);
+                return;
+            }
+            if (isNobody)
+            {
+                Current.Forget();
+            }
+            foreach (var authority in address.Read.SslCaCerts ?? [])
+            {
+                authority.Dispose();
+            }
+        }
+        catch (Exception e) when (e is KubeConfigException or IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            // It is being exchanged just now.
+        }
+    }
+
+    public void Dispose() => current.Dispose();
+
+    private ClusterAddress Read() => KubeconfigFile.Read(config.Kubeconfig, config.Context);
+
+    private static string Fingerprint(ClusterAddress address)
+    {
+        var read = address.Read;
+        string?[] parts =
+        [
+            read.Host, read.TlsServerName, address.Proxy?.OriginalString, read.AccessToken, read.Username, read.Password,
+            read.ClientCertificateData, read.ClientCertificateKeyData,
+            TextOf(read.ClientCertificateFilePath), TextOf(read.ClientKeyFilePath),
+            .. read.SslCaCerts?.Select(one => one.Thumbprint) ?? [],
+        ];
+        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
+    }
+
+    private static string? TextOf(string? file) => string.IsNullOrEmpty(file) ? null : File.ReadAllText(file);
+}

@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using k8s;
+using k8s.Models;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>
+/// The large ConfigMaps in which the application keeps reports, told by their label. Not watched: they are read when somebody asks. Throws
+/// <see cref="ApiAnswerException"/> when the API server refuses or cannot be reached.
+/// </summary>
+internal sealed class ClusterMaps(ApiCalls calls, ApiReader api)
+{
+    private const string Label = "demoapp";
+    private const string LabelValue = "report";
+    private readonly string space = calls.Config.Namespace;
+
+    public Task PutAsync(string name, IDictionary<string, string> data, CancellationToken ct) => calls.AskAsync(
+        $"ConfigMap {name}",
+        async limit =>
+        {
+            var map = new V1ConfigMap
+            {
+                Metadata = new()
+                {
+                    Name = name, Labels = new Dictionary<string, string> { [Label] = LabelValue, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue },
+                },
+                Data = data,
+            };
+            if (!await ApiCalls.UncontestedAsync(
+                () => calls.Client.CoreV1.CreateNamespacedConfigMapAsync(map, space, cancellationToken: limit)))
+            {
+                var patch = new V1Patch(KubernetesJson.Serialize(new V1ConfigMap { Data = data }), V1Patch.PatchType.MergePatch);
+                await calls.Client.CoreV1.PatchNamespacedConfigMapAsync(patch, name, space, cancellationToken: limit);
+            }
+            return true;
+        },
+        ct);
+
+    /// <summary>Their names, without what is in them.</summary>
+    public Task<ImmutableArray<string>> NamesAsync(CancellationToken ct) => calls.AskAsync<ImmutableArray<string>>(
+        "the list of reports",
+        async limit =>
+        {
+            var path = $"api/v1/namespaces/{space}/configmaps?includeObject=Metadata&labelSelector={Label}%3D{LabelValue}";
+            return [.. (await api.ListAsync(path, limit) ?? KubernetesTable.Empty).Rows.Keys];
+        },
+        ct);
+
+    /// <returns>Null: there is none of that name.</returns>
+    public Task<IReadOnlyDictionary<string, string>?> FindAsync(string name, CancellationToken ct) =>
+        calls.AskAsync<IReadOnlyDictionary<string, string>?>(
+            $"ConfigMap {name}",
+            async limit =>
+            {
+                V1ConfigMap? map = null;
+                await ApiCalls.FoundAsync(
+                    async () => map = await calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
+                return map is null ? null : map.Data?.ToImmutableDictionary() ?? ImmutableDictionary<string, string>.Empty;
+            },
+            ct);
+
+    public Task DeleteAsync(string name, CancellationToken ct) => calls.AskAsync(
+        $"the deletion of ConfigMap {name}",
+        limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
+        ct);
+}

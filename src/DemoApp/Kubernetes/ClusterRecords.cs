@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using k8s;
+using k8s.Models;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>
+/// What the program keeps in a cluster: small ConfigMaps with a label of their own, each a few named texts. Watched, so that every
+/// replica knows them all.
+/// </summary>
+internal sealed class ClusterRecords
+{
+    private const string Label = "demoapp/record";
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private readonly ApiCalls calls;
+    private readonly TableWatch watch;
+    private readonly string space;
+
+    public ClusterRecords(ApiCalls calls, ApiReader api)
+    {
+        (this.calls, space) = (calls, calls.Config.Namespace);
+        watch = new(
+            api, $"api/v1/namespaces/{space}/configmaps?includeObject=Object&labelSelector={Uri.EscapeDataString(Label)}", calls.Time, () =>
+                Changed?.Invoke());
+    }
+
+    /// <summary>Raised after the watch saw something. Handlers must be quick and must not throw.</summary>
+    public event Action? Changed;
+
+    /// <summary>Whether what is kept has been read yet.</summary>
+    public bool IsRead => watch.Current.Version.Length > 0;
+
+    /// <summary>As the watch saw them last, by name.</summary>
+    public IEnumerable<ClusterRecord> Current =>
+        watch.Current.Rows.Values.Select(row => new ClusterRecord(row.Name, row.Version, Data(row.Object)));
+
+    public Task RunAsync(CancellationToken ct) => watch.RunAsync(ct);
+
+    /// <returns>False: there is one of this name already.</returns>
+    public Task<bool> CreateAsync(string name, string kind, IReadOnlyDictionary<string, string> data, CancellationToken ct) =>
+        calls.AskAsync(
+        $"ConfigMap {name}",
+        limit => ApiCalls.UncontestedAsync(() => calls.Client.CoreV1.CreateNamespacedConfigMapAsync(
+            new V1ConfigMap
+            {
+                Metadata = new() { Name = name,
+                    Labels = new Dictionary<string, string> { [Label] = kind, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue } },
+                Data = data.ToDictionary(),
+            },
+            space, cancellationToken: limit)),
+        ct, Limit);
+
+    /// <summary>Changes some of its texts, and leaves the others as they are.</summary>
+    /// <returns>False: there is none.</returns>
+    public Task<bool> PatchAsync(string name, IReadOnlyDictionary<string, string> data, CancellationToken ct) => calls.AskAsync(
+        $"ConfigMap {name}",
+        limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
+            new V1Patch(JsonSerializer.Serialize(new { data }), V1Patch.PatchType.MergePatch), name, space, cancellationToken: limit)),
+        ct, Limit);
+
+    /// <summary>All of them, as the API server has them now.</summary>
+    public Task<ImmutableArray<ClusterRecord>> ListAsync(CancellationToken ct) => calls.AskAsync<ImmutableArray<ClusterRecord>>(
+        "the list of its records",
+        async limit =>
+        {
+            var maps = await calls.Client.CoreV1.ListNamespacedConfigMapAsync(space, labelSelector: Label, cancellationToken: limit);
+            return [.. maps.Items.Select(Of)];
+        },
+        ct, Limit);
+
+    /// <summary>As the API server has it now. Null: there is none.</summary>
+    public Task<ClusterRecord?> ReadAsync(string name, CancellationToken ct) => calls.AskAsync<ClusterRecord?>(
+        $"ConfigMap {name}",
+        async limit =>
+        {
+            V1ConfigMap? map = null;
+            await ApiCalls.FoundAsync(
+                async () => map = await calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
+            return map is null ? null : Of(map);
+        },
+        ct, Limit);
+
+    public Task<bool> DeleteAsync(string name, CancellationToken ct) => calls.AskAsync(
+        $"the deletion of ConfigMap {name}",
+        limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
+        ct, Limit);
+
+    private static ClusterRecord Of(V1ConfigMap map) => new(
+        map.Metadata.Name, map.Metadata.ResourceVersion, map.Data?.ToImmutableDictionary() ?? ImmutableDictionary<string, string>.Empty);
+
+    private static ImmutableDictionary<string, string> Data(JsonElement map) =>
+        map.TryGetProperty("data", out var data) && data.ValueKind == JsonValueKind.Object
+        ? data.EnumerateObject().Where(text => text.Value.ValueKind == JsonValueKind.String).ToImmutableDictionary(
+            text => text.Name, text => text.Value.GetString()!)
+        : ImmutableDictionary<string, string>.Empty;
+}
+
+/// <param name="Version">Tells two states of it apart.</param>
+internal sealed record ClusterRecord(string Name, string Version, ImmutableDictionary<string, string> Data);

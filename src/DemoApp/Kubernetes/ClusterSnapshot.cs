@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using DemoApp.Kubernetes.Federation;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>What was last observed of one cluster. Immutable; every observation makes a new one.</summary>
+/// <param name="Kubectl">How kubectl reaches it: <c>kubectl --context demo-clustera -n redis</c>.</param>
+/// <param name="Connected">Whether its API server answered the last question.</param>
+/// <param name="ObservedAt">When it last answered; null: never yet.</param>
+/// <param name="Error">Why it does not answer; null while it does.</param>
+/// <param name="Rec">Null: there is none.</param>
+/// <param name="Endpoints">Ready addresses of the testdb service, host:port.</param>
+/// <param name="Federated">
+/// Addresses behind the federated service, as far as Kubernetes lists them; null: there is no such service, or nobody wrote its endpoints yet.
+/// </param>
+/// <param name="Route">The service its page is to use, as its ConfigMap says, verbatim; null: not read yet.</param>
+internal sealed record ClusterSnapshot(
+    string Name,
+    string Kubectl,
+    bool Connected,
+    DateTimeOffset? ObservedAt,
+    string? Error,
+    RecSnapshot? Rec,
+    TableSnapshot RecTable,
+    ImmutableArray<PodSnapshot> Pods,
+    ImmutableArray<string> Endpoints,
+    ImmutableArray<EndpointSnapshot>? Federated,
+    string? Route)
+{
+    /// <summary>What of it may not be seen, a sentence each.</summary>
+    public ImmutableArray<string> NotAllowed { get; init; } = [];
+
+    /// <summary>
+    /// All that is watched was listed, or may not be: that there is no rec or no pod is then known. At a start one watch comes in
+    /// before the other.
+    /// </summary>
+    public bool IsListed { get; init; }
+
+    /// <summary>The databases of its rec; empty also where they may not be seen.</summary>
+    public ImmutableArray<DatabaseSnapshot> Databases { get; init; } = [];
+
+    /// <summary>What it has to federate services with; null: not known.</summary>
+    public ImmutableArray<FederationApi>? Federations { get; init; }
+
+    /// <summary>Its federated service is there, and DemoApp did not make it: it is not DemoApp's to delete.</summary>
+    public bool IsFederatedByOthers { get; init; }
+
+    /// <inheritdoc cref="FederatedStatus.IsMeshed"/>
+    public bool IsMeshed { get; init; }
+
+    /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
+    public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
+
+    public static ClusterSnapshot Unseen(ClusterConfig config) =>
+        new(config.Name, config.Kubectl, false, null, null, null, TableSnapshot.Empty, [], [], null, null);
+}
+
+/// <param name="State">status.state, verbatim; null before the operator wrote one.</param>
+internal sealed record RecSnapshot(string Name, string? State, string? SpecStatus, bool ClusterRecovery)
+{
+    /// <summary>The state of a cluster whose operator replaces its pods one by one.</summary>
+    public const string RollingUpdate = "RunningRollingUpdate";
+
+    /// <summary>Its pods are up: also while the operator replaces them one by one.</summary>
+    [JsonIgnore]
+    public bool IsUp => State is "Running" or RollingUpdate;
+
+    public DateTimeOffset? CreatedAt { get; init; }
+
+    /// <summary>How many nodes the cluster is to have; null: its spec does not say.</summary>
+    public int? Nodes { get; init; }
+
+    /// <summary>Grows with every change of its spec.</summary>
+    [JsonIgnore]
+    public long? Generation { get; init; }
+
+    /// <summary>Whether its nodes keep their files on volumes: without them nothing is left to recover from.</summary>
+    [JsonIgnore]
+    public bool IsPersistent { get; init; } = true;
+
+    /// <summary>status.licenseStatus.licenseState, verbatim; null where it is not known.</summary>
+    [JsonIgnore]
+    public string? License { get; init; }
+}
+
+/// <summary>The API server's own table: column names in capitals and cells as kubectl prints them.</summary>
+internal sealed record TableSnapshot(ImmutableArray<string> Columns, ImmutableArray<ImmutableArray<string>> Rows)
+{
+    public static readonly TableSnapshot Empty = new([], []);
+}
+
+/// <param name="Target">The pod behind it, <c>cluster/pod</c> when another cluster's; null where nobody says.</param>
+internal sealed record EndpointSnapshot(string Address, string? Target, bool Ready);
+
+/// <param name="Ready">Ready containers of all, such as <c>1/2</c>.</param>
+internal sealed record PodSnapshot(string Name, string Ready, string Status, string Restarts, string Age, DateTimeOffset? CreatedAt)
+{
+    /// <summary>Tells a pod from the one that had its name before.</summary>
+    public string? Uid { get; init; }
+
+    public bool IsNode { get; init; }
+
+    /// <summary>Every container of it is ready.</summary>
+    public bool IsReady => Ready.Split('/') is [var ready, var all] && ready == all && Status == "Running";
+}

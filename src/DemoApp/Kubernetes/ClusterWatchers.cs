@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using DemoApp.Kubernetes.Federation;
+using k8s.Exceptions;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>Every configured cluster, the home cluster first.</summary>
+internal sealed class ClusterWatchers : BackgroundService
+{
+    private readonly ImmutableArray<ClusterWatcher> watchers;
+    private readonly TaskCompletionSource looked = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TimeProvider time;
+
+    /// <exception cref="OptionsValidationException">A kubeconfig is not there, is none, or has no such context.</exception>
+    public ClusterWatchers(ImmutableArray<ClusterConfig> clusters, TimeProvider time, ILogger<ClusterWatcher> logger)
+    {
+        this.time = time;
+        var mistakes = new List<string>();
+        watchers = [.. clusters.SelectMany((cluster, n) => Create(cluster, n))];
+        if (mistakes.Count > 0)
+        {
+            Array.ForEach([.. watchers], watcher => watcher.Dispose());
+            throw new OptionsValidationException("Clusters", typeof(ClusterConfig), mistakes);
+        }
+        foreach (var watcher in watchers)
+        {
+            watcher.Changed += snapshot => Changed?.Invoke(snapshot);
+        }
+
+        IEnumerable<ClusterWatcher> Create(ClusterConfig cluster, int n)
+        {
+            try
+            {
+                return [new ClusterWatcher(cluster, time, logger, keeps: n == 0)];
+            }
+            catch (KubeConfigException e)
+            {
+                mistakes.Add($"Clusters:{n} ({cluster.Name}) cannot be reached: {e.Message}.");
+                return [];
+            }
+        }
+    }
+
+    /// <summary>Raised with the new snapshot of one cluster.</summary>
+    public event Action<ClusterSnapshot>? Changed;
+
+    /// <summary>
+    /// Ends once every cluster was seen for the first time, or is known to be away. Who would do something while the program only starts
+    /// waits for it, as kubectl waits for an API server.
+    /// </summary>
+    public Task Looked => looked.Task;
+
+    public ImmutableArray<ClusterSnapshot> Current => FederatedStatus.Join([.. watchers.Select(w => w.Current)]);
+
+    public ClusterSnapshot? Find(string cluster) => watchers.FirstOrDefault(w => w.Name == cluster)?.Current;
+
+    /// <summary>What may be done to a cluster that is known.</summary>
+    public ClusterCommands Commands(string cluster) => watchers.First(w => w.Name == cluster).Commands;
+
+    /// <summary>What the application keeps in a cluster that is known.</summary>
+    public ClusterMaps Maps(string cluster) => watchers.First(w => w.Name == cluster).Maps;
+
+    /// <summary>How to connect to the databases of a cluster that is known.</summary>
+    public RedbCredentialsReader Accounts(string cluster) => watchers.First(w => w.Name == cluster).Accounts;
+
+    /// <summary>What this program may do to a cluster that is known.</summary>
+    public ClusterAccess Access(string cluster) => watchers.First(w => w.Name == cluster).Access;
+
+    /// <summary>Whom a cluster that is known knows, and what they may do to it.</summary>
+    public ClusterUsers Users(string cluster) => watchers.First(w => w.Name == cluster).Users;
+
+    /// <summary>The cluster whose users are let in, and in which the program keeps what it keeps.</summary>
+    public ClusterConfig Home => watchers[0].Config;
+
+    /// <summary>What the program keeps, in the home cluster.</summary>
+    public ClusterRecords Records => watchers[0].Records;
+
+    /// <summary>Who does what, in the home cluster.</summary>
+    public ClusterLeases Leases => watchers[0].Leases;
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        foreach (var watcher in watchers)
+        {
+            watcher.Dispose();
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await Task.WhenAll([LookAsync(stoppingToken), .. watchers.Select(w => w.RunAsync(stoppingToken))]);
+    }
+
+    private async Task LookAsync(CancellationToken ct)
+    {
+        Changed += Look;
+        await looked.Task.WaitAsync(ClusterWatcher.FirstLimit, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Changed -= Look;
+        looked.TrySetResult();
+
+        void Look(ClusterSnapshot _)
+        {
+            if (Current.All(cluster => cluster.IsListed || cluster.Error is not null))
+            {
+                looked.TrySetResult();
+            }
+        }
+    }
+}

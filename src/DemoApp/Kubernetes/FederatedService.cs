@@ -1,0 +1,27 @@
+using System.Text.Json;
+using DemoApp.Kubernetes.Federation;
+using DemoApp.Platform.Files;
+using k8s;
+using k8s.Models;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>The federated service of Calico, read from the manifest that kubectl applies: one text for both.</summary>
+internal static class FederatedService
+{
+    public const string Manifest = "k8s/federation/testdb-federated.yaml";
+    private const string Selector = "federation.tigera.io/serviceSelector";
+
+    /// <summary>What the first release wrote, without a label of its own.</summary>
+    private const string FirstSelector = "federation == \"yes\"";
+
+    public static V1Service Read() => KubernetesYaml.Deserialize<V1Service>(ManifestFiles.Text(Manifest));
+
+    /// <summary>Whether Calico is to write its endpoints.</summary>
+    public static bool IsCalicos(JsonElement service) => KubernetesRow.Text(service, "metadata", "annotations", Selector) is not null;
+
+    /// <summary>Whether DemoApp made it, or somebody with DemoApp's manifest.</summary>
+    public static bool IsOwn(JsonElement service) => ManagedByLabel.IsOn(service) ?? (
+        KubernetesRow.Text(service, "metadata", "annotations", Selector) == FirstSelector
+        && KubernetesRow.Find(service, "spec", "selector") is not { ValueKind: JsonValueKind.Object });
+}

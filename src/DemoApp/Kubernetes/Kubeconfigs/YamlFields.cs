@@ -1,0 +1,41 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using YamlDotNet.Core;
+using YamlDotNet.RepresentationModel;
+
+namespace DemoApp.Kubernetes.Kubeconfigs;
+
+/// <summary>Reads fields of YAML. A field that is missing, or in something that is no map, is null.</summary>
+internal static class YamlFields
+{
+    public static YamlNode? Child(this YamlNode? of, string name) =>
+        of is YamlMappingNode map && map.Children.TryGetValue(name, out var child) && !IsNull(child) ? child : null;
+
+    public static IEnumerable<YamlNode> Items(this YamlNode? of, string name) => of.Child(name) is YamlSequenceNode items ? items : [];
+
+    public static string? Text(this YamlNode? of, string name) => of.Child(name)?.Value();
+
+    public static bool IsTrue(this YamlNode? of, string name) => bool.TryParse(of.Text(name), out var value) && value;
+
+    public static string? Value(this YamlNode node) => node is YamlScalarNode scalar && !IsNull(node) ? scalar.Value : null;
+
+    public static Dictionary<string, string> Texts(this YamlNode? of) => of is YamlMappingNode map
+        ? map.Where(pair => pair.Key.Value() is not null).ToDictionary(pair => pair.Key.Value()!, pair => pair.Value.Value() ?? "") : [];
+
+    public static JsonNode? ToJson(this YamlNode node) => node switch
+    {
+        YamlMappingNode map => new JsonObject(map.Select(pair => KeyValuePair.Create(pair.Key.Value() ?? "", pair.Value.ToJson()))),
+        YamlSequenceNode list => new JsonArray([.. list.Select(ToJson)]),
+        YamlScalarNode { Style: ScalarStyle.Plain } scalar when !IsNull(node) => Plain(scalar.Value!),
+        _ => node.Value(),
+    };
+
+    private static JsonNode Plain(string value) =>
+        bool.TryParse(value, out var truth) ? truth
+        : long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
+        : value;
+
+    /// <summary>What is written without quotes as null, as ~ or not at all.</summary>
+    private static bool IsNull(YamlNode node) =>
+        node is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" or "~" or "null" } or YamlScalarNode { Value: null };
+}

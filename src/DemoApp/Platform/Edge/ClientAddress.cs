@@ -1,0 +1,38 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace DemoApp.Platform.Edge;
+
+/// <summary>Who a request is counted for.</summary>
+internal static class ClientAddress
+{
+    private const int PrefixBytes = 8;
+    private const int AddressBytes = 16;
+
+    /// <summary>
+    /// Null for this machine: whoever is here can do worse than ask, and a proxy on it that nobody told of would be one client for all.
+    /// </summary>
+    public static IPAddress? Counted(HttpContext http) =>
+        http.Connection.RemoteIpAddress is { } address && !IPAddress.IsLoopback(address) ? Client(address) : null;
+
+    /// <summary>Of IPv6 the network of 64 bits: its owner has every address in it.</summary>
+    public static IPAddress Client(IPAddress? address)
+    {
+        if (address is null)
+        {
+            return IPAddress.None;
+        }
+        if (address.IsIPv4MappedToIPv6)
+        {
+            return address.MapToIPv4();
+        }
+        if (address.AddressFamily != AddressFamily.InterNetworkV6)
+        {
+            return address;
+        }
+        Span<byte> bytes = stackalloc byte[AddressBytes];
+        address.TryWriteBytes(bytes, out _);
+        bytes[PrefixBytes..].Clear();
+        return new IPAddress(bytes);
+    }
+}

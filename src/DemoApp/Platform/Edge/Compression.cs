@@ -1,0 +1,38 @@
+using System.IO.Compression;
+using Microsoft.AspNetCore.ResponseCompression;
+
+namespace DemoApp.Platform.Edge;
+
+/// <summary>
+/// Pages and data go compressed to who takes it; files are compressed when the program is built. Also over https: no answer holds a
+/// secret beside what a caller sent, so its length tells nothing.
+/// </summary>
+internal static class Compression
+{
+    private static readonly string[] Kinds =
+        ["text/html", "text/plain", "text/css", "text/javascript", "application/json", "application/problem+json", "image/svg+xml"];
+
+    /// <summary>
+    /// Serves wwwroot as the build compressed it. Unless the program is published, ASP.NET Core by default sends each file anew from its
+    /// source, as gzip without compression (StaticAssetDevelopmentRuntimeHandler): three times the bytes for every phone in the room.
+    /// </summary>
+    public static void MapCompressedAssets(this WebApplication app)
+    {
+        app.Configuration["ReloadStaticAssetsAtRuntime"] ??= app.Environment.IsDevelopment().ToString();
+        app.MapStaticAssets();
+    }
+
+    public static void AddCompression(this IServiceCollection services)
+    {
+        services.AddResponseCompression(o =>
+        {
+            o.EnableForHttps = true;
+            o.MimeTypes = Kinds;
+            o.Providers.Add<BrotliCompressionProvider>();
+            o.Providers.Add<GzipCompressionProvider>();
+        });
+        // A page is made anew for each attendee: the quick levels save nearly as much as the slow ones.
+        services.Configure<BrotliCompressionProviderOptions>(o => o.Level = CompressionLevel.Fastest);
+        services.Configure<GzipCompressionProviderOptions>(o => o.Level = CompressionLevel.Fastest);
+    }
+}

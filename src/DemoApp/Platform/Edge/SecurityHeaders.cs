@@ -1,0 +1,47 @@
+using Microsoft.Extensions.Primitives;
+
+namespace DemoApp.Platform.Edge;
+
+/// <summary>
+/// Headers every answer has, fail pages included: scripts and styles come from here and from files only, text never becomes markup,
+/// nobody frames a page and nobody else reads one.
+/// </summary>
+internal static class SecurityHeaders
+{
+    /// <summary>By this an attendee's page tells the demo's answers from those of a network that answers in its place.</summary>
+    public const string Marker = "X-DemoApp";
+
+    private const string Own =
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; "
+        + "manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+    /// <summary>Each policy names one worker's file, and nothing else (js/shop/offline.js, js/shared/live-shared.js).</summary>
+    private static readonly StringValues Policy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
+
+    /// <summary>
+    /// Swagger UI writes markup and knows no trusted types. Its scripts and styles are files, but for one rule that its script
+    /// brings.
+    /// </summary>
+    private static readonly StringValues SwaggerPolicy = Own.Replace(
+        "style-src 'self'", "style-src 'self' 'sha256-RL3ie0nH+Lzz2YNqQN83mnU0J1ot4QL7b99vMdIX99w='", StringComparison.Ordinal);
+
+    private static readonly StringValues NoSniff = "nosniff";
+    private static readonly StringValues SameOrigin = "same-origin";
+    private static readonly StringValues Deny = "DENY";
+    private static readonly StringValues Nothing = "camera=(), geolocation=(), microphone=(), payment=(), usb=()";
+    private static readonly StringValues Here = "1";
+
+    public static void UseSecurityHeaders(this WebApplication app) => app.Use((http, next) =>
+    {
+        var headers = http.Response.Headers;
+        headers.XContentTypeOptions = NoSniff;
+        headers["Referrer-Policy"] = SameOrigin;
+        headers.XFrameOptions = Deny;
+        headers["Cross-Origin-Resource-Policy"] = SameOrigin;
+        headers["Permissions-Policy"] = Nothing;
+        headers[Marker] = Here;
+        headers.ContentSecurityPolicy =
+            http.Request.Path.StartsWithSegments("/swagger", StringComparison.OrdinalIgnoreCase) ? SwaggerPolicy : Policy;
+        return next(http);
+    });
+}

@@ -1,0 +1,78 @@
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace DemoApp.Platform.Errors;
+
+/// <summary>
+/// The one border where errors become answers. Also gives a page or a problem to whoever answered with a bare status code, as for an
+/// unknown site. Asks neither Redis nor Kubernetes.
+/// </summary>
+internal sealed partial class FailuresMiddleware(
+    RequestDelegate next, IConfiguration configuration, RoomNotice notice, TimeProvider time, ILogger<FailuresMiddleware> logger)
+{
+    private readonly FailurePages pages =
+        new([.. configuration.GetSection("Clusters").GetChildren().Select(site => site["Name"]).OfType<string>()], notice);
+
+    public async Task InvokeAsync(HttpContext context)
+    {
+        Failure failure;
+        try
+        {
+            await next(context);
+            if (HandedOver.Of(context) is { } handed)
+            {
+                failure = await FailureFacts.OfAsync(context, handed, FailureClassifier.Classify(handed, false), time.GetUtcNow());
+            }
+            else if (context.Response.HasStarted || context.Response.StatusCode < 400
+                || context.Response.ContentLength is not null || !string.IsNullOrEmpty(context.Response.ContentType))
+            {
+                return;
+            }
+            else
+            {
+                failure = FailureFacts.Of(context, FailureKind.Rejected, context.Response.StatusCode, time.GetUtcNow());
+                failure = failure.Status is >= 500 and not 503 ? failure with { Kind = FailureKind.Unexpected } : failure;
+            }
+        }
+        catch (Exception error) when (!context.Response.HasStarted)
+        {
+            var kind = FailureClassifier.Classify(error, context.RequestAborted.IsCancellationRequested);
+            if (kind == FailureKind.ClientGone)
+            {
+                return;
+            }
+            if (kind == FailureKind.Unexpected)
+            {
+                Log.Unexpected(logger, context.Request.Method, context.Request.Path, error);
+            }
+            failure = await FailureFacts.OfAsync(context, error, kind, time.GetUtcNow());
+        }
+        FailureMark.Set(context, failure.Kind);
+        try
+        {
+            await FailureAnswer.WriteAsync(context, failure, pages);
+        }
+        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+        {
+            // Left while we wrote.
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Error, Message = "{Method} {Path} failed")]
+        public static partial void Unexpected(ILogger logger, string method, string path, Exception error);
+    }
+}
+
+internal static class FailuresDoor
+{
+    public static IServiceCollection AddFailures(this IServiceCollection services)
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<RoomNotice>();
+        return services;
+    }
+
+    /// <summary>Must be the outermost middleware.</summary>
+    public static IApplicationBuilder UseFailures(this IApplicationBuilder app) => app.UseMiddleware<FailuresMiddleware>();
+}

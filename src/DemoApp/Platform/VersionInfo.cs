@@ -1,0 +1,17 @@
+using System.Reflection;
+
+namespace DemoApp.Platform;
+
+/// <param name="Commit">Null in a Debug build, and where the sources were built outside a repository and none was named.</param>
+internal sealed record VersionInfo(string Name, string Version, string? Commit, string Runtime)
+{
+    public static VersionInfo Own { get; } =
+        Of(typeof(VersionInfo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown");
+
+    /// <param name="informational">As the compiler was told: <c>0.1.0+commit</c>.</param>
+    public static VersionInfo Of(string informational)
+    {
+        var parts = informational.Split('+', 2);
+        return new("DemoApp", parts[0], parts.Length > 1 ? parts[1] : null, Environment.Version.ToString());
+    }
+}

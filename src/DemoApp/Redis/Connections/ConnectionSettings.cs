@@ -1,0 +1,28 @@
+using StackExchange.Redis;
+
+namespace DemoApp.Redis.Connections;
+
+/// <summary>How the library is set up for a connection that is watched, judged and replaced from outside.</summary>
+internal static class ConnectionSettings
+{
+    /// <param name="access">Stays as it is.</param>
+    public static ConfigurationOptions Of(ConfigurationOptions access, string clientName, TestdbOptions options)
+    {
+        var configuration = access.Clone();
+        configuration.AbortOnConnectFail = true;
+        configuration.BacklogPolicy = BacklogPolicy.FailFast;
+        configuration.ConnectRetry = 1;
+        // The deadlines are ours; the library's only bound what a forgotten call may hold.
+        configuration.ConnectTimeout = (int)(options.Deadline * 3).TotalMilliseconds;
+        configuration.AsyncTimeout = (int)(options.Deadline * 3).TotalMilliseconds;
+        // What its heartbeat would find is found by the probers, and sooner.
+        configuration.HeartbeatInterval = options.Deadline * 3;
+        configuration.ClientName ??= clientName;
+        // To the library INFO and CLIENT LIST are commands for administrators; no others of them are sent.
+        configuration.AllowAdmin = true;
+        // No pub/sub connection and no keys of the library's own in the workshop's database.
+        configuration.ConfigurationChannel = "";
+        configuration.TieBreaker = "";
+        return configuration;
+    }
+}

@@ -1,0 +1,59 @@
+using DemoApp.Redis.Applications;
+using StackExchange.Redis;
+
+namespace DemoApp.Redis.Connections;
+
+/// <summary>What a database says of itself in INFO. A database that does not say it is no mistake: then nothing is known.</summary>
+internal static class DatabaseFacts
+{
+    /// <summary>Tells the databases behind one address apart; null: it does not say.</summary>
+    public static async Task<string?> IdentityAsync(IDatabase database) => Field(await InfoAsync(database, "server"), "run_id");
+
+    /// <summary>Whether it is a replica: such a database is no place to return to.</summary>
+    public static async Task<bool> IsReplicaAsync(IDatabase database) => Field(await InfoAsync(database, "replication"), "role") == "slave";
+
+    public static async Task<ReplicationFacts> ReplicationAsync(IDatabase database) =>
+        ReplicationFacts.Parse(await InfoAsync(database, "active-active"));
+
+    /// <summary>What it saw of its applications in an outage; null: it does not tell.</summary>
+    public static async Task<ApplicationsInfo?> ApplicationsAsync(IDatabase database) =>
+        ApplicationsInfo.Parse(await InfoAsync(database, "applications"));
+
+    /// <summary>CLIENT LIST; empty: it may not be asked.</summary>
+    public static async Task<string> ClientsAsync(IDatabase database)
+    {
+        try
+        {
+            return (string?)await database.ExecuteAsync("CLIENT", "LIST") ?? "";
+        }
+        catch (RedisServerException)
+        {
+            return "";
+        }
+    }
+
+    public static string? Field(string info, string name)
+    {
+        foreach (var line in info.AsSpan().EnumerateLines())
+        {
+            if (line.StartsWith(name, StringComparison.Ordinal) && line.Length > name.Length && line[name.Length] == ':')
+            {
+                return line[(name.Length + 1)..].ToString();
+            }
+        }
+        return null;
+    }
+
+    private static async Task<string> InfoAsync(IDatabase database, string section)
+    {
+        try
+        {
+            return (string?)await database.ExecuteAsync("INFO", section) ?? "";
+        }
+        catch (RedisServerException)
+        {
+            // Not allowed, or no such section: it says nothing.
+            return "";
+        }
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text;
+
+namespace DemoApp.Redis.Probing;
+
+/// <summary>A PING by hand, signed in where there is a password: before that, a database does not even say that it is loading.</summary>
+internal static class RawCommands
+{
+    private static readonly byte[] Ping = Command("PING");
+
+    /// <summary>The answer to the PING, or what came in its place; empty when the connection was closed.</summary>
+    public static async Task<ReadOnlyMemory<byte>> PingAsync(
+        Stream stream, string? user, string? password, CancellationToken cancellationToken)
+    {
+        var signsIn = !string.IsNullOrEmpty(password);
+        var auth = !signsIn ? [] : string.IsNullOrEmpty(user) ? Command("AUTH", password!) : Command("AUTH", user, password!);
+        await stream.WriteAsync((byte[])[.. auth, .. Ping], cancellationToken);
+        var buffer = new byte[512];
+        var length = 0;
+        while (true)
+        {
+            var read = await stream.ReadAsync(buffer.AsMemory(length), cancellationToken);
+            length += read;
+            var reply = buffer.AsMemory(0, length);
+            if (read == 0 || length == buffer.Length || reply.Span[0] is not ((byte)'+' or (byte)'-'))
+            {
+                return reply;
+            }
+            var first = reply.Span.IndexOf("\r\n"u8) + 2;
+            if (first >= 2 && !signsIn)
+            {
+                return reply;
+            }
+            if (first >= 2 && reply.Span[first..].IndexOf("\r\n"u8) >= 0)
+            {
+                return reply[first..];
+            }
+        }
+    }
+
+    private static byte[] Command(params ReadOnlySpan<string> words)
+    {
+        var text = new StringBuilder().Append('*').Append(words.Length).Append("\r\n");
+        foreach (var word in words)
+        {
+            text.Append('$').Append(Encoding.UTF8.GetByteCount(word)).Append("\r\n").Append(word).Append("\r\n");
+        }
+        return Encoding.UTF8.GetBytes(text.ToString());
+    }
+}

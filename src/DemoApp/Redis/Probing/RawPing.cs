@@ -1,0 +1,84 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Text;
+using DemoApp.Redis.Connections;
+
+namespace DemoApp.Redis.Probing;
+
+/// <summary>
+/// One PING on a fresh socket: the only way to tell a dead connection from a dead database without waiting for the library.
+/// </summary>
+internal static class RawPing
+{
+    /// <param name="endpoint">One behind the service; null: the service itself.</param>
+    public static async Task<PingResult> SendAsync(
+        TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    {
+        using var patience = new CpuAwareTimeout(limit, time, cancellationToken);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var started = time.GetTimestamp();
+        var connected = false;
+        TlsProbe? tls = null;
+        try
+        {
+            var settings = access.Read();
+            endpoint ??= settings.EndPoints[0];
+            tls = settings.Ssl ? new(settings, endpoint) : null;
+            await socket.ConnectAsync(endpoint, patience.Token);
+            connected = true;
+            await using var plain = new NetworkStream(socket);
+            await using var secure = tls is null ? null : await tls.OpenAsync(plain, patience.Token);
+            var reply = await RawCommands.PingAsync((Stream?)secure ?? plain, settings.User, settings.Password, patience.Token);
+            return Judge(reply.Span, time.GetElapsedTime(started));
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return new(TestdbStatus.Silent, null, connected
+                ? $"accepts connections but does not {(tls is { IsOpen: false } ? "finish a TLS handshake" : "answer")} within {limit.TotalMilliseconds:0} ms"
+                : $"no connection within {limit.TotalMilliseconds:0} ms");
+        }
+        catch (AccessException error)
+        {
+            return new(TestdbStatus.Refused, null, $"not connected: {error.Message}");
+        }
+        catch (Exception error) when ((error as SocketException ?? (error as IOException)?.InnerException as SocketException) is { } broken)
+        {
+            return new(TestdbStatus.Refused, null, Describe(broken.SocketErrorCode)) { Cut = connected };
+        }
+        catch (IOException error) when (error.InnerException is null)
+        {
+            // Closed in the middle of a TLS handshake.
+            return Judge([], default);
+        }
+        catch (Exception error) when (tls is not null && error is AuthenticationException or IOException)
+        {
+            return tls!.Judge();
+        }
+    }
+
+    private static PingResult Judge(ReadOnlySpan<byte> reply, TimeSpan latency) => reply switch
+    {
+        [] => new(TestdbStatus.Refused, null, "accepts connections but closes them") { Cut = true },
+        [(byte)'+', ..] => new(TestdbStatus.Serving, latency, null),
+        [(byte)'-', .. var error] => JudgeError(Encoding.ASCII.GetString(error), latency),
+        // A record of the type "alert", as TLS answers to what is no TLS.
+        [0x15, 0x03, ..] => TlsProbe.Missing,
+        _ => new(TestdbStatus.Refused, null, "answers, but not like a Redis server") { Talks = true },
+    };
+
+    private static PingResult JudgeError(string error, TimeSpan latency) =>
+        ServerComplaint.Of(error) is { Status: TestdbStatus.Silent } notYet
+        ? notYet
+        // Any other error comes from a database that talks; whether it talks to us the connection will find out.
+        : new(TestdbStatus.Serving, latency, null);
+
+    private static string Describe(SocketError error) => error switch
+    {
+        SocketError.ConnectionRefused => "connection refused",
+        SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown => "connection reset",
+        SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => "the service's name does not resolve",
+        SocketError.HostUnreachable or SocketError.NetworkUnreachable => "no route to the service's address",
+        _ => $"no connection ({error})",
+    };
+}

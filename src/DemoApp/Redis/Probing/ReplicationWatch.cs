@@ -1,0 +1,108 @@
+using System.Collections.Immutable;
+using DemoApp.Redis.Applications;
+using DemoApp.Redis.Connections;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using StackExchange.Redis;
+
+namespace DemoApp.Redis.Probing;
+
+/// <summary>
+/// Asks each site's own database how far its peers are behind it, whichever way the site's page goes. A database that does not tell, as
+/// one that is no Active-Active database of the lab, is not known; nothing is guessed. Reading never waits. On the same connection it asks who
+/// else uses the database.
+/// </summary>
+internal sealed partial class ReplicationWatch(
+    TestdbSites sites, TestdbMonitor monitor, ApplicationRegistry applications, TestdbOptions options, TimeProvider time, ILoggerFactory loggers) : BackgroundService
+{
+    /// <summary>As CLIENT LIST shows it: none of the shop's connections.</summary>
+    private const string Name = "demoapp-replication";
+
+    /// <summary>After a quiet time whoever looks again waits no longer than this for new figures.</summary>
+    private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(1);
+
+    private readonly ILogger logger = loggers.CreateLogger<ReplicationWatch>();
+    private readonly ProbePace pace = new(
+        options with { ProbeInterval = options.EndpointProbeInterval, QuietProbeInterval = options.QuietEndpointProbeInterval }, time);
+    private ImmutableArray<ReplicationSight> current = [.. options.Sites.Select(site => ReplicationSight.Unknown(site.Name))];
+
+    /// <summary>One entry a site, in the order of the configuration.</summary>
+    public ImmutableArray<ReplicationSight> Current => current;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await Task.Yield();
+        ImmutableArray<TestdbConnection> connections =
+            [.. options.Sites.Select(site => new TestdbConnection(site.Access, 1, options, time, logger) { ClientName = Name })];
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                current = [.. await Task.WhenAll(options.Sites.Select((site, n) => LookAsync(current[n], connections[n], stoppingToken)))];
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                break;
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                Log.Failed(logger, error);
+            }
+            pace.EndsQuiet(LastAsked());
+            for (var (rest, step) = (pace.Pause, TimeSpan.Zero); rest > TimeSpan.Zero && !stoppingToken.IsCancellationRequested; rest -= step)
+            {
+                step = rest < LongestStep ? rest : LongestStep;
+                await Task.Delay(step, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (pace.EndsQuiet(LastAsked()))
+                {
+                    break;
+                }
+            }
+        }
+        foreach (var connection in connections)
+        {
+            await connection.DisposeAsync();
+        }
+    }
+
+    /// <summary>By attendees, or by who looks at the applications.</summary>
+    private long LastAsked() => Math.Max(applications.AskedAt, sites.All.Max(site => site.AskedAt));
+
+    private async Task<ReplicationSight> LookAsync(ReplicationSight before, TestdbConnection connection,
+        CancellationToken cancellationToken)
+    {
+        var isFirst = connection.Database is null;
+        var health = monitor[before.Site];
+        if ((health.Status != TestdbStatus.Serving && (isFirst || !health.Talks))
+            || (isFirst && await connection.ReplaceAsync(cancellationToken) is not null)
+            || connection.Database is not { } database)
+        {
+            applications.Lost(before.Site);
+            return before.Gone();
+        }
+        if (isFirst)
+        {
+            RedisClusterWarning.Say(logger, before.Site, database);
+        }
+        try
+        {
+            // One that answers with errors is no use to replication, but its applications are still there, and get them.
+            var facts = health.Status != TestdbStatus.Serving ? null
+                : await DatabaseFacts.ReplicationAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+            await applications.LookAsync(before.Site, database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+            return facts is null ? before.Gone() : before.Then(facts, time.GetUtcNow());
+        }
+        catch (Exception error) when (error is RedisException or TimeoutException or ObjectDisposedException)
+        {
+            // The socket may be dead although the database is not: the next look is through a new one.
+            await connection.ReplaceAsync(cancellationToken);
+            return before.Gone();
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Error, Message = "Reading the replication state failed; retrying")]
+        public static partial void Failed(ILogger logger, Exception error);
+    }
+}

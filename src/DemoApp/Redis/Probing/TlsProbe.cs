@@ -1,0 +1,49 @@
+using System.Net;
+using System.Net.Security;
+using StackExchange.Redis;
+
+namespace DemoApp.Redis.Probing;
+
+/// <summary>One TLS handshake as the library makes it, and what stood in its way.</summary>
+internal sealed class TlsProbe(ConfigurationOptions settings, EndPoint endpoint)
+{
+    private readonly string host = settings.SslHost
+        ?? (endpoint as DnsEndPoint)?.Host ?? (endpoint as IPEndPoint)?.Address.ToString() ?? "";
+
+    private SslPolicyErrors? found;
+
+    /// <summary>What is said of a database that speaks only TLS, to who does not.</summary>
+    public static PingResult Missing { get; } = Complaint("requires TLS: its address needs ssl=true");
+
+    public bool IsOpen { get; private set; }
+
+    public async Task<SslStream> OpenAsync(Stream stream, CancellationToken cancellationToken)
+    {
+        var options = settings.SslClientAuthenticationOptions!(host);
+        options.RemoteCertificateValidationCallback = (_, _, _, errors) => (found = errors) == SslPolicyErrors.None;
+        var secure = new SslStream(stream, leaveInnerStreamOpen: true);
+        try
+        {
+            await secure.AuthenticateAsClientAsync(options, cancellationToken);
+            IsOpen = true;
+            return secure;
+        }
+        catch
+        {
+            await secure.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>After an error.</summary>
+    public PingResult Judge() => found switch
+    {
+        null => Complaint("does not speak TLS as its address says (ssl=true)"),
+        SslPolicyErrors.None => Complaint("rejects the client's certificate, or requires one"),
+        { } errors when errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) =>
+            Complaint($"its certificate is not for '{host}': its address needs the right sslHost"),
+        _ => Complaint("its certificate comes from an authority that is not trusted here, or has expired"),
+    };
+
+    private static PingResult Complaint(string what) => new(TestdbStatus.Refused, null, $"answers, but {what}") { Talks = true };
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using DemoApp.Redis.Connections;
+
+namespace DemoApp.Redis;
+
+/// <summary>What the user wrote about one site's database: one entry of the section <c>Clusters</c>.</summary>
+/// <param name="Name">Name of the cluster, as in the address <c>/sites/{Name}</c>.</param>
+/// <param name="Testdb">host:port of the service <c>testdb</c>, with options of StackExchange.Redis behind commas if need be.</param>
+/// <param name="Federated">host:port of the service <c>testdb-federated</c>; null until there is one.</param>
+/// <param name="ShopUrl">Where this site's shop is served when another application serves it; null: here.</param>
+/// <param name="Files">Passwords and certificates for both services; null: none.</param>
+/// <param name="Redb">The RedisEnterpriseDatabase that says how to connect to <c>testdb</c>; null: the settings alone do.</param>
+internal sealed record SiteConfig(
+    string Name, string Testdb, string? Federated, string? ShopUrl, AccessFiles? Files = null, string? Redb = null)
+{
+    public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb);
+
+    private TestdbAccess? FederatedAccess { get; } = Federated is null ? null : new(Federated, Files ?? AccessFiles.None);
+
+    /// <summary>Where the requests of a route may go, the first choice first; empty for a route this site does not know.</summary>
+    public ImmutableArray<SiteTarget> TargetsOf(string service, ImmutableArray<SiteConfig> sites) => service switch
+    {
+        TestdbRoute.Own => [new(Name, Access)],
+        TestdbRoute.Federated when FederatedAccess is not null => [new(Name, FederatedAccess)],
+        TestdbRoute.Group => [.. sites.OrderBy(site => site.Name == Name ? 0 : 1).Select(site => new SiteTarget(site.Name, site.Access))],
+        _ => [],
+    };
+}
+
+/// <param name="Cluster">Whose database is there.</param>
+internal sealed record SiteTarget(string Cluster, TestdbAccess Access);

@@ -1,0 +1,51 @@
+using System.Net;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Auth;
+
+/// <summary>The lab's two people by their tokens of the cluster: the presenter, who may do everything there, and the viewer, who may look.</summary>
+public sealed class ClusterTokenTests : IAsyncLifetime
+{
+    private readonly RunningApplication program = new("--Presenter:ClusterTokens=true");
+
+    public ValueTask InitializeAsync() => program.InitializeAsync();
+
+    public ValueTask DisposeAsync() => program.DisposeAsync();
+
+    [Fact]
+    public async Task Tokens_OfTheClustersPeople_GiveWhatTheyMayThere_AndWrongOnesAreCountedAsPasscodes()
+    {
+        var (presenter, viewer) = (await TokenAsync("presenter"), await TokenAsync("viewer"));
+        for (var n = 0; n < 15; n++)
+        {
+            Assert.Equal((HttpStatusCode.OK, true), await LiftAsync(presenter));
+            Assert.Equal((HttpStatusCode.Forbidden, false), await LiftAsync(viewer));
+        }
+        // Each try asks twice, and ten are looked at.
+        for (var n = 0; n < 5; n++)
+        {
+            Assert.Equal((HttpStatusCode.Unauthorized, false), await LiftAsync($"{viewer}{n}"));
+        }
+        Assert.Equal((HttpStatusCode.TooManyRequests, false), await LiftAsync(viewer));
+    }
+
+    /// <summary>Lifts the emergency stop, which there is not.</summary>
+    private async Task<(HttpStatusCode Status, bool IsPresenter)> LiftAsync(string token)
+    {
+        using var client = program.Client();
+        using var answer = await client.SendAsync(HttpMethod.Delete, "/api/v1/operations/stop", null, ("Authorization", $"Bearer {token}"));
+        using var me = await client.SendAsync(HttpMethod.Get, "/api/v1/me", null, ("Authorization", $"Bearer {token}"));
+        return (answer.StatusCode, (await me.Content.ReadAsStringAsync()).Contains("true", StringComparison.Ordinal));
+    }
+
+    /// <summary>As it stands in the kubeconfig that the lab writes.</summary>
+    private async Task<string> TokenAsync(string user)
+    {
+        var kubeconfig = program.Services.GetRequiredService<Microsoft.Extensions.Configuration.IConfiguration>()["Clusters:0:Kubeconfig"]!;
+        var lines = await File.ReadAllLinesAsync(kubeconfig, TestContext.Current.CancellationToken);
+        var at = Array.FindIndex(lines, line => line.Contains($"name: {user}", StringComparison.Ordinal));
+        return lines[at..].First(line => line.Contains("token:", StringComparison.Ordinal)).Split(':')[1].Trim(' ', '"');
+    }
+}

@@ -1,0 +1,84 @@
+using System.Net;
+using System.Security.Claims;
+using DemoApp.Auth;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Auth;
+
+public sealed class SessionTests(RunningApplication program) : IClassFixture<RunningApplication>
+{
+    [Fact]
+    public async Task Cookie_OfThePresenter_IsOutOfReachOfScriptsAndOtherSites()
+    {
+        using var client = program.Client();
+        using var answer = await client.SignInAsync(RunningApplication.Passcode);
+        Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
+        var cookie = answer.Given(SignInCalls.Cookie)!.ToLowerInvariant();
+        Assert.Contains("httponly", cookie, StringComparison.Ordinal);
+        Assert.Contains("samesite=strict", cookie, StringComparison.Ordinal);
+        Assert.DoesNotContain("domain=", cookie, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task SignOut_EndsTheSession_ForACopyOfItsCookieToo()
+    {
+        using var client = program.Client();
+        var (first, second) = (await client.CookieAsync(), await client.CookieAsync());
+        Assert.True(await client.IsPresenterAsync(first));
+
+        using var answer = await client.SendAsync(HttpMethod.Post, "/admin/sign-out", null, ("Cookie", first));
+
+        Assert.Contains("expires=Thu, 01 Jan 1970", answer.Given(SignInCalls.Cookie), StringComparison.Ordinal);
+        Assert.False(await client.IsPresenterAsync(first));
+        Assert.True(await client.IsPresenterAsync(second));
+    }
+
+    [Fact]
+    public async Task Link_OpenedByAPreviewFirst_LetsThePresenterIn_AndNobodyAfterwards()
+    {
+        var link = $"/admin/sign-in?token={program.Services.GetRequiredService<PresenterKeys>().LinkToken}";
+        using var client = program.Client();
+        using var preview = await client.SendAsync(HttpMethod.Get, link);
+        using var fromAChat = await client.SendAsync(HttpMethod.Get, link, null, ("Sec-Fetch-Site", "cross-site"));
+        var cookie = fromAChat.Given(SignInCalls.Cookie)!.Split(';')[0];
+        Assert.Equal((HttpStatusCode.Redirect, HttpStatusCode.OK), (preview.StatusCode, fromAChat.StatusCode));
+
+        Assert.True(await client.IsPresenterAsync(cookie));
+
+        using var late = await client.SendAsync(HttpMethod.Get, link);
+        Assert.Equal(HttpStatusCode.Unauthorized, late.StatusCode);
+        Assert.Null(late.Given(SignInCalls.Cookie));
+        Assert.True(await client.IsPresenterAsync(cookie));
+    }
+
+    [Fact]
+    public async Task Cookie_ForgedOrChanged_IsNobody()
+    {
+        using var client = program.Client();
+        var real = await client.CookieAsync();
+        foreach (var cookie in new[] { $"{SignInCalls.Cookie}=presenter", real[..^4] + "AAAA", $"{SignInCalls.Cookie}=" + new string('A', 4000), $"{SignInCalls.Cookie}=%00%ff" })
+        {
+            Assert.False(await client.IsPresenterAsync(cookie));
+        }
+        Assert.True(await client.IsPresenterAsync(real));
+    }
+
+    [Fact]
+    public void Session_InUseAllTheTime_EndsAfterADay()
+    {
+        var clock = new FakeTimeProvider();
+        var sessions = new PresenterSessions(clock);
+        var user = sessions.Begin("test");
+        clock.Advance(PresenterSessions.Longest - TimeSpan.FromSeconds(1));
+        Assert.True(sessions.Holds(user));
+        clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.False(sessions.Holds(user));
+    }
+
+    [Fact]
+    public void Session_WithoutItsMarks_DoesNotHold() =>
+        Assert.False(new PresenterSessions(TimeProvider.System).Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
+}

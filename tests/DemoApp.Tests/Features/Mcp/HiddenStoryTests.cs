@@ -1,0 +1,112 @@
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json.Nodes;
+using DemoApp.Tests.Auth.Access;
+using DemoApp.Tests.Running;
+using Microsoft.AspNetCore.SignalR.Client;
+using ModelContextProtocol.Client;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Mcp;
+
+/// <summary>An outage whose cause is hidden: no answer tells it to a reader, and the report says who was right.</summary>
+public sealed class HiddenStoryTests : IAsyncLifetime
+{
+    private static readonly string[] Observing = ["get_applications", "get_clusters", "get_report", "get_timeline", "list_reports", "submit_finding"];
+    private static readonly string[] Broken = ["demo-clustera"];
+    private static readonly string[] Verdicts = ["first: right", "second: wrong"];
+
+    private readonly RunningApplication program = new("--Story:Hidden=true");
+
+    public ValueTask InitializeAsync() => program.InitializeAsync();
+
+    public ValueTask DisposeAsync() => program.DisposeAsync();
+
+    [Fact]
+    public async Task Cause_OfAHiddenOutage_IsFoundBySymptoms_AndToldOnceItIsOver()
+    {
+        await using var presenter = await Assistant.ConnectAsync(program, presenter: true);
+        await using var reader = await Assistant.ConnectAsync(program);
+        Assert.Equal(Observing, await reader.ToolsAsync());
+        Assert.Contains("submit_finding", reader.ServerInstructions, StringComparison.Ordinal);
+        await Until.SeenAsync("the wait for a break", () => TextAsync("/api/v1/report"), text => text.Contains("Everything is well", StringComparison.Ordinal));
+        Assert.Contains("No outage", (await reader.AskAsync("submit_finding", new { cluster = "demo-clustera", cause = "none" })).Text, StringComparison.Ordinal);
+
+        await presenter.DoAsync(new { kind = "break", clusters = Broken });
+
+        Assert.Empty(await LeaksAsync((string)(await presenter.ReadAsync("list_operations"))[0]!["id"]!, reader));
+        Assert.Contains("fails", (string)(await reader.ReadAsync("get_clusters"))[0]!["page"]!, StringComparison.Ordinal);
+        await reader.ReadAsync("submit_finding", new { cluster = "demo-clustera", cause = "It was ordered to recover.", kind = "break", by = "first" });
+        using (var client = program.Client())
+        {
+            using var taken = await client.PostAsJsonAsync(
+                "/api/v1/findings", new { cluster = "demo-clusterb", cause = "A | cable | was cut.", by = "second" }, TestContext.Current.CancellationToken);
+            Assert.True(taken.IsSuccessStatusCode);
+        }
+        Assert.DoesNotContain("cable", await TextAsync("/api/v1/timeline"), StringComparison.Ordinal);
+        Assert.Contains("demo-clusterb is wrong", await TextAsync("/api/v1/report", presenter: true), StringComparison.Ordinal);
+
+        await presenter.DoAsync(new { kind = "repair", cluster = "demo-clustera" });
+
+        var told = await Until.SeenAsync("the end of the outage", () => TextAsync("/api/v1/report"), text => text.Contains("\"status\":\"ended\"", StringComparison.Ordinal));
+        var findings = JsonNode.Parse(told)!["events"]!.AsArray().Where(one => (string)one!["kind"]! == "Finding").Select(one => $"{one!["by"]}: {one["value"]}");
+        Assert.Equal(Verdicts, findings);
+        Assert.Contains("Really done: break of demo-clustera", (await reader.AskAsync("get_report")).Text, StringComparison.Ordinal);
+        Assert.Empty(program.Errors);
+    }
+
+    /// <summary>Every address that anyone may read, the feed and the tools: none names the operation or what it ordered.</summary>
+    private async Task<List<string>> LeaksAsync(string operation, McpClient reader)
+    {
+        string[] words = [operation, "clusterRecovery", "break of", "\"by\":\"presenter\""];
+        var answers = new List<(string From, string Text)>();
+        foreach (var row in AccessTable.Rows.Where(row => row.Method == "GET" && !row.Address.StartsWith("/swagger", StringComparison.Ordinal) && row.Address != "/api/v1/me"))
+        {
+            answers.Add((row.Address, await TextAsync(row.Address)));
+        }
+        answers.Add(("the operation", await TextAsync($"/api/v1/operations/{operation}")));
+        answers.Add(("the hub", await HubAsync(presenter: false)));
+        Assert.Contains(operation, await HubAsync(presenter: true), StringComparison.Ordinal);
+        foreach (var tool in new[] { "get_clusters", "get_timeline", "get_report", "list_reports", "list_operations" })
+        {
+            answers.Add((tool, (await reader.AskAsync(tool)).Text));
+        }
+        var metrics = answers.Single(one => one.From == "/metrics").Text;
+        Assert.Contains("demoapp_", metrics, StringComparison.Ordinal);
+        Assert.DoesNotContain("operations", metrics, StringComparison.Ordinal);
+        return [.. answers.SelectMany(one => words.Where(word => one.Text.Contains(word, StringComparison.Ordinal)).Select(word => $"{one.From}: {word}"))];
+    }
+
+    /// <summary>The first message of the feed by SignalR.</summary>
+    private async Task<string> HubAsync(bool presenter)
+    {
+        await using var hub = new HubConnectionBuilder().WithUrl(new Uri(program.Address, "/hubs/live"), o =>
+        {
+            if (presenter)
+            {
+                o.Headers["Authorization"] = $"Bearer {RunningApplication.Passcode}";
+            }
+        }).Build();
+        await hub.StartAsync(TestContext.Current.CancellationToken);
+        return $"{await hub.StreamAsync<JsonNode>("Feed", null, TestContext.Current.CancellationToken).FirstAsync(TestContext.Current.CancellationToken)}";
+    }
+
+    /// <summary>Of a stream, its first message.</summary>
+    private async Task<string> TextAsync(string address, bool presenter = false)
+    {
+        using var client = program.Client(presenter);
+        using var answer = await client.GetAsync(new Uri(address, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, TestContext.Current.CancellationToken);
+        if (answer.Content.Headers.ContentType?.MediaType != "text/event-stream")
+        {
+            return await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        }
+        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(TestContext.Current.CancellationToken), Encoding.UTF8);
+        string? line;
+        do
+        {
+            line = await lines.ReadLineAsync(TestContext.Current.CancellationToken);
+        }
+        while (line?.StartsWith("data:", StringComparison.Ordinal) == false);
+        return line ?? "";
+    }
+}

@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Federation;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Operations.Kinds.Federations;
+
+/// <summary>The product by which testdb is federated, chosen by what the clusters have.</summary>
+public sealed class FederationProvidersTests
+{
+    [Fact]
+    public void Federate_WhereTheClustersHaveNoProductInCommon_IsRefusedAtOnceAndOffersTheGroup()
+    {
+        var world = Of(Has("a", FederationProduct.Calico), Has("b"));
+        var draft = Draft(new("federate"), world with { Routes = [.. world.Routes.Select(route => route with { Known = ["testdb", "group"] })] });
+
+        Assert.Equal(422, draft.Refusal?.Status);
+        Assert.Contains("a and b do not all have Calico Enterprise or Cloud, Multi-Cluster Services, Linkerd multicluster or Cilium Cluster Mesh.", draft.Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains("Use the route group instead.", draft.Refusal.Detail, StringComparison.Ordinal);
+        Assert.Empty(draft.Steps);
+        Assert.DoesNotContain("group", Draft(new("federate"), world).Refusal!.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Break_HealedByAFederationThatCannotBe_IsRefused() => Assert.Contains(
+        "Use \"then\":\"repair\"", Draft(new("break", ["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail, StringComparison.Ordinal);
+
+    [Fact]
+    public void Reset_WhereNothingCanBeFederated_StillTakesAwayWhatDemoAppMadeBefore() =>
+        Assert.Contains("a: delete Service testdb-federated", Draft(new("reset"), Of(Has("a"), Has("b"))).Steps.Select(step => step.Name));
+
+    /// <summary>What DemoApp made with a product that the clusters had before is not left behind.</summary>
+    [Theory]
+    [InlineData(nameof(FederationProduct.Calico))]
+    [InlineData(nameof(FederationProduct.MultiClusterServices))]
+    [InlineData(nameof(FederationProduct.Linkerd))]
+    [InlineData(nameof(FederationProduct.Cilium))]
+    public void Unfederate_WithEachProduct_DeletesTheServiceOfAnother(string product)
+    {
+        var one = Enum.Parse<FederationProduct>(product);
+        Assert.Contains("a: delete Service testdb-federated", Draft(new("unfederate"), Of(Has("a", one), Has("b", one))).Steps.Select(step => step.Name));
+    }
+
+    /// <summary>An operation of the first release, which knew Calico only, has no mark.</summary>
+    [Fact]
+    public void Federate_GoneOnWithAfterARestart_HasTheSameStepsWhateverIsFoundThen()
+    {
+        var begun = Draft(new("federate"), Of(Has("a", FederationProduct.Calico), Has("b", FederationProduct.Calico)));
+        var other = Of(Has("a"), Has("b"));
+
+        Assert.Equal(Names(begun), Names(Draft(new("federate") { Marks = begun.Marks }, other)));
+        Assert.Equal(Names(begun), Names(Draft(new("federate") { Marks = ImmutableDictionary<string, string>.Empty }, other)));
+
+        static IEnumerable<string> Names(OperationDraft draft) => draft.Steps.Select(step => step.Name);
+    }
+
+    private static ClusterSnapshot Has(string name, params FederationProduct[] products) =>
+        Cluster(name) with { Federations = [.. products.Select(product => new FederationApi(product, "example.org", "v1"))] };
+
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
+}

@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Operations.Kinds;
+
+/// <summary>A recovery deletes every pod of a cluster: when it is the cure, when it is asked about, and when it is never begun.</summary>
+public sealed class RecoveryGuardTests
+{
+    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddHours(1);
+
+    [Theory]
+    [InlineData("Error", 0, false, true)]
+    [InlineData("Error", 1, false, true)]
+    [InlineData("Error", 2, false, false)]
+    [InlineData("Error", 0, true, false)]
+    [InlineData("Running", 1, false, false)]
+    public void Reset_OfACluster_RecoversItOnlyWhereTestdbIsSilentAndTheMajorityIsGone(string state, int ready, bool answers, bool recovers)
+    {
+        var world = World(Nodes(state, ready), answers);
+
+        Assert.Equal(recovers, NodeLoss.IsLost(world.Clusters[0], world));
+        Assert.Equal(recovers, Text(Reset(world).WillHappen).Contains("deletes its pods", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Reset_OfARunningClusterWhoseMajorityDoesNotComeBack_RecoversItAfterAWhile()
+    {
+        var (young, old) = (Nodes("Running", 1, age: 60), Nodes("Running", 1, age: 200));
+
+        Assert.False(NodeLoss.IsLost(young, World(young)));
+        Assert.True(NodeLoss.IsLost(old, World(old)));
+    }
+
+    [Fact]
+    public void Reset_WhereTestdbOnlyRefusesThisProgramsPassword_RecoversNothing()
+    {
+        var lost = Nodes("Error", 0);
+        var world = World(lost) with { Testdb = [Health("a", TestdbStatus.Refused) with { Talks = true }] };
+
+        Assert.False(NodeLoss.IsLost(lost, world));
+    }
+
+    [Fact]
+    public void Reset_WhereThePodsMayNotBeSeen_RecoversNothing()
+    {
+        var blind = Nodes("Error", 0) with { Pods = [], NotAllowed = ["not allowed: list pods in namespace redis of a"] };
+        Assert.False(NodeLoss.IsLost(blind, World(blind)));
+    }
+
+    [Fact]
+    public void Reset_OfAClusterInErrorThatServes_LeavesItAndSaysWhatItFoundAndWhatToDo()
+    {
+        var world = World(Nodes("Error", 3), answers: true);
+        var step = Reset(world).Steps.Single(one => one.Name == "a: rec Running");
+
+        Assert.Contains("testdb answers and 3 of 3 nodes are ready", Text(Reset(world).WillHappen), StringComparison.Ordinal);
+        var sight = step.Look!(world, false);
+        Assert.True(sight.Over);
+        Assert.Contains("describe rec a", sight.Detail, StringComparison.Ordinal);
+        var view = new OperationView("1", "reset", "succeeded", ["a"], Now, Now.AddSeconds(3), "anna", [new(step.Name, "skipped", sight.Detail, null)], "");
+        Assert.StartsWith("Reset in 3 s, with one thing left: The rec of a is in Error", view.Result, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Break_OfAClusterInErrorThatServes_NeedsItsNameAlsoWhereOthersAreHealthy()
+    {
+        var world = World(Nodes("Error", 3), answers: true);
+
+        Assert.Equal(("a", 409), (Break(world).Confirm, Break(world).Refusal?.Status));
+        Assert.Null(Break(world, "a").Refusal);
+        Assert.Null(Break(World(Nodes("Error", 0))).Refusal);
+    }
+
+    public static TheoryData<string, string?, bool, string> NeverBroken => new()
+    {
+        { "Running", "Valid", false, "No volumes" },
+        { "Running", "Expired", true, "No valid licence" },
+        { "RunningRollingUpdate", "Valid", true, "Rolling update" },
+        { "Upgrade", null, true, "Not running" },
+        { "Invalid", null, true, "Not running" },
+    };
+
+    [Theory]
+    [MemberData(nameof(NeverBroken))]
+    public void Break_OfAClusterThatMightNotComeBack_IsRefusedWithTheReason(string state, string? license, bool persistent, string title)
+    {
+        var cluster = Nodes(state, 3);
+        var world = World(cluster with { Rec = cluster.Rec! with { License = license, IsPersistent = persistent } }, answers: true);
+
+        Assert.Equal(title, Break(world).Refusal?.Title);
+        Assert.Null(Break(world).Confirm);
+        Assert.Equal(title, new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: 3), world).Refusal?.Title);
+        Assert.Null(new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: 1), world).Refusal);
+    }
+
+    [Fact]
+    public void Repair_DuringARollingUpdate_IsNotTooEarly()
+    {
+        var world = World(Nodes("RunningRollingUpdate", 3));
+        Assert.Null(new RepairKind().Draft(new("repair", Cluster: "a"), world).Refusal);
+    }
+
+    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new("reset"), world);
+
+    private static OperationDraft Break(ObservedState world, string? confirm = null) =>
+        new BreakKind().Draft(new("break", ["a"], Confirm: confirm), world);
+
+    private static ObservedState World(ClusterSnapshot a, bool answers = false) => Of(a, Cluster("b")) with
+    {
+        Testdb = [Health("a", answers ? TestdbStatus.Serving : TestdbStatus.Silent), Health("b", TestdbStatus.Serving)],
+    };
+
+    private static ClusterSnapshot Nodes(string state, int ready, int age = 30) => Cluster("a", state) with
+    {
+        ObservedAt = Now, IsListed = true,
+        Pods = [.. Enumerable.Range(0, 3).Select(
+            n => new PodSnapshot($"a-{n}", n < ready ? "2/2" : "1/2", "Running", "0", "1m", Now.AddSeconds(-age)) { Uid = $"{n}", IsNode = true })],
+    };
+
+    private static string Text(ImmutableArray<string> plan) => string.Join(' ', plan);
+}

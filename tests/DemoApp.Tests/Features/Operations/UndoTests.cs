@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Storage;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Operations;
+
+public sealed class UndoTests
+{
+    private static readonly ObservedState World = Of(Cluster("a"), Cluster("b"));
+
+    [Fact]
+    public void Route_GoesBackToTheServiceOfBefore()
+    {
+        Assert.Equal(new("route", Cluster: "a", Service: "group"), Undo("route", ["a"], ("a", "group"), ("b", "testdb")));
+        Assert.Equal(new("route", Service: "testdb"), Undo("route", ["a", "b"], ("a", "testdb"), ("b", "testdb")));
+    }
+
+    [Fact]
+    public void Route_OfPagesThatWentDifferentWays_IsForAPersonToTakeBack() =>
+        Refused(() => Undo("route", ["a", "b"], ("a", "group"), ("b", "testdb")));
+
+    [Fact]
+    public void Federation_IsTakenAwayAndMadeAgain_WithThePagesThatWentWithIt()
+    {
+        var with = new OperationRequest("federate", ["a"]);
+        Assert.Equal(("unfederate", "a"), Said(OperationUndo.Of(View("federate", ["a", "b"]), Origin(with), World)));
+        Assert.Equal(("federate", "a"), Said(OperationUndo.Of(View("unfederate", ["a", "b"]), Origin(with), World)));
+
+        static (string?, string?) Said(OperationRequest request) => (request.Kind, request.Clusters?.Single());
+    }
+
+    [Fact]
+    public void Break_IsRepairedOnceItsRecRuns_OtherwiseReset()
+    {
+        Assert.Equal(new("repair", Cluster: "a"), Undo("break", ["a"]));
+        Assert.Equal(
+            new("reset"), OperationUndo.Of(
+                View("break", ["a"]), Origin(new("break", ["a"])), Of(Cluster("a", "Initializing", recovery: true), Cluster("b"))));
+        Assert.Equal(new("reset"), Undo("break", ["a", "b"]));
+    }
+
+    [Fact]
+    public void Scale_GoesBackToTheNodesOfBefore_WhereNodesCanBeRemoved()
+    {
+        var five = Cluster("a");
+        five = five with { Rec = five.Rec! with { Nodes = 5 } };
+        var origin = Origin(new("scale", Cluster: "a", Nodes: 5)) with { Marks = ImmutableDictionary<string, string>.Empty.Add("nodes", "3") };
+
+        Assert.Equal(new("scale", Cluster: "a", Nodes: 3), OperationUndo.Of(View("scale", ["a"]), origin, Of(five) with { CanRemoveNodes = true }));
+        Refused(() => OperationUndo.Of(View("scale", ["a"]), origin, Of(five)));
+        Assert.True(OperationUndo.IsInEffect(View("scale", ["a"]), origin, Of(five)));
+    }
+
+    [Theory]
+    [InlineData("killPods")]
+    [InlineData("repair")]
+    [InlineData("reset")]
+    public void OfOthers_NothingTakesThemBack(string kind) => Refused(() => Undo(kind, ["a"]));
+
+    private static void Refused(Func<OperationRequest> undo) =>
+        Assert.Equal(422, Assert.Throws<OperationRefusedException>(undo).Refusal.Status);
+
+    private static OperationRequest Undo(string kind, ImmutableArray<string> clusters, params (string Site, string Service)[] before) =>
+        OperationUndo.Of(View(kind, clusters), Origin(new(kind), before), World);
+
+    private static OperationOrigin Origin(OperationRequest request, params (string Site, string Service)[] before) =>
+        new(request, ImmutableDictionary<string, string>.Empty, before.ToImmutableDictionary(page => page.Site, page => page.Service));
+
+    private static OperationView View(string kind, ImmutableArray<string> clusters) =>
+        new("1", kind, "succeeded", clusters, DateTimeOffset.UnixEpoch, null, "presenter", [], "");
+}

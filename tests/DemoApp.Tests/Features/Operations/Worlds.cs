@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Tests.Features.Operations;
+
+/// <summary>Worlds to judge by, of clusters a and b that are well unless said otherwise.</summary>
+internal static class Worlds
+{
+    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch;
+
+    public static ObservedState Of(params ImmutableArray<ClusterSnapshot> clusters) => new(
+        clusters, [.. clusters.Select(c => Health(c.Name, TestdbStatus.Serving))],
+        [.. clusters.Select(c => new SiteRoute(c.Name, "testdb", ["testdb", "testdb-federated"]))]);
+
+    public static ClusterSnapshot Cluster(string name, string state = "Running", bool recovery = false) =>
+        ClusterSnapshot.Unseen(new ClusterConfig(name, null, name, "redis", name, "testdb")) with { Connected = true, Rec = new(
+            name, state, "Valid", recovery) };
+
+    /// <summary>One that was asked and answered, also for its route.</summary>
+    public static ClusterSnapshot Seen(string name) => Cluster(name) with { Route = "testdb", IsListed = true };
+
+    public static TestdbHealth Health(string site, TestdbStatus status) => new(site, status, Now, null, null, Now);
+}

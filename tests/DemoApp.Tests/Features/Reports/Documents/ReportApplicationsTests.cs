@@ -1,0 +1,40 @@
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Redis.Applications;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Documents;
+
+public sealed class ReportApplicationsTests
+{
+    private static readonly DateTimeOffset Began = Samples.Began;
+
+    /// <summary>The run has ended 60 s after its begin.</summary>
+    [Fact]
+    public void Application_ThatIsBackAfterTheRun_IsAddedToItsRecord_Once()
+    {
+        var ended = Samples.Report() with { Applications = ReportApplications.Of([Cart(back: null)], Began, Began.AddSeconds(60)) };
+        Assert.Null(ended.Applications[0].BackAfterSeconds);
+        Assert.Null(ReportApplications.Follow(ended, [Cart(back: null) with { Connections = 9 }], Began.AddSeconds(70)));
+
+        var later = ReportApplications.Follow(ended, [Cart(back: 14)], Began.AddSeconds(75))!;
+
+        Assert.Equal(14, later.Applications[0].BackAfterSeconds);
+        Assert.Null(ReportApplications.Follow(later, [Cart(back: 14)], Began.AddSeconds(77)));
+        Assert.Null(ReportApplications.Follow(ended, [Cart(back: 500)], Began.AddSeconds(600)));
+    }
+
+    [Fact]
+    public void Outage_OfAnotherTime_IsNotOfTheRun()
+    {
+        Assert.Empty(ReportApplications.Of([Cart(1)], Began.AddSeconds(100), Began.AddSeconds(200)));
+        Assert.Empty(ReportApplications.Of([Cart(1)], Began.AddSeconds(-100), Began.AddSeconds(-50)));
+    }
+
+    /// <summary>Its testdb was down from 2 to 58.</summary>
+    private static ApplicationStatus Cart(double? back)
+    {
+        var outage = new SiteOutage(Began.AddSeconds(2), TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(36), default, Began.AddSeconds(58));
+        return new("demo-clustera", "cart", "SE.Redis 2.9", 1, 5, null,
+            new(outage, back is { } seconds ? TimeSpan.FromSeconds(seconds) : null, 3, TimeSpan.FromSeconds(5), true, 0));
+    }
+}

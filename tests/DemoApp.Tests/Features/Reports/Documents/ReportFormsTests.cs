@@ -1,0 +1,130 @@
+using System.IO.Compression;
+using System.Xml.Linq;
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Documents;
+using Microsoft.Net.Http.Headers;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Documents;
+
+public sealed class ReportFormsTests
+{
+    [Theory]
+    [InlineData("", ReportForm.Json)]
+    [InlineData("*/*", ReportForm.Json)]
+    [InlineData("text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8", ReportForm.Html)]
+    [InlineData("text/csv", ReportForm.Csv)]
+    [InlineData("text/markdown, application/json;q=0.5", ReportForm.Markdown)]
+    [InlineData("text/markdown;q=0.1, application/json;q=0.5", ReportForm.Json)]
+    [InlineData("image/png, text/*;q=0.2", ReportForm.Markdown)]
+    [InlineData("image/png", null)]
+    public void Accept_ChoosesTheForm(string accept, object? form) => Assert.Equal(
+        form, accept.Length == 0 ? ReportFormat.Accepted([]) : ReportFormat.Accepted(MediaTypeHeaderValue.ParseList(accept.Split(','))));
+
+    [Fact]
+    public void Page_OfObservedText_HasNoMarkupFromIt()
+    {
+        var html = HtmlReport.Of(Samples.Report(events: Samples.Event("<script>alert(1)</script>", "\"><img src=x>")), []);
+        Assert.DoesNotContain("<script>alert", html, StringComparison.Ordinal);
+        Assert.DoesNotContain("<img src=x", html, StringComparison.Ordinal);
+        Assert.Contains("&lt;script&gt;alert(1)", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Page_HasNoScriptAndNoStyleOfItsOwn()
+    {
+        var html = HtmlReport.Of(Samples.Report(events: Samples.Event("break started")), []);
+        Assert.DoesNotContain("<script", html, StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotContain("style=", html, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("<svg class=\"chart\"", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Figures_NotSeen_AreSaidSoInEveryForm()
+    {
+        var report = Samples.Report();
+        Assert.Contains("| lost | not seen |", MarkdownReport.Of(report), StringComparison.Ordinal);
+        Assert.Contains("| Repaired | break → its own testdb answers for good | not seen |", MarkdownReport.Of(report),
+            StringComparison.Ordinal);
+        Assert.Contains("writes,,,,lost,not seen,\r\n", CsvReport.Of(report), StringComparison.Ordinal);
+        Assert.Contains("<dd class=\"figure soft\">not seen</dd>", HtmlReport.Of(report, []), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Csv_OfWhatASpreadsheetWouldRun_IsText()
+    {
+        var csv = CsvReport.Of(Samples.Report(events: Samples.Event("=HYPERLINK(\"x\",1)", "@SUM")));
+        Assert.Contains("\"'=HYPERLINK(\"\"x\"\",1)\",'@SUM\r\n", csv, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Link_OfThePage_IsTheFormForSpreadsheets()
+    {
+        Assert.Contains("?format=xlsx\">Spreadsheet</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
+        Assert.Contains("?format=csv-spreadsheet\">CSV</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
+        Assert.Equal(ReportForm.Spreadsheet, ReportFormat.Named("csv-spreadsheet"));
+    }
+
+    [Theory]
+    [InlineData("en-GB,en;q=0.9,de;q=0.8", "run,2026-01-02T03:04:05.0000000Z,0,,began", "0.1,")]
+    [InlineData("en;q=0.5,de-DE", "run;2026-01-02T03:04:05.0000000Z;0;;began", "0,1;")]
+    [InlineData("de-CH", "run,2026", "0.1,")]
+    [InlineData("", "run,2026", "0.1,")]
+    public void Csv_ForASpreadsheet_IsAsItsRegionWritesTables(string languages, string row, string number)
+    {
+        var style = CsvStyle.ForSpreadsheet(StringWithQualityHeaderValue.ParseList([languages]).ToList());
+        var csv = CsvReport.Of(Samples.Report(events: Samples.Event("Serving → Down; =1+1", "=1+1") with { At = Samples.Began.AddSeconds(0.1) }), style);
+        // It begins with the mark by which Excel knows UTF-8, and is otherwise what scripts get.
+        Assert.Equal('\ufeff', csv[0]);
+        Assert.Contains(row, csv, StringComparison.Ordinal);
+        Assert.Contains(number, csv, StringComparison.Ordinal);
+        Assert.Contains("'=1+1\r\n", csv, StringComparison.Ordinal);
+        Assert.StartsWith("section,", CsvReport.Of(Samples.Report()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Workbook_HasTheRowsOfTheCsv_WithNumbersAsNumbersAndNoFormula()
+    {
+        var report = Samples.Report(events: Samples.Event("Serving → <Down>\u0001", "=1+1") with { At = Samples.Began.AddSeconds(0.1) });
+        using var file = new MemoryStream();
+        await WorkbookReport.WriteAsync(report, file, TestContext.Current.CancellationToken);
+
+        using var zip = new ZipArchive(file);
+        var sheet = XElement.Load(zip.GetEntry("xl/worksheets/sheet1.xml")!.Open());
+        var rows = sheet.Descendants(sheet.Name.Namespace + "row").Select(row => row.Elements().ToArray()).ToArray();
+        Assert.Equal(CsvReport.Of(report).TrimEnd().Split("\r\n").Select(row => row.Split(',')[0]), rows.Select(row => row[0].Value));
+        var cells = rows.Single(row => row[0].Value == "event").Select(cell => ((string?)cell.Attribute("t"), cell.Value)).ToArray();
+        Assert.Equal((null, "0.1"), cells[2]);
+        Assert.Equal([("inlineStr", "Serving → <Down>"), ("inlineStr", "=1+1")], cells[5..]);
+    }
+
+    [Fact]
+    public void Csv_HasALagOfZeroAndNoRowForWhatIsNotKnown()
+    {
+        var lags = CsvReport.Of(Samples.Report(seconds: 4)).Split("\r\n").Where(row => row.Contains("lag_ms",
+            StringComparison.Ordinal)).ToArray();
+        Assert.Equal(2, lags.Length);
+        Assert.All(lags, row => Assert.EndsWith("lag_ms,0,", row, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Markdown_OfObservedText_BreaksNoTable() =>
+        Assert.Contains(@"a \| b \<c\> d", MarkdownReport.Of(Samples.Report(events: Samples.Event("a | b <c>\nd"))),
+            StringComparison.Ordinal);
+
+    [Fact]
+    public void Applications_BesideOurOwnPage_AreInEveryForm()
+    {
+        var report = Samples.Report() with { Applications = [Application("demoapp-shop", 0.1), Application("cart", null)] };
+        Assert.Contains("| cart | not yet | 5.00 s | 4 | not known | 2 | 12.5 | demo-clustera |", MarkdownReport.Of(report), StringComparison.Ordinal);
+        Assert.Contains("- cart: The limit is socket_timeout.", MarkdownReport.Of(report), StringComparison.Ordinal);
+        Assert.Contains("<dt>cart</dt><dd>The limit is socket_timeout.</dd>", HtmlReport.Of(report, []), StringComparison.Ordinal);
+        Assert.Contains("application,,,demo-clustera,\"demoapp-shop: back after testdb, in s\",0.1,\r\n", CsvReport.Of(report), StringComparison.Ordinal);
+        var alone = report with { Applications = [report.Applications[0]] };
+        Assert.DoesNotContain("Applications at testdb", HtmlReport.Of(alone, []), StringComparison.Ordinal);
+
+        static ApplicationView Application(string name, double? back) => new(
+            "demo-clustera", name, "redis-py 7", 2, 12.5, null, back, name == "demoapp-shop", Samples.Began,
+            new(Samples.Began, Samples.Began.AddSeconds(50), 20, 30, 0, 4, 5, true, null), "The limit is socket_timeout.");
+    }
+}

@@ -1,0 +1,183 @@
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Runs;
+
+public sealed class RunMachineTests
+{
+    private const string Verified = """
+        0 see a b
+        2 see a b
+
+        """;
+
+    [Fact]
+    public void Run_OfTheWholeStory_HasEveryFigure() => Plays(
+        """
+        10 start break a
+        10.1 see a!recovering b busy
+        12.5 turn a 500 testdb
+        12.6 see a!Refused b busy
+        20 turn a 504 testdb
+        20 see a!Silent b
+        30 see a!Silent b route federated
+        31 turn a 200 testdb-federated
+        40 see a b route federated
+        44 see a b route testdb busy
+        45 see a b route testdb
+        46 see a b route testdb
+        47 see a b route testdb
+        """,
+        """
+        10 run 20260102-030415-a: break of a, presenter
+        47 over at 45: healthy again
+          a: 2.50 s (500), 0.10 s (recovering), 18.5 s (by testdb-federated), 30.0 s, 18.5 s
+
+        """);
+
+    [Fact]
+    public void Run_ThatNobodyVisits_SaysNotSeen() => Plays(
+        """
+        10 see a!recovering b
+        15 see a b
+        17 see a b
+        """,
+        """
+        10 run 20260102-030415-a: a: recovering, observed
+        17 over at 15: healthy again
+          a: not seen, not seen, not seen, not seen, not seen
+
+        """);
+
+    [Fact]
+    public void Break_AnAttendeeMetFirst_IsCountedFromThere() => Plays(
+        """
+        9 turn a 504 testdb
+        9.4 see a!Silent b
+        12 turn a 200 testdb
+        12 see a b
+        14 see a b
+        """,
+        """
+        9.4 run 20260102-030414-a: a: Silent, observed
+        14 over at 12: healthy again
+          a: not seen, 0.40 s (Silent), not seen, 3.00 s, 3.00 s
+
+        """);
+
+    [Fact]
+    public void Failure_ThatWasOverBeforeTheBreak_IsNotOfTheRun() => Plays(
+        """
+        8 turn a 500 testdb
+        9 turn a 200 testdb
+        10 see a!Silent b
+        12 see a b
+        14 see a b
+        """,
+        """
+        10 run 20260102-030415-a: a: Silent, observed
+        14 over at 12: healthy again
+          a: not seen, not seen, not seen, 2.00 s, not seen
+
+        """);
+
+    [Fact]
+    public void Run_OfAStartingLab_OrOfABreakBeforeTheStart_DoesNotBegin() => Assert.Equal("", RunPlay.Play("""
+        10 see a!patched-down b
+        1 start break a
+        12 see a!patched-down b!Silent
+        13 turn a 504 testdb
+        """));
+
+    [Theory]
+    [InlineData("0 see a b\n1 start break b", "break of b, presenter")]
+    [InlineData("0 see a!Silent b\n1 start break b", "break of b, presenter")]
+    [InlineData("0 see a b\n1 see a b!patched", "b: spec.clusterRecovery is set, observed")]
+    [InlineData("0 see a? b?\n1 see a b!patched-down", "b: spec.clusterRecovery is set, observed")]
+    [InlineData("0 see a!Silent b\n1 see a!Silent b!patched", "b: spec.clusterRecovery is set, observed")]
+    public void DeliberateBreak_BeforeAllWasWellForAWhile_BeginsARun(string script, string cause) =>
+        Assert.Equal($"1 run 20260102-030406-b: {cause}\n", RunPlay.Play(script));
+
+    [Fact]
+    public void Run_OfAnOperationThatBrokeNothing_IsForgotten() => Plays(
+        """
+        10 start killPods b
+        11 see a b busy
+        12 see a b
+        14 see a b
+        """,
+        """
+        10 run 20260102-030415-b: killPods of b, presenter
+        14 forgotten
+
+        """);
+
+    [Fact]
+    public void Run_WithARouteStillAway_GoesOnUntilTheReset() => Plays(
+        """
+        10 see a!Silent b route testdb
+        20 see a b route federated
+        90 see a b route federated
+        91 start reset a b
+        92 see a b route testdb busy
+        93 see a b route testdb
+        95 see a b route testdb
+        """,
+        """
+        10 run 20260102-030415-a: a: Silent, observed
+        95 over at 93: reset to the initial state
+          a: not seen, not seen, not seen, 10.0 s, not seen
+
+        """);
+
+    [Fact]
+    public void Break_WhileAllIsWellAndARouteIsAway_BeginsAnotherRun() => Plays(
+        """
+        10 see a!Silent b
+        20 see a b route federated
+        30 start break b
+        31 see a b!recovering route federated
+        """,
+        """
+        10 run 20260102-030415-a: a: Silent, observed
+        30 over at 20: healthy; the next break started another run
+          a: not seen, not seen, not seen, 10.0 s, not seen
+        30 run 20260102-030435-b: break of b, presenter
+
+        """);
+
+    [Fact]
+    public void Database_ThatAnswersForAMoment_IsRepairedWhenItStays() => Plays(
+        """
+        10 see a!Refused b
+        12 see a b
+        13 see a!Silent b
+        20 see a b
+        22 see a b
+        """,
+        """
+        10 run 20260102-030415-a: a: Refused, observed
+        22 over at 20: healthy again
+          a: not seen, not seen, not seen, 10.0 s, not seen
+
+        """);
+
+    [Fact]
+    public void Cluster_OutOfReach_IsNeitherBrokenNorWell() => Plays(
+        """
+        10 see a? b
+        11 see a!Silent b
+        12 see a? b
+        19 see a? b
+        20 see a b
+        22 see a b
+        """,
+        """
+        11 run 20260102-030416-a: a: Silent, observed
+        22 over at 20: healthy again
+          a: not seen, not seen, not seen, 1.00 s, not seen
+
+        """);
+
+    private static void Plays(string script, string told) => Assert.Equal(
+        told.ReplaceLineEndings("\n").TrimEnd(), RunPlay.Play(Verified + script).TrimEnd());
+}

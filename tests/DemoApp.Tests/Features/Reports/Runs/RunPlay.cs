@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Runs;
+
+namespace DemoApp.Tests.Features.Reports.Runs;
+
+/// <summary>
+/// Plays a script to the machine and writes down what came of it. Of a line the first word is the second, then: <c>see a b</c> (two sites
+/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>route X</c> and <c>busy</c> at the end of the
+/// same line; <c>start break a</c>; <c>turn a 500 testdb</c>.
+/// </summary>
+internal static class RunPlay
+{
+    private static readonly DateTimeOffset Zero = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
+
+    public static string Play(string script)
+    {
+        var (state, told) = (RunState.Start, new StringBuilder());
+        foreach (var line in script.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            var words = line.Split(' ');
+            var before = state.Run;
+            (state, var end) = RunMachine.Step(state, Input(words));
+            if (end is not null)
+            {
+                told.Append(CultureInfo.InvariantCulture, $"{words[0]} over at {Second(end.At)}: {end.How}\n");
+                Sites(told, end.Run);
+            }
+            if (state.Run is { } run && (before is null || run.Id != before.Id))
+            {
+                told.Append(CultureInfo.InvariantCulture, $"{words[0]} run {run.Id}: {run.Cause}, {run.By ?? "observed"}\n");
+            }
+            else if (before is not null && state.Run is null && end is null)
+            {
+                told.Append(CultureInfo.InvariantCulture, $"{words[0]} forgotten\n");
+            }
+        }
+        return told.ToString();
+    }
+
+    private static RunInput Input(string[] words)
+    {
+        var at = Zero.AddSeconds(double.Parse(words[0], CultureInfo.InvariantCulture));
+        return words[1] switch
+        {
+            "start" => new RunInput.Started(at, words[2], [.. words[3..]], "presenter", 0),
+            "turn" => new RunInput.Turned(at, words[2], int.Parse(words[3], CultureInfo.InvariantCulture), words[4], 0),
+            _ => new RunInput.Looked(World(at, words[2..]), 0),
+        };
+    }
+
+    private static WorldHealth World(DateTimeOffset at, string[] words)
+    {
+        var route = Array.IndexOf(words, "route");
+        return new(
+            at, [.. words.TakeWhile(word => word is not ("route" or "busy")).Select(Cluster)], route < 0
+            ? "testdb" : words[route + 1], words.Contains("busy"));
+    }
+
+    private static ClusterHealth Cluster(string word)
+    {
+        var parts = word.Split('!');
+        return parts is [var name, var why]
+            ? new(
+                name, Health.Broken, why is "patched" or "patched-down" ? ClusterHealth.RecoveryIsSet : why,
+                Serves: why is not ("Silent" or "Refused" or "patched-down"))
+            : word.EndsWith('?') ? new(word[..^1], Health.Unknown, null, true) : new(word, Health.Well, null, true);
+    }
+
+    private static void Sites(StringBuilder told, Run run)
+    {
+        foreach (var (name, marks) in run.Sites)
+        {
+            var times = ReportWords.Times(new(name, marks, SiteDurations.Of(marks), new(0, 0, 0, 0, 0, 0), null, null));
+            told.Append(CultureInfo.InvariantCulture, $"  {name}: {string.Join(", ", times.Select(time => time.Words))}\n");
+        }
+    }
+
+    private static string Second(DateTimeOffset at) => (at - Zero).TotalSeconds.ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,76 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using StackExchange.Redis;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Shop;
+
+/// <summary>A real redis-server on a free port. Where there is none the test skips with its reason; CI may not skip.</summary>
+internal sealed class RedisServer : IDisposable
+{
+    private Process? process;
+
+    public RedisServer()
+    {
+        using var probe = new TcpListener(IPAddress.Loopback, 0);
+        probe.Start();
+        Port = ((IPEndPoint)probe.LocalEndpoint).Port;
+        probe.Stop();
+        Start();
+    }
+
+    public int Port { get; }
+
+    /// <summary>Returns when the server listens: a client that comes earlier is refused, and connects at some later time.</summary>
+    public static Process Launch(IEnumerable<string> settings)
+    {
+        try
+        {
+            string[] arguments = ["--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath(), .. settings];
+            var server = Process.Start(new ProcessStartInfo("redis-server", arguments) { RedirectStandardOutput = true })!;
+            var log = "";
+            while (!log.Contains("ready to accept connections", StringComparison.OrdinalIgnoreCase))
+            {
+                log += (server.StandardOutput.ReadLine() ?? throw new InvalidOperationException($"redis-server ended:\n{log}")) + "\n";
+            }
+            _ = server.StandardOutput.BaseStream.CopyToAsync(Stream.Null);
+            return server;
+        }
+        catch (Win32Exception) when (Environment.GetEnvironmentVariable("CI") != "true")
+        {
+            Assert.Skip("redis-server is not installed (Debian: apt-get install redis-server)");
+            throw;
+        }
+    }
+
+    public void Start() => process = Launch(["--port", $"{Port}"]);
+
+    public void Stop()
+    {
+        if (process is { HasExited: false })
+        {
+            process.Kill();
+            process.WaitForExit();
+        }
+        process?.Dispose();
+        process = null;
+    }
+
+    /// <summary>A client beside the application's own.</summary>
+    public Task<ConnectionMultiplexer> ConnectAsync() =>
+        ConnectionMultiplexer.ConnectAsync(new ConfigurationOptions { EndPoints = { { "127.0.0.1", Port } }, AbortOnConnectFail = false });
+
+    public void Freeze() => Signal("-STOP");
+
+    public void Thaw() => Signal("-CONT");
+
+    public void Dispose() => Stop();
+
+    private void Signal(string signal)
+    {
+        using var kill = Process.Start("kill", [signal, $"{process!.Id}"]);
+        kill.WaitForExit();
+    }
+}

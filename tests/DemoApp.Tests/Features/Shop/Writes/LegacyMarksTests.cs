@@ -1,0 +1,73 @@
+using System.Net;
+using StackExchange.Redis;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Shop.Writes;
+
+/// <summary>Carts and marks as version 1 stored them, with the keys and cookies written out.</summary>
+public sealed class LegacyMarksTests
+{
+    private const string Id = "0123456789abcdef0123456789abcdef";
+
+    [Fact]
+    public async Task CartAndMarks_OfVersion1_AreFoundWhole()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await testdb.GetDatabase().HashSetAsync($"shop:cart:{Id}", "8d0c2f1100000001:a:mug:2", 1_700_000_000_000);
+        await MarkAsync(testdb, 1, 2, 3);
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        host.Cookies = CookiesOf(host, $"{Id[..8]}.site-a:3");
+
+        Assert.Contains("Your 4 writes: 4 here.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        var shop = await host.ShopAsync();
+        Assert.Equal(2, shop.GetProperty("cart").GetProperty("quantity").GetInt32());
+        Assert.Equal(5, shop.GetProperty("writes").GetProperty("here").GetInt64());
+    }
+
+    [Fact]
+    public async Task Marks_WhileBothVersionsRun_AreFoundByBoth()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await MarkAsync(testdb, 1);
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        var cookies = host.Cookies = CookiesOf(host, $"{Id[..8]}.site-a:1");
+        await host.GetAsync("/");
+        await host.GetAsync("/");
+        Assert.Equal([1, 2, 3], await MarksOfVersion1Async(testdb));
+
+        // Version 1 serves the next page: its mark is under its own key, and its cookie is without a version.
+        await MarkAsync(testdb, 4);
+        cookies.Add(host.Client.BaseAddress!, new Cookie("writes", $"{Id[..8]}.site-a:4", "/"));
+        Assert.Contains("Your 5 writes: 5 here.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        Assert.Equal([1, 2, 3, 4, 5], await MarksOfVersion1Async(testdb));
+    }
+
+    [Fact]
+    public async Task Marks_StillOnTheirWayFromAnotherSite_AreFoundWhenTheyArrive()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await MarkAsync(testdb, 1, 3);
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        host.Cookies = CookiesOf(host, $"{Id[..8]}.site-a:3");
+        Assert.Contains("Your 4 writes: 3 here, 1 not here yet.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        await MarkAsync(testdb, 2);
+        Assert.Equal(5, (await host.ShopAsync()).GetProperty("writes").GetProperty("here").GetInt64());
+    }
+
+    private static CookieContainer CookiesOf(ShopHost host, string writes)
+    {
+        var cookies = new CookieContainer();
+        cookies.Add(host.Client.BaseAddress!, new Cookie("cart", Id, "/"));
+        cookies.Add(host.Client.BaseAddress!, new Cookie("writes", writes, "/"));
+        return cookies;
+    }
+
+    private static Task MarkAsync(ConnectionMultiplexer testdb, params int[] numbers) => testdb.GetDatabase().SortedSetAddAsync(
+        $"shop:writes:{Id}:site-a", [.. numbers.Select(number => new SortedSetEntry(number, number))]);
+
+    private static async Task<IEnumerable<int>> MarksOfVersion1Async(ConnectionMultiplexer testdb) =>
+        (await testdb.GetDatabase().SortedSetRangeByScoreAsync($"shop:writes:{Id}:site-a")).Select(mark => (int)mark);
+}

@@ -1,0 +1,47 @@
+using System.Net;
+using DemoApp.Features.Stage;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Stage;
+
+public sealed class InvitationTests
+{
+    private const string Own = "192.168.1.20";
+
+    [Fact]
+    public void Localhost_OfAProgramThatListensThereAlone_IsToldToOpenToTheRoom() => Assert.Equal(
+        ["--room"], Invitation.Of("http://localhost:8080/", isKnown: false, Machine("http://localhost:8080")).StartWith);
+
+    [Fact]
+    public void Localhost_OfAMachineWithoutANetwork_IsToldToNameItsAddressToo() => Assert.Equal(
+        ["--room", "--Stage:Address=http://ADDRESS-OF-THIS-MACHINE:8080/"],
+        Invitation.Of("http://localhost:8080/", isKnown: false, Machine("http://localhost:8080") with { Own = [] }).StartWith);
+
+    [Fact]
+    public void Name_OfAProgramThatListensBeyondThisMachine_IsToldToSetTheAddressAlone() => Assert.Equal(
+        [$"--Stage:Address=http://{Own}:8080/"], Invitation.Of("http://laptop:8080/", isKnown: false, Machine("http://[::]:8080")).StartWith);
+
+    [Fact]
+    public void OwnAddress_WhereOnlyLocalhostIsListenedTo_IsClosed() => Assert.Equal(
+        ["--room"], Invitation.Of($"http://{Own}:8080/", isKnown: true, Machine("http://localhost:8080")).StartWith);
+
+    [Theory]
+    [InlineData("https://demo.example/")]
+    [InlineData($"http://{Own}/")]
+    public void Address_ThatMayBeAProxys_IsLeftAlone(string address) =>
+        Assert.Empty(Invitation.Of(address, isKnown: true, Machine("http://localhost:8080")).StartWith);
+
+    [Theory]
+    [InlineData("http://[::]:8080", $"http://{Own}:8080/demo/")]
+    [InlineData("http://0.0.0.0:80", $"http://{Own}:80/demo/")]
+    [InlineData($"https://{Own}:8443", $"https://{Own}:8443/demo/")]
+    [InlineData("http://localhost:8080", null)]
+    [InlineData("http://127.0.0.1:8080", null)]
+    public void AddressForPhones_IsTheMachinesOwn_WhereTheProgramListensThere(string listens, string? address)
+    {
+        Assert.Equal(address, Machine(listens).AddressFor("/demo/"));
+        Assert.Null((Machine(listens) with { IsTold = false }).AddressFor("/demo/"));
+    }
+
+    private static HostAddresses Machine(string listens) => new([new Uri(listens)], [IPAddress.Parse(Own)], IsTold: true);
+}

@@ -1,7 +1,0 @@
-using Xunit;
-
-namespace DemoApp.Tests.Hosting.Fuzzing;
-
-/// <summary>For tests that measure the memory of their process: what others hold at that moment would count as theirs.</summary>
-[CollectionDefinition(DisableParallelization = true)]
-public sealed class Measured;

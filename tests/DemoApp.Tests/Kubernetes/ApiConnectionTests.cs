@@ -1,0 +1,151 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using DemoApp.Kubernetes;
+using k8s;
+using k8s.Exceptions;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.Logging;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes;
+
+/// <summary>Against a server that asks for a client's certificate, as an API server does, and says whose it got.</summary>
+public sealed class ApiConnectionTests : IAsyncLifetime
+{
+    private readonly X509Certificate2 authority = Make("an authority", null);
+    private WebApplication server = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, port => port.UseHttps(https =>
+        {
+            https.ServerCertificate = Make("kubernetes", authority);
+            https.ClientCertificateMode = ClientCertificateMode.AllowCertificate;
+            https.AllowAnyClientCertificate();
+        })));
+        server = builder.Build();
+        server.Run(http => http.Response.WriteAsync(http.Connection.ClientCertificate?.Subject ?? "nobody"));
+        await server.StartAsync(TestContext.Current.CancellationToken);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await server.DisposeAsync();
+        authority.Dispose();
+    }
+
+    [Fact]
+    public async Task Server_OfTheNamedAuthority_IsReachedWithTheClientsCertificate()
+    {
+        using var own = Make("alice", authority);
+        var read = Read(authority);
+        read.ClientCertificateData = Base64(own.ExportCertificatePem());
+        read.ClientCertificateKeyData = Base64(own.GetRSAPrivateKey()!.ExportPkcs8PrivateKeyPem());
+        using var connection = new ApiConnection(new(read));
+        Assert.Equal("CN=alice", await connection.Http.GetStringAsync(connection.Address, TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Server_OfAnotherAuthority_IsNotSpokenTo(bool isNamed)
+    {
+        using var another = Make("another authority", null);
+        using var connection = new ApiConnection(new(Read(isNamed ? another : null)));
+        await Assert.ThrowsAsync<HttpRequestException>(() => connection.Http.GetAsync(connection.Address, TestContext.Current.CancellationToken));
+    }
+
+    /// <summary>An authority vouches for every server it ever signed for: the name tells which was meant.</summary>
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("kubernetes.example", true)]
+    [InlineData("another.example", false)]
+    public async Task Server_UnderAnotherName_IsSpokenToOnlyWhereTheKubeconfigNamesIt(string? name, bool isMeant)
+    {
+        var read = Read(authority);
+        (read.Host, read.TlsServerName) = (read.Host.Replace("127.0.0.1", "localhost", StringComparison.Ordinal), name);
+        using var connection = new ApiConnection(new(read));
+        var asked = new[]
+        {
+            await Record.ExceptionAsync(() => connection.Client.HttpClient.SendAsync(Request(), TestContext.Current.CancellationToken)),
+            await Record.ExceptionAsync(() => connection.Http.SendAsync(Request(), TestContext.Current.CancellationToken)),
+        };
+        Assert.All(asked, error => Assert.Equal(isMeant, error is null));
+
+        HttpRequestMessage Request() => new(HttpMethod.Get, connection.Address) { Headers = { Host = name } };
+    }
+
+    [Fact]
+    public async Task Server_BehindAProxy_IsReachedThroughIt()
+    {
+        await using var proxy = new ConnectProxy();
+        using var connection = new ApiConnection(new(Read(authority)) { Proxy = new($"http://anna:secret@127.0.0.1:{proxy.Port}") });
+
+        Assert.Equal("nobody", await connection.Http.GetStringAsync(connection.Address, TestContext.Current.CancellationToken));
+        Assert.Equal("nobody", await connection.Client.HttpClient.GetStringAsync(connection.Address, TestContext.Current.CancellationToken));
+        Assert.Equal(2, proxy.Asked.Count(target => target == connection.Address.Authority));
+    }
+
+    [Fact]
+    public async Task Server_ThatNeedNotBeKnown_IsReached()
+    {
+        var read = Read(null);
+        read.SkipTlsVerify = true;
+        using var connection = new ApiConnection(new(read));
+        Assert.Equal("nobody", await connection.Http.GetStringAsync(connection.Address, TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("https://proxy.example/k8s/clusters/c-1")]
+    [InlineData("https://proxy.example/k8s/clusters/c-1/")]
+    public void Server_BehindAPath_IsAskedBelowIt(string host)
+    {
+        var read = Read(authority);
+        read.Host = host;
+        using var connection = new ApiConnection(new(read));
+        Assert.Equal("https://proxy.example/k8s/clusters/c-1/api/v1", $"{new Uri(connection.Address, "api/v1")}");
+        Assert.Equal(connection.Address, connection.Client.BaseUri);
+    }
+
+    [Fact]
+    public void Certificate_ThatIsNone_IsAMistakeOfTheKubeconfig()
+    {
+        var read = Read(authority);
+        (read.ClientCertificateData, read.ClientCertificateKeyData) = (Base64("no certificate"), Base64("no key"));
+        Assert.Contains(
+            "client certificate", Assert.Throws<KubeConfigException>(() => new ApiConnection(new(read))).Message, StringComparison.Ordinal);
+    }
+
+    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+
+    private static X509Certificate2 Make(string name, X509Certificate2? issuer)
+    {
+        var key = RSA.Create(2048);
+        var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
+        var (from, until) = (DateTimeOffset.UtcNow.AddHours(-1), DateTimeOffset.UtcNow.AddHours(1));
+        if (issuer is null)
+        {
+            request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
+            return request.CreateSelfSigned(from, until);
+        }
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Loopback);
+        names.AddDnsName("kubernetes.example");
+        request.CertificateExtensions.Add(names.Build());
+        using var signed = request.Create(issuer, from.AddMinutes(1), until.AddMinutes(-1), RandomNumberGenerator.GetBytes(8));
+        return signed.CopyWithPrivateKey(key);
+    }
+
+    private KubernetesClientConfiguration Read(X509Certificate2? trusted) => new()
+    {
+        Host = server.Urls.Single(), SslCaCerts = trusted is null ? null : new X509Certificate2Collection(trusted),
+    };
+}

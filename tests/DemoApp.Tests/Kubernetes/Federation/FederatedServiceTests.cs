@@ -1,0 +1,23 @@
+using System.Text.Json;
+using DemoApp.Kubernetes;
+using k8s;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes.Federation;
+
+/// <summary>Whose a Service testdb-federated is: what others made is never deleted.</summary>
+public sealed class FederatedServiceTests
+{
+    [Fact]
+    public void Manifest_IsDemoAppsOwn() =>
+        Assert.True(FederatedService.IsOwn(JsonElement.Parse(KubernetesJson.Serialize(FederatedService.Read()))));
+
+    [Theory]
+    [InlineData("""{"metadata":{"annotations":{"federation.tigera.io/serviceSelector":"federation == \"yes\""}},"spec":{}}""", true)] // the first release's
+    [InlineData("""{"metadata":{"annotations":{"federation.tigera.io/serviceSelector":"team == \"shop\""}},"spec":{}}""", false)]
+    [InlineData("""{"metadata":{"labels":{"app.kubernetes.io/managed-by":"Helm"},"annotations":{"federation.tigera.io/serviceSelector":"federation == \"yes\""}},"spec":{}}""", false)]
+    [InlineData("""{"metadata":{"labels":{"app.kubernetes.io/managed-by":"demoapp","mirror.linkerd.io/mirrored-service":"true"}},"spec":{}}""", false)]
+    [InlineData("""{"metadata":{},"spec":{"selector":{"app":"testdb"}}}""", false)]
+    public void Service_OfEachMaker_IsToldByWhatItsMakerWrote(string service, bool isOwn) =>
+        Assert.Equal(isOwn, FederatedService.IsOwn(JsonElement.Parse(service)));
+}

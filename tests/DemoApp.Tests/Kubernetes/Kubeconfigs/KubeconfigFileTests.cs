@@ -1,0 +1,106 @@
+using System.Text.Json.Nodes;
+using DemoApp.Kubernetes.Kubeconfigs;
+using k8s.Exceptions;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes.Kubeconfigs;
+
+/// <summary>A kubeconfig leads where kubectl goes by it, or it is said what keeps it from that.</summary>
+public sealed class KubeconfigFileTests : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-kubeconfig-");
+
+    [Fact]
+    public void SeveralFiles_AreMerged_AndTheFirstThatSaysAThingCounts()
+    {
+        var first = Text("""
+            current-context: a
+            contexts: [{name: a, context: {cluster: one, user: anna}}]
+            users: [{name: bert, user: {token: first}}]
+            """, "/first");
+        var second = Text("""
+            current-context: b
+            contexts: [{name: b, context: {cluster: one, user: bert}}]
+            clusters: [{name: one, cluster: {server: https://one.example, certificate-authority: ca.pem}}]
+            users: [{name: anna, user: {tokenFile: token}}, {name: bert, user: {token: second}}]
+            """, "/second");
+
+        var merged = first.With(second);
+
+        Assert.Equal(("a", "/second/ca.pem"), (merged.CurrentContext, merged.Clusters["one"].AuthorityFile));
+        Assert.Equal(("/second/token", "first"), (merged.Users["anna"].TokenFile, merged.Users["bert"].Token));
+        Assert.Equal("b", Text("contexts: []", "/").With(second).CurrentContext);
+    }
+
+    [Fact]
+    public void Context_IsReadWithItsServersNameAndProxy()
+    {
+        var read = Read("server: https://0.0.0.0:6443, tls-server-name: kubernetes.example, proxy-url: socks5://127.0.0.1:1080", "token: abc");
+
+        Assert.Equal(("https://127.0.0.1:6443", "kubernetes.example", "abc"), (read.Read.Host, read.Read.TlsServerName, read.Read.AccessToken));
+        Assert.Equal(new Uri("socks5://127.0.0.1:1080"), read.Proxy);
+    }
+
+    [Theory]
+    [InlineData("proxy-url: 'ftp://x'", "", "proxy-url of the cluster c is 'ftp://x'")]
+    [InlineData("", "as: admin", "'as' of the user u is not supported")]
+    [InlineData("", "as-groups: [admins]", "'as-groups' of the user u is not supported")]
+    [InlineData("", "auth-provider: {name: gcp, config: {access-token: x}}", "auth-provider 'gcp' of the user u is not supported")]
+    [InlineData("", "exec: {command: login, interactiveMode: Always}", "interactiveMode Always of the user u is not supported")]
+    [InlineData("", "exec: {apiVersion: v1}", "exec of the user u has no command")]
+    public void Setting_ThatIsNotSupported_IsRefusedByName(string cluster, string user, string why) => Assert.Contains(
+        why, Assert.Throws<KubeConfigException>(() => Read($"server: https://one.example, {cluster}", user)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("x", "it has no context 'x'; there are a, lost")]
+    [InlineData("lost", "the context lost refers to the user 'nobody', which does not exist")]
+    public void Context_ThatIsNotThere_IsNamedWithThoseThatAre(string context, string why) => Assert.Contains(
+        why, Assert.Throws<KubeConfigException>(() => Read("server: https://one.example", "token: x", context)).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Plugin_ThatAsksForIt_IsToldOfTheCluster()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The plugin is a shell script.");
+        var script = Path.Combine(folder.FullName, "plugin.sh");
+        await File.WriteAllTextAsync(
+            script, "#!/bin/sh\nprintf %s \"$KUBERNETES_EXEC_INFO\" > \"$(dirname \"$0\")/info\"\necho '{\"status\":{\"token\":\"abc\"}}'\n", TestContext.Current.CancellationToken);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute | UnixFileMode.UserWrite);
+        }
+        await File.WriteAllTextAsync(Path.Combine(folder.FullName, "ca.pem"), "who signs", TestContext.Current.CancellationToken);
+        var text = Text("""
+            clusters:
+            - name: one
+              cluster:
+                server: https://one.example
+                certificate-authority: ca.pem
+                extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: "06", retries: 3}}]
+            users: [{name: u, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ./plugin.sh, provideClusterInfo: true}}}]
+            """, folder.FullName);
+        using var plugin = new CredentialPlugin(text.Users["u"].Plugin!, folder.FullName, text.Clusters["one"]);
+
+        Assert.Equal("abc", (await plugin.GetAuthenticationHeaderAsync(TestContext.Current.CancellationToken)).Parameter);
+
+        var told = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(folder.FullName, "info"), TestContext.Current.CancellationToken))!["spec"]!;
+        Assert.Equal("https://one.example", told["cluster"]!["server"]!.GetValue<string>());
+        Assert.Equal("who signs", System.Text.Encoding.ASCII.GetString(Convert.FromBase64String(told["cluster"]!["certificate-authority-data"]!.GetValue<string>())));
+        Assert.Equal("""{"audience":"06","retries":3}""", told["cluster"]!["config"]!.ToJsonString());
+    }
+
+    public void Dispose() => folder.Delete(recursive: true);
+
+    private static KubeconfigText Text(string text, string folder) => new(text, folder);
+
+    private ClusterAddress Read(string cluster, string user, string? context = null)
+    {
+        var file = Path.Combine(folder.FullName, "config");
+        File.WriteAllText(file, $$$"""
+            current-context: a
+            contexts: [{name: a, context: {cluster: c, user: u}}, {name: lost, context: {cluster: c, user: nobody}}]
+            clusters: [{name: c, cluster: { {{{cluster}}} }}]
+            users: [{name: u, user: { {{{user}}} }}]
+            """);
+        return KubeconfigFile.Read(file, context);
+    }
+}

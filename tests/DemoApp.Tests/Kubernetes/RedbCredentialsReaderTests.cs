@@ -1,0 +1,72 @@
+using System.Text;
+using System.Text.Json;
+using DemoApp.Kubernetes;
+using DemoApp.Tests.Running;
+using k8s;
+using k8s.Models;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes;
+
+/// <summary>Asked of the lab's API server.</summary>
+public sealed class RedbCredentialsReaderTests(RunningApplication program) : IClassFixture<RunningApplication>
+{
+    private const string Cluster = "demo-clustera";
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    private ClusterWatchers Clusters => program.Services.GetRequiredService<ClusterWatchers>();
+
+    [Fact]
+    public async Task Database_WithASecret_SaysPortAndPassword()
+    {
+        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Clusters.Home.Kubeconfig, Cluster));
+        await client.CoreV1.CreateNamespacedSecretAsync(
+            new V1Secret { Metadata = new() { Name = "shop-password" }, Data = new Dictionary<string, byte[]> { ["password"] = Encoding.UTF8.GetBytes("pässword") } },
+            "redis", cancellationToken: Ct);
+        using var redb = JsonDocument.Parse(
+            """
+            {
+              "apiVersion": "app.redislabs.com/v1alpha1", "kind": "RedisEnterpriseDatabase", "metadata": { "name": "shop" },
+              "spec": { "databasePort": 12000, "databaseSecretName": "shop-password" }
+            }
+            """);
+        await client.CustomObjects.CreateNamespacedCustomObjectAsync(
+            redb.RootElement, "app.redislabs.com", "v1alpha1", "redis", "redisenterprisedatabases", cancellationToken: Ct);
+
+        Assert.Equal(new(12000, "pässword", RequiresTls: false), await Clusters.Accounts(Cluster).ReadAsync("shop", withPassword: true, Ct));
+    }
+
+    [Theory]
+    [InlineData("""{"spec":{"databasePort":12000,"databaseServicePort":6379},"status":{"internalEndpoints":[{"port":12000}]}}""", 6379, false)]
+    [InlineData("""{"spec":{"tlsMode":"enabled"},"status":{"internalEndpoints":[{"port":12000}]}}""", 12000, true)]
+    [InlineData("""{"spec":{"tlsMode":"replica_ssl"}}""", null, false)]
+    public void Redb_Read_GivesThePortOfItsService(string redb, int? port, bool tls)
+    {
+        using var document = JsonDocument.Parse(redb);
+        Assert.Equal(port is { } number ? new RedbCredentials(number, null, tls) : null, RedbCredentials.Read(document.RootElement, null));
+    }
+
+    [Fact]
+    public async Task Database_WithoutASecret_AsksForNoPassword() =>
+        Assert.Equal(new(11069, "", RequiresTls: false), await Clusters.Accounts(Cluster).ReadAsync("testdb", withPassword: true, Ct));
+
+    [Fact]
+    public async Task Database_ThatIsNotThere_IsSaid()
+    {
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => Clusters.Accounts(Cluster).ReadAsync("nothing", withPassword: true, Ct));
+        Assert.Equal("there is no RedisEnterpriseDatabase nothing in namespace redis of demo-clustera", error.Message);
+    }
+
+    [Fact]
+    public async Task Secret_ThatMayNotBeRead_NamesTheRightAndIsNotNeededWithoutIt()
+    {
+        var config = Clusters.Home with { Context = $"{Cluster}-view" };
+        using var viewer = new ClusterWatchers([config], TimeProvider.System, NullLogger<ClusterWatcher>.Instance);
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => viewer.Accounts(Cluster).ReadAsync("testdb", withPassword: true, Ct));
+        Assert.Equal("not allowed: get secrets/redb-testdb in namespace redis of demo-clustera (verb missing: get)", error.Message);
+        Assert.Equal(new(11069, null, RequiresTls: false), await viewer.Accounts(Cluster).ReadAsync("testdb", withPassword: false, Ct));
+    }
+}

@@ -1,0 +1,50 @@
+using System.Diagnostics;
+using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes;
+
+/// <summary>A line that is pasted into a shell means what it shows.</summary>
+public sealed class ShellCommandTests
+{
+    [Theory]
+    [InlineData("demo-clustera", "demo-clustera")]
+    [InlineData("arn:aws:eks:eu-west-1:1:cluster/x", "arn:aws:eks:eu-west-1:1:cluster/x")]
+    [InlineData("admin@lab", "admin@lab")]
+    [InlineData("", "''")]
+    [InlineData("~/x", "'~/x'")]
+    [InlineData("{\"a\":1}", "'{\"a\":1}'")]
+    [InlineData("a\u0003touch ran\r", "'a?touch ran?'")]
+    public void Word_IsQuotedOnlyWhereItNeedsIt(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word));
+
+    [Fact]
+    public async Task Line_ReadByAShell_HasTheWordsItWasMadeOf()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "there is no POSIX shell");
+        string[] words = ["my lab $(touch ran)", "it's", "`id`", "a\\b", "*", "!!", "x;y&z|", "\"", "", "ü →", "#no", "-n"];
+        using var shell = Process.Start(new ProcessStartInfo("sh", ["-c", $"printf '[%s]' {ShellCommand.Of(words)}"]) { RedirectStandardOutput = true })!;
+        Assert.Equal(string.Concat(words.Select(word => $"[{word}]")), await shell.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public void EveryCommand_OfEveryKind_NamesAnOddContextAsOneWord()
+    {
+        var config = new ClusterConfig("a", null, "my lab $(touch ran)", "redis", "it's a rec", "testdb");
+        var cluster = ClusterSnapshot.Unseen(config) with { Connected = true, Rec = new("it's a rec", "Running", "Valid", false), Federated = [],
+            Pods = [new("it's a rec-0", "2/2", "Running", "0", "1m", null) { IsNode = true }] };
+        var world = Features.Operations.Worlds.Of(cluster);
+        OperationRequest[] requests =
+        [
+            new("break", ["a"]), new("repair", Cluster: "a"), new("federate", ["a"]), new("unfederate", ["a"]),
+            new("route", Service: "testdb-federated"), new("killPods", Cluster: "a", Pods: 1),
+            new("scale", Cluster: "a", Nodes: 5), new("reset"), new("story", Cluster: "a"),
+        ];
+        Assert.Equal(OperationKinds.Names, requests.Select(request => request.Kind!));
+        Assert.All(requests, request => Assert.All(OperationKinds.Of(request).Draft(request, world).Kubectl, line =>
+        {
+            Assert.StartsWith("kubectl --context 'my lab $(touch ran)' -n redis ", line, StringComparison.Ordinal);
+            Assert.DoesNotContain(" it's", line, StringComparison.Ordinal);
+        }));
+    }
+}

@@ -1,0 +1,82 @@
+using System.Net;
+using System.Net.Sockets;
+using DemoApp.Auth;
+using DemoApp.Platform.Edge;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
+using Xunit;
+
+namespace DemoApp.Tests.Platform.Edge;
+
+public sealed class ListenAddressTests
+{
+    /// <summary>Each setting by which Kestrel listens, and that it takes a passcode when others can reach the program.</summary>
+    [Theory]
+    [InlineData("http://localhost:5000", true, "Urls=http://localhost:5000")]
+    [InlineData("http://+:5000", false, "Urls=http://+:5000", "HTTP_PORTS=80")]
+    [InlineData("http://*:5000", false, "HTTP_PORTS=5000")]
+    [InlineData("https://*:5001", false, "HTTPS_PORTS=5001")]
+    [InlineData("http://0.0.0.0:5000", false, "Urls=http://localhost:8080", "Kestrel:Endpoints:Web:Url=http://0.0.0.0:5000")]
+    [InlineData("http://127.0.0.1:5000", true, "Urls=http://+:8080", "Kestrel:Endpoints:Web:Url=http://127.0.0.1:5000")]
+    [InlineData("http://+:8080", false, "Urls=http://+:8080", "preferHostingUrls=true", "Kestrel:Endpoints:Web:Url=http://127.0.0.1:5000")]
+    public void Read_AnySetting_IsTheOneThatKestrelObeys(string url, bool isLocal, params string[] settings)
+    {
+        var configuration = Of(settings);
+
+        var address = Assert.Single(ListenAddresses.Read(configuration));
+
+        Assert.Equal((url, isLocal), (address.Url, address.IsLocal));
+        var refusal = Record.Exception(() => PresenterOptions.Read(configuration));
+        Assert.Equal(isLocal, refusal is null);
+        Assert.True(isLocal || refusal!.Message.Contains($"others can reach {url}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Check_NothingSet_ListensAtThisMachineAlone()
+    {
+        var configuration = Of();
+        configuration["Urls"] = null;
+
+        var error = Record.Exception(configuration.CheckUrls);
+
+        Assert.True(error is null or OptionsValidationException, "The port may be taken by somebody's own DemoApp.");
+        Assert.Equal("http://localhost:8080", configuration["Urls"]);
+    }
+
+    [Theory]
+    [InlineData("Urls=http://localhost:0", "Urls is http://localhost:0. For any free port use http://127.0.0.1:0.")]
+    [InlineData("Kestrel:Endpoints:Web:Url=localhost:80", "Kestrel:Endpoints:Web:Url is 'localhost:80'. Use an address such as http://localhost:8080.")]
+    [InlineData("HTTP_PORTS=web", "ASPNETCORE_HTTP_PORTS is 'http://*:web'. Use an address such as http://localhost:8080.")]
+    public void Check_AddressThatKestrelCannotUse_IsOneSentence(string setting, string sentence) =>
+        Assert.Equal(sentence, Assert.Single(Assert.Throws<OptionsValidationException>(Of(setting).CheckUrls).Failures));
+
+    [Fact]
+    public void Check_TakenPort_SaysWhatToDo()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+        var port = ((IPEndPoint)other.LocalEndpoint).Port;
+
+        var sentence = Assert.Single(Assert.Throws<OptionsValidationException>(Of($"Urls=http://127.0.0.1:{port}").CheckUrls).Failures);
+
+        Assert.StartsWith($"Urls http://127.0.0.1:{port} is taken: another program listens on port {port}. Stop it or set Urls", sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Check_PortThatAnotherDemoAppHas_SaysHowToStartBesideIt()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+        var data = Directory.CreateTempSubdirectory("demoapp-taken-").FullName;
+        using (new FileStream(Path.Combine(data, "lock"), FileMode.Create, FileAccess.ReadWrite, FileShare.None))
+        {
+            var taken = Of($"Urls=http://127.0.0.1:{((IPEndPoint)other.LocalEndpoint).Port}", $"Lab:DataDirectory={data}");
+            var sentence = Assert.Single(Assert.Throws<OptionsValidationException>(taken.CheckUrls).Failures);
+            Assert.Contains($"DemoApp already runs, with its data in {data}.", sentence, StringComparison.Ordinal);
+        }
+        Directory.Delete(data, recursive: true);
+    }
+
+    private static IConfigurationRoot Of(params string[] settings) => new ConfigurationBuilder().AddInMemoryCollection(
+        settings.Select(one => KeyValuePair.Create(one[..one.IndexOf('=')], (string?)one[(one.IndexOf('=') + 1)..]))).Build();
+}

@@ -1,0 +1,70 @@
+using System.Net;
+using DemoApp.Redis;
+using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Redis.Errors;
+using Xunit;
+
+namespace DemoApp.Tests.Redis.Access;
+
+/// <summary>Against a real redis-server that speaks TLS only and requires a client's certificate.</summary>
+public sealed class TlsTests : IDisposable
+{
+    private readonly Authority authority = new();
+    private readonly ConfiguredRedis redis;
+    private readonly (string, string?)[] access;
+
+    public TlsTests()
+    {
+        var (certificate, key) = authority.Sign("testdb.example");
+        var (own, ownKey) = authority.Sign("shop.example");
+        redis = new(
+            "--port", "0", "--tls-port", "{port}", "--tls-cert-file", certificate, "--tls-key-file", key, "--tls-ca-cert-file", authority.Ca);
+        access =
+        [
+            ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},ssl=true,sslHost=testdb.example"), ("Clusters:0:TestdbCaFile", authority.Ca),
+            ("Clusters:0:TestdbCertificateFile", own), ("Clusters:0:TestdbKeyFile", ownKey),
+        ];
+    }
+
+    [Fact]
+    public async Task Page_OverTls_IsShown()
+    {
+        await using var shop = await ShopHost.StartAsync(1, access);
+        await shop.UntilAsync(TestdbStatus.Serving);
+        Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
+    }
+
+    [Theory]
+    [InlineData("TestdbCaFile", "authority that is not trusted")]
+    [InlineData("TestdbCertificateFile", "rejects the client's certificate, or requires one")]
+    public async Task File_Missing_IsSaid(string setting, string sentence)
+    {
+        var without = access.Where(s => s.Item1 != $"Clusters:0:{setting}" && (setting != "TestdbCertificateFile" || s.Item1 != "Clusters:0:TestdbKeyFile"));
+        await using var shop = await ShopHost.StartAsync(1, [.. without]);
+        await SaysAsync(shop, sentence);
+    }
+
+    [Fact]
+    public async Task Certificate_OfAnotherName_IsSaid()
+    {
+        await using var shop = await ShopHost.StartAsync(1, [.. access.Skip(1), ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},ssl=true,sslHost=other.example")]);
+        await SaysAsync(shop, "not for 'other.example'");
+    }
+
+    [Fact]
+    public async Task Database_WithoutTls_IsSaid()
+    {
+        using var plain = new ConfiguredRedis("--port", "{port}");
+        await using var shop = await ShopHost.StartAsync(1, ("Clusters:0:Testdb", $"127.0.0.1:{plain.Port},ssl=true"));
+        await SaysAsync(shop, "TLS");
+    }
+
+    public void Dispose()
+    {
+        redis.Dispose();
+        authority.Dispose();
+    }
+
+    private static Task SaysAsync(ShopHost shop, string sentence) => shop.Monitor.UntilAsync(
+        () => shop.Monitor["site-a"].Detail?.Contains(sentence, StringComparison.Ordinal) == true);
+}

@@ -1,0 +1,57 @@
+using DemoApp.Redis;
+using DemoApp.Redis.Applications;
+using DemoApp.Tests.Features.Shop;
+using Microsoft.Extensions.Logging.Abstractions;
+using StackExchange.Redis;
+using Xunit;
+
+namespace DemoApp.Tests.Redis.Applications;
+
+/// <summary>A real redis-server, which knows nothing of DemoApp.</summary>
+public sealed class ApplicationRegistryTests
+{
+    private static readonly TestdbRoute Route = new("site-a", TestdbRoute.Own, "a:6379");
+
+    [Fact]
+    public async Task Redis_ThatRestarts_TellsWhoIsBack_AndNothingOfWhatTheyGot()
+    {
+        using var redis = new RedisServer();
+        var options = new TestdbOptions { Sites = [new("site-a", "a:6379", null, null)] };
+        var monitor = new TestdbMonitor(options, TimeProvider.System, NullLogger<TestdbMonitor>.Instance);
+        var book = new ApplicationRegistry(monitor, options, TimeProvider.System);
+        await using var cart = await ConnectAsync(redis, "cart");
+        monitor.Observe(Route, new(TestdbStatus.Serving, TimeSpan.Zero, null));
+        await LookAsync(book, redis);
+        Assert.Equal(("cart", 2, null), (book.Current.Single().Name, book.Current.Single().Connections, book.Current.Single().Outage));
+
+        redis.Stop();
+        monitor.Observe(Route, new(TestdbStatus.Refused, null, "connection refused"));
+        book.Lost("site-a");
+        Assert.Equal((0, null), (book.Current.Single().Connections, book.Current.Single().Outage!.Site.EndedAt));
+        redis.Start();
+        await cart.GetDatabase().PingAsync();
+        monitor.Observe(Route, new(TestdbStatus.Serving, TimeSpan.Zero, null));
+        await LookAsync(book, redis);
+
+        var outage = book.Current.Single().Outage!;
+        Assert.NotNull(outage.BackAfter);
+        Assert.Equal((null, null, null), (outage.Unanswered, outage.LongestWait, outage.Errors));
+    }
+
+    private static async Task LookAsync(ApplicationRegistry book, RedisServer redis)
+    {
+        await using var watch = await ConnectAsync(redis, "demoapp-replication");
+        await book.LookAsync("site-a", watch.GetDatabase());
+    }
+
+    /// <summary>With a connection for commands and one for subscriptions; what is asked while there is none waits for it.</summary>
+    private static Task<ConnectionMultiplexer> ConnectAsync(RedisServer redis, string name) => ConnectionMultiplexer.ConnectAsync(new ConfigurationOptions
+    {
+        EndPoints = { { "127.0.0.1", redis.Port } },
+        ClientName = name,
+        AllowAdmin = true,
+        AbortOnConnectFail = false,
+        ReconnectRetryPolicy = new LinearRetry(100),
+        AsyncTimeout = 15_000,
+    });
+}

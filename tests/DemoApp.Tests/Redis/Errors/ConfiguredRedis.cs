@@ -1,0 +1,44 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using DemoApp.Tests.Features.Shop;
+using StackExchange.Redis;
+
+namespace DemoApp.Tests.Redis.Errors;
+
+/// <summary>A real redis-server set up to be of no use in some way; its settings may be changed while it runs.</summary>
+internal sealed class ConfiguredRedis : IDisposable
+{
+    private readonly Process process;
+
+    public ConfiguredRedis(params string[] settings)
+    {
+        Port = FreePort();
+        process = RedisServer.Launch(settings.Select(setting => setting.Replace("{port}", $"{Port}", StringComparison.Ordinal)));
+    }
+
+    public int Port { get; }
+
+    /// <summary>Of the default user; null: it needs none.</summary>
+    public string? Password { get; init; }
+
+    public async Task<RedisResult> ExecuteAsync(string command, params object[] arguments)
+    {
+        await using var client = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{Port},allowAdmin=true,abortConnect=true,password={Password}");
+        return await client.GetServers()[0].ExecuteAsync(command, arguments);
+    }
+
+    public void Dispose()
+    {
+        process.Kill();
+        process.WaitForExit();
+        process.Dispose();
+    }
+
+    public static int FreePort()
+    {
+        using var probe = new TcpListener(IPAddress.Loopback, 0);
+        probe.Start();
+        return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+}

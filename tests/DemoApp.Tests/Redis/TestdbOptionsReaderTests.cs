@@ -1,0 +1,79 @@
+using DemoApp.Redis;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
+using Xunit;
+
+namespace DemoApp.Tests.Redis;
+
+public sealed class TestdbOptionsReaderTests
+{
+    [Fact]
+    public void Settings_WithSeveralMistakes_AreAllNamedAtOnce()
+    {
+        var error = Assert.Throws<OptionsValidationException>(() => Read(
+            ("Clusters:0:Name", "A b"), ("Clusters:0:Testdb", "nowhere"), ("Clusters:1:Name", "b"), ("Clusters:1:Testdb", "h:1"),
+            ("Clusters:1:ShopUrl", "javascript:x"), ("Testdb:Deadline", "soon")));
+        Assert.Equal(4, error.Failures.Count());
+        Assert.All(["Clusters:0:Name", "Clusters:0:Testdb", "Clusters:1:ShopUrl", "Testdb:Deadline"], key => Assert.Contains(key, error.Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Settings_Empty_SayWhatToName() =>
+        Assert.Contains("Clusters:0:Name", Assert.Throws<OptionsValidationException>(() => Read()).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Settings_Right_AreTaken()
+    {
+        var options = Read(("Clusters:0:Name", "demo-clustera"), ("Clusters:0:Testdb", "127.0.0.1:11069"), ("Testdb:Deadline", "00:00:02"));
+        Assert.Equal(TimeSpan.FromSeconds(2), options.Deadline);
+        Assert.Equal("demo-clustera", Assert.Single(options.Sites).Name);
+    }
+
+    [Theory]
+    [InlineData("TestdbPasswordFile", "/no/such/file", "but this file cannot be read")]
+    [InlineData("TestdbCaFile", "/dev/null", "but this file has no certificate")]
+    [InlineData("TestdbKeyFile", "/dev/null", "is set without TestdbCertificateFile")]
+    public void File_OfNoUse_IsNamed(string setting, string file, string mistake)
+    {
+        var error = Assert.Throws<OptionsValidationException>(() => Read(
+            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1,ssl=true"), ($"Clusters:0:{setting}", file)));
+        Assert.StartsWith($"Clusters:0:{setting} ", error.Message, StringComparison.Ordinal);
+        Assert.Contains(mistake, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Redb_ThatIsNoName_IsAMistake() => Assert.StartsWith(
+        "Clusters:0:Redb is 'a&b'",
+        Assert.Throws<OptionsValidationException>(() => Read(("Clusters:0:Name", "a"), ("Clusters:0:Redb", "a&b"))).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Redb_Alone_IsReachedByItsService() => Assert.Equal(
+        "shop.redis.svc", Assert.Single(Read(("Clusters:0:Name", "a"), ("Clusters:0:Redb", "shop")).Sites).Access.Endpoint);
+
+    [Fact]
+    public void Authority_WithoutTls_IsAMistake() => Assert.Contains(
+        "Add ,ssl=true to the address",
+        Assert.Throws<OptionsValidationException>(() => Read(
+            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1"), ("Clusters:0:TestdbCaFile", "/etc/hostname"))).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Address_OfAzure_UsesTlsByItself()
+    {
+        var site = Assert.Single(Read(("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "shop.westeurope.redis.azure.net:10000")).Sites);
+        Assert.True(site.Access.Read().Ssl);
+    }
+
+    [Fact]
+    public void Option_Unknown_IsNamedWithoutThePassword()
+    {
+        var message = Assert.Throws<OptionsValidationException>(() => Read(
+            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "h:1,password=se,cret=1"))).Message;
+        Assert.StartsWith("Clusters:0:Testdb is 'h:1' with an option", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("cret", message, StringComparison.Ordinal);
+    }
+
+    private static TestdbOptions Read(params (string Key, string? Value)[] settings) => TestdbOptionsReader.Read(
+        new ConfigurationBuilder().AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value))).Build());
+}

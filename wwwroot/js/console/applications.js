@@ -1,0 +1,70 @@
+// The applications that use testdb, as the databases list their clients, and how each came through the last outage.
+import { el, keyed, loadStyle, setSentence, setText } from "../shared/dom.js";
+import { ageWords, askApplications, clustersOf, figuresOf, outageWords, silenceWords } from "../shared/application-words.js";
+
+const EVERY_MS = 2000;
+const COLUMNS = [
+  ["name", "Application"], ["connections", "Connections"], ["commands", "Commands/s"], ["unanswered", "Unanswered"], ["wait", "Longest wait"],
+  ["errors", "Errors"], ["back", "Back after"], ["finding", "What made the difference"],
+];
+const ALONE = "Only this shop so far. Point an application of yours at testdb, and see here how it survives a break.";
+const CALM = "Break a cluster, and see here how each comes through.";
+
+export function createApplications() {
+  void loadStyle("/css/applications.css");
+  const head = el("thead", {}, el("tr", {}, ...COLUMNS.map(([part, title]) => el("th", { scope: "col", data: { part } }, title))));
+  const table = el("table.applications-table", {}, head);
+  const about = el("p.soft.small", {}, ALONE);
+  const scroll = el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "Applications that use testdb", hidden: true }, table);
+  const element = el("section.record.applications", { "aria-labelledby": "applications-title" },
+    el("h2", { id: "applications-title" }, "Applications at testdb"), about, scroll);
+  let timer = 0, known = { all: [], at: 0 }, heardAt = 0;
+
+  async function ask() {
+    clearTimeout(timer);
+    const answer = document.visibilityState === "visible" ? await askApplications() : null;
+    if (answer) [known, heardAt] = [answer, performance.now()];
+    show(known.all, known.at + performance.now() - heardAt);
+    timer = setTimeout(ask, EVERY_MS);
+  }
+
+  function show(all, now) {
+    const clusters = clustersOf(all), isCalm = clusters.every(({ outage }) => outage === null);
+    scroll.hidden = clusters.length === 0;
+    about.hidden = !isCalm;
+    setText(about, clusters.length === 0 ? ALONE : CALM);
+    table.toggleAttribute("data-calm", isCalm);  // columns that nothing could fill yet
+    const bodies = keyed(table, ["head", ...clusters.map(({ site }) => site)], (site) => (site === "head" ? head : el("tbody", { "aria-label": site })));
+    clusters.forEach((cluster, i) => showCluster(bodies[i + 1].node, cluster, now));
+  }
+
+  document.addEventListener("visibilitychange", ask);
+  void ask();
+  return element;
+}
+
+function showCluster(body, { site, applications, outage }, now) {
+  const [title, ...rows] = keyed(body, ["", ...applications.map((one) => one.name)], (name) => (name === "" ? makeTitle(site) : makeRow()));
+  setText(title.node.querySelector("span"), [outageWords(outage, now), silenceWords(applications), ageWords(applications, now)].filter(Boolean).join(" "));
+  rows.forEach(({ node }, i) => showRow(node, applications[i], now));
+}
+
+const makeTitle = (site) => el("tr.applications-site", {}, el("th", { scope: "rowgroup", colspan: COLUMNS.length }, el("code", {}, site), " ", el("span")));
+
+const makeRow = () => el("tr", {}, el("th", { scope: "row", data: { part: "name" } }, el("span"), el("small")),
+  ...COLUMNS.slice(1).map(([part, title]) => el("td", { data: { part, title } })));
+
+function showRow(row, one, now) {
+  const figures = figuresOf(one, now), [name, ...cells] = row.cells;
+  row.toggleAttribute("data-own", one.isOwn);
+  row.toggleAttribute("data-gone", one.connections === 0);
+  setText(name.firstChild, one.name);
+  name.title = one.name;  // a long one is cut
+  setText(name.lastChild, one.isOwn ? "this shop, to compare" : one.library ?? "gives no library");
+  for (const cell of cells) {
+    const { part } = cell.dataset;
+    if (part === "finding") setSentence(cell, one.finding);
+    else setText(cell, figures[part]);
+    cell.toggleAttribute("data-unknown", figures[part] === "not known");
+  }
+}

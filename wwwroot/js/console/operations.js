@@ -1,0 +1,74 @@
+// Operations as the feed tells them: what runs, what ran, each with its steps, and Undo where that is possible.
+import { el, keyed, setSentence, setText } from "../shared/dom.js";
+import { timeOfDay } from "../shared/format.js";
+import { createUndo } from "./result-line.js";
+import { operationTitle, resultSentence } from "./results.js";
+import { isTold } from "../shared/story.js";
+
+const STEPS = { succeeded: "done", pending: "waiting" };
+
+export function showSteps(list, steps) {
+  const rows = keyed(list, steps.map((step, i) => `${i} ${step.name}`), () =>
+    el("li", {}, el("span.step-status"), el("span.step-name"), el("span.step-detail.soft")));
+  rows.forEach(({ node }, i) => {
+    const [status, name, detail] = node.children;
+    node.dataset.status = steps[i].status ?? "";
+    setText(status, STEPS[steps[i].status] ?? steps[i].status);
+    setSentence(name, steps[i].name);
+    setSentence(detail, steps[i].detail);
+  });
+}
+
+/** What else is to be known of an operation: who, when it heals by itself, that a restart would forget it. */
+export function operationNotes(operation, operations = []) {
+  const limit = operation.timeLimit;
+  const heals = { waiting: () => `heals by ${limit.then} at ${timeOfDay(limit.at)}`, started: () => `time limit reached, ${limit.then} started` };
+  const undone = operation.undoes && operations.find((other) => other.id === operation.undoes);
+  return [
+    operation.by ? `by ${operation.by}` : null,
+    operation.undoes ? `undoes "${undone ? operationTitle(undone) : operation.undoes}"` : null,
+    heals[limit?.status]?.() ?? null,
+    (operation.status === "running" || isTold(operation)) && operation.kept === false ? "not saved: lost if the application restarts" : null,
+  ].filter(Boolean);
+}
+
+export function createOperations({ onSignedOut }) {
+  const list = el("ol.operations");
+  const empty = el("p.empty.small", {}, "No operations yet. Each one appears here with its steps, whoever starts it.");
+  const element = el("section.record", { "aria-labelledby": "operations-title" }, el("h2", { id: "operations-title" }, "Operations"), list, empty);
+  const undos = new WeakMap();
+  let presenter = false;
+
+  function make() {
+    const undo = createUndo({ onSignedOut });
+    const row = el("li", {}, el("details", {}, el("summary", {}, el("time"), el("span.operation-title"), el("span"), el("span.soft")), el("ol.steps")), undo.element);
+    undos.set(row, undo);
+    return row;
+  }
+
+  return {
+    element,
+    showPresenter(signedIn) {
+      presenter = signedIn;
+    },
+    show(operations) {
+      empty.hidden = operations.length > 0;
+      list.hidden = operations.length === 0;
+      keyed(list, operations.map((operation) => operation.id), make).forEach(({ node }, i) => {
+        update(node.firstChild, operations[i], operations);
+        undos.get(node).show(presenter && operations[i].undo ? operations[i].id : null);
+      });
+    },
+  };
+}
+
+function update(details, operation, operations) {
+  const [summary, steps] = details.children;
+  const [time, title, result, notes] = summary.children;
+  setText(time, timeOfDay(operation.startedAt));
+  if (time.dateTime !== operation.startedAt) time.dateTime = time.title = operation.startedAt ?? "";
+  setSentence(title, operationTitle(operation));
+  setSentence(result, resultSentence(operation, operations));
+  setSentence(notes, operationNotes(operation, operations).join(", "));
+  showSteps(steps, operation.steps ?? []);
+}

@@ -1,0 +1,80 @@
+// The result of an operation at the button that started it, with what can be done about it: cancel while it runs, undo while that is possible.
+import { cancelOperation, planUndo, undoOperation } from "../shared/api.js";
+import { controls } from "./connection.js";
+import { el, setSentence, setText } from "../shared/dom.js";
+import { resultSentence } from "./results.js";
+
+export function createResultLine({ onSignedOut }) {
+  const words = el("p.result-words", { role: "status" });
+  const cancel = el("button.button-quiet", { type: "button", onclick: () => press(() => cancelOperation(shown.id)) }, "Cancel");
+  const error = el("p.act-error", { role: "alert", hidden: true });
+  const undo = createUndo({ onSignedOut });
+  const cancelling = controls("span", cancel);
+  const element = el("div.result", { hidden: true }, words, cancelling, undo.element, error);
+  let shown = null;
+
+  async function press(what) {
+    cancel.disabled = true;
+    const answer = await what();
+    cancel.disabled = false;
+    if (answer.status === 401) return onSignedOut();
+    say(answer.ok ? null : answer.sentence);
+  }
+
+  function say(sentence) {
+    setSentence(error, sentence);
+    error.hidden = !sentence;
+  }
+
+  return {
+    element,
+    /** operation: null for none. */
+    show(operation, operations) {
+      if (operation?.id !== shown?.id) say(null);
+      shown = operation;
+      element.hidden = operation === null;
+      if (operation === null) return;
+      // A rehearsal may have succeeded, and the stage not be ready.
+      element.dataset.status = operation.story?.verdict.some(({ ok }) => ok !== true) ? "open" : operation.status;
+      setSentence(words, resultSentence(operation, operations));
+      cancelling.hidden = operation.status !== "running";
+      undo.show(operation.undo ? operation.id : null);
+    },
+  };
+}
+
+/** First what it would do, then the button that does it. */
+export function createUndo({ onSignedOut, word = "Undo" }) {
+  const said = el("p.undo-plan", { role: "status", hidden: true });
+  const button = el("button.button-quiet", { type: "button", onclick: press }, word);
+  const element = controls("div.undo", said, button);
+  let id = null, planned = false;
+
+  async function press() {
+    const asked = id;
+    button.disabled = true;
+    const answer = await (planned ? undoOperation(asked) : planUndo(asked));
+    button.disabled = false;
+    if (answer.status === 401) return onSignedOut();
+    if (asked !== id) return;
+    const may = answer.ok && !planned && answer.body.allowed;
+    say(!answer.ok ? answer.sentence : planned ? null : (may ? answer.body.willHappen : answer.body.reasons).join(" "), may);
+  }
+
+  function say(sentence, may) {
+    planned = may;
+    setSentence(said, sentence);
+    said.hidden = !sentence;
+    setText(button, may ? `Confirm ${word.toLowerCase()}` : word);
+  }
+
+  return {
+    element,
+    /** next: the operation that can be undone; null: none can. */
+    show(next) {
+      if (next !== id) say(null, false);
+      id = next;
+      element.hidden = id === null;
+    },
+  };
+}

@@ -1,0 +1,64 @@
+// While the story plays by itself: where it is, what comes next, and how to hold it. After a story that was stopped: what it has left, and
+// the way back.
+import { cancelOperation, tellStory } from "../shared/api.js";
+import { controls } from "./connection.js";
+import { el, setSentence, setText } from "../shared/dom.js";
+import { createUndo } from "./result-line.js";
+import { undoOf } from "./results.js";
+import { actLine, isTold, nextLine } from "../shared/story.js";
+
+/** now(): the server's time in milliseconds, null while unknown. */
+export function createStoryBar({ onSignedOut, now }) {
+  const act = el("strong.story-act", {}), next = el("span.story-next"), error = el("p.act-error", { role: "alert", hidden: true });
+  const go = el("button.button", { type: "button", onclick: () => tell("next") }, "Next act");
+  const hold = el("button.button-quiet", { type: "button", onclick: () => tell("pause") }, "Pause");
+  const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the story", onclick: () => tell("stop") }, "Stop");
+  const buttons = controls("div.story-buttons", go, hold, stop), undo = createUndo({ onSignedOut, word: "Reset" });
+  const said = el("p.visually-hidden", { role: "status" });
+  const element = el("section.story-bar", { "aria-label": "The story that plays by itself", hidden: true },
+    el("div.story-said", {}, act, next), buttons, undo.element, error, said);
+  let story = null;
+
+  /** word: "next", "pause" or "stop". */
+  async function tell(word) {
+    const answer = await (word === "stop" ? cancelOperation(story.id) : tellStory(story.id, word));
+    if (answer.status === 401) return onSignedOut();
+    setSentence(error, answer.ok ? "" : answer.sentence);
+    error.hidden = answer.ok;
+  }
+
+  function tick() {
+    if (!isTold(story)) return;
+    const at = Date.parse(story.story.nextAt ?? ""), time = now();
+    setSentence(next, nextLine(story, Number.isNaN(at) || time === null ? null : at - time));
+  }
+
+  return {
+    element,
+    tell,
+    tick,
+    /** latest: the story as an operation of the feed; null: none. */
+    show(latest, operations) {
+      story = latest;
+      const told = isTold(story), back = told || !story ? null : undoOf(story, operations), resets = back?.status === "running";
+      const left = !told && !resets && Boolean(story?.undo);
+      element.hidden = !told && !left && !resets;
+      if (element.hidden) return;
+      element.dataset.status = story.status;
+      buttons.hidden = !told;
+      hold.disabled = story.status === "paused";
+      undo.show(left ? story.id : null);
+      setSentence(act, told ? actLine(story) : "The story has ended early");
+      if (told) tick();
+      else setSentence(next, resets ? `Everything is being reset. ${doing(back)}` : story.result);
+      // Seconds tick unheard.
+      setText(said, told ? `${actLine(story)}${story.status === "paused" ? ", paused" : ""}` : "");
+    },
+  };
+}
+
+/** The step of a reset that takes its time. */
+function doing({ steps }) {
+  const step = steps.find(({ status }) => status === "running");
+  return step ? `${step.name}${step.detail ? `: ${step.detail}` : ""}` : "";
+}

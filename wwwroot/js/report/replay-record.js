@@ -1,0 +1,60 @@
+// Under the replay, for who reads it from near: the charts as far as they are told, and every event until then.
+import { el, keyed, setText } from "../shared/dom.js";
+import { timeOfDay } from "../shared/format.js";
+import { emptyData, extend } from "../shared/chart-data.js";
+import { createPlots } from "../shared/chart-plots.js";
+import { createChartTable } from "../shared/chart-table.js";
+import { loadPlots } from "../shared/charts.js";
+import { eventsAt } from "./replay-state.js";
+import { spoken } from "../shared/timeline.js";
+
+const MOST_EVENTS = 60;
+
+/** Returns show(offset). */
+export function createRecord({ charts, events }, { report, span }) {
+  const data = extend(emptyData, report, Infinity), began = Date.parse(report.beganAt) / 1000;
+  let offset = span.from, plots = null, drawn = null;
+
+  function draw() {
+    const second = Math.floor(began + offset);
+    if (plots === null || second === drawn) return;
+    drawn = second;
+    plots.draw(data, began + span.from, began + span.to, began + offset);
+  }
+
+  function showEvents() {
+    const seen = eventsAt(report, offset).map(spoken).filter(Boolean).slice(0, MOST_EVENTS);
+    keyed(events, seen.map((event) => String(event.sequence)), () => el("li", {}, el("time"), el("code"), el("span"))).forEach(({ node, isNew }, i) => {
+      if (isNew) fill(node, seen[i]);
+    });
+  }
+
+  async function prepare() {
+    const uPlot = data.at.length > 0 ? await loadPlots() : null;
+    const table = createChartTable("Requests, latency and replication lag of the run");
+    table.show(data, began + span.from, began + span.to);
+    const details = el("details.chart-details", { open: uPlot === null }, el("summary", {}, "The whole run as a table"), table.element);
+    plots = uPlot === null ? null : createPlots(uPlot, data.sites.map((site) => site.site));
+    charts.replaceChildren(...[plots?.element, details].filter(Boolean));
+    draw();
+  }
+
+  void prepare();
+  return (to) => {
+    offset = to;
+    draw();
+    showEvents();
+  };
+}
+
+function fill(node, event) {
+  const [time, cluster, words] = node.children;
+  time.dateTime = event.at;
+  setText(time, timeOfDay(event.at));
+  setText(cluster, event.cluster ?? "");
+  setText(words, event.by ? `${event.text}, by ${event.by}` : event.text);
+  if (event.state) {
+    words.className = "state";
+    words.dataset.state = event.state;
+  }
+}

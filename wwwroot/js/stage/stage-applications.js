@@ -1,0 +1,63 @@
+// How the applications of others come through the outage, for the last row: the worst first, and our own page beside them.
+import { el, keyed, setText } from "../shared/dom.js";
+import { duration } from "../shared/format.js";
+import { askApplications, figure } from "../shared/application-words.js";
+import { STALE_AFTER_MS } from "../shared/feed-state.js";
+
+const EVERY_MS = 2000;
+
+/** { state, words } of one application: the state has the screens' shape and colour. */
+export function fateOf({ connections, commandsPerSecond, outage, backAfterSeconds }, now) {
+  if (outage && outage.endedAt === null) return { state: "Down", words: "no database" };
+  const waited = outage?.longestWaitSeconds > 0 ? `waited ${figure(outage.longestWaitSeconds)}, ` : "";
+  if (outage && backAfterSeconds === null) return { state: "Down", words: `${waited}not back, ${duration(now - Date.parse(outage.endedAt))}` };
+  if (outage) return { state: "Serving", words: `${waited}back ${waited ? "" : "after "}${figure(backAfterSeconds)}` };
+  if (connections === 0) return { state: "Unknown", words: "not connected" };
+  return { state: "Serving", words: commandsPerSecond === null ? "connected" : `${Math.round(commandsPerSecond)} commands/s` };
+}
+
+/**
+ * { shown, total }: [{ key, site, name, state, words }], and how many others there are; nothing while only our own page is there.
+ * most: how many others there is room for.
+ */
+export function tilesOf(all, now, most) {
+  const newest = all.reduce((last, { isOwn, outage }) => (!isOwn && outage && outage.beganAt > last ? outage.beganAt : last), "");
+  // Once there was an outage, only those who met it are compared.
+  const met = newest === "" ? all : all.filter(({ site, outage }) => outage && all.some((one) => one.site === site && one.outage?.beganAt === newest));
+  const others = met.filter((one) => !one.isOwn).sort((a, b) => rank(b) - rank(a) || a.name.localeCompare(b.name));
+  if (others.length === 0) return { shown: [], total: 0 };
+  const own = met.find((one) => one.isOwn && one.site === others[0].site);
+  const shown = [...others.slice(0, most), ...(own ? [{ ...own, label: "this shop" }] : [])]
+    .map((one) => ({ key: `${one.site} ${one.name}`, site: one.site, name: one.label ?? one.name, ...fateOf(one, now) }));
+  return { shown, total: others.length };
+}
+
+/** The worst first: not back, then by the longest of its times. */
+const rank = ({ outage, backAfterSeconds }) => (!outage ? 0 : backAfterSeconds === null ? Infinity : Math.max(backAfterSeconds, outage.longestWaitSeconds ?? 0));
+
+/** Fills the strip; hidden while there is nobody to tell of. */
+export function createStageApplications(element) {
+  const list = el("ul.stage-fates"), title = el("span"), site = el("span");
+  element.append(el("p", {}, title, site), list);
+  let known = { all: [], at: 0 }, heardAt = 0;
+
+  async function ask() {
+    const answer = await askApplications();
+    if (answer) [known, heardAt] = [answer, performance.now()];
+    const age = performance.now() - heardAt, most = innerWidth > 1.5 * innerHeight ? 3 : 2;
+    const { shown, total } = tilesOf(known.all, known.at + age, most);
+    element.hidden = shown.length === 0;
+    element.toggleAttribute("data-old", age > STALE_AFTER_MS);
+    keyed(list, shown.map(({ key }) => key), () => el("li", {}, el("span.state"), el("span"))).forEach(({ node }, i) => {
+      node.firstChild.dataset.state = age > STALE_AFTER_MS ? "Unknown" : shown[i].state;
+      setText(node.firstChild, shown[i].name);
+      setText(node.lastChild, shown[i].words);
+    });
+    setText(title, total > most ? `${most} of ${total} apps` : "Applications");
+    // The strip runs below all clusters: without a name, "no database" would seem to be about the one above it.
+    setText(site, new Set(shown.map((one) => one.site)).size === 1 ? shown[0].site : "");
+    setTimeout(ask, EVERY_MS);
+  }
+
+  void ask();
+}

@@ -1,0 +1,50 @@
+// The shop's address as a QR code; or, where phones cannot open it, what to set. As large as the screen while people come in: the key q, or
+// a click on the code. The same again, or Escape, ends it.
+import { el } from "../shared/dom.js";
+
+export function createInvitation(figure) {
+  const button = el("button", { type: "button", "aria-pressed": "false", title: "Enlarge it for the last row (key q)", onclick: toggle });
+  let shown = null;
+
+  function enlarge(large) {
+    figure.toggleAttribute("data-large", large);
+    button.setAttribute("aria-pressed", String(large));
+  }
+
+  function toggle() {
+    enlarge(!figure.hasAttribute("data-large"));
+  }
+
+  document.addEventListener("keydown", (event) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key.toLowerCase() === "q") toggle();
+    if (event.key === "Escape") enlarge(false);
+  });
+
+  return {
+    /** Asks anew: the application may have been started with another address. */
+    async ask() {
+      const answer = await fetch("/stage/invitation", { cache: "no-store" }).then((response) => (response.ok ? response.json() : null)).catch(() => null);
+      const print = JSON.stringify(answer);
+      if (answer === null || print === shown) return;
+      shown = print;
+      figure.toggleAttribute("data-closed", answer.startWith.length > 0);
+      figure.replaceChildren(...(answer.startWith.length > 0 ? closed(answer) : open(answer, button)));
+    },
+  };
+}
+
+function open({ address }, button) {
+  const code = `/stage/qr.svg?of=${encodeURIComponent(address)}`;  // another address is another picture
+  button.replaceChildren(el("img", { src: code, alt: "QR code of the shop's address", width: 240, height: 240 }));
+  return [button, el("figcaption", {}, el("code", {}, plain(address)))];
+}
+
+function closed({ address, startWith }) {
+  return [el("figcaption", {}, el("strong", {}, "Phones cannot reach this address: ", el("code", {}, plain(address))),
+    el("p", {}, "Start DemoApp with"), el("ul.stage-settings", {}, ...startWith.map((setting) => el("li", {}, el("code", {}, setting)))))];
+}
+
+function plain(address) {
+  return address.replace(/^https?:\/\//, "").replace(/\/$/, "");
+}
