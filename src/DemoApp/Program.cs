@@ -89,8 +89,8 @@ try
 }
 catch (OperationCanceledException)
 {
-    // Ctrl-C before it listened.
-    return 0;
+    // Stopped before it listened: by Ctrl-C, or by a lab that cannot start and has set the exit code.
+    return Environment.ExitCode;
 }
 catch (OptionsValidationException e)
 {

@@ -5,14 +5,7 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>Where the lab is reached once the host runs; known before it starts.</summary>
 /// <param name="Kubeconfig">Full path of the kubeconfig file: one context per cluster, named as the cluster.</param>
 /// <param name="Clusters">In order; the first is the home cluster.</param>
-public sealed record LabAddresses(string Kubeconfig, IReadOnlyList<LabClusterAddress> Clusters)
-{
-    /// <summary>
-    /// Completes when the lab's control planes begin to start. A client that connects earlier is served, but delays the first page.
-    /// Null if the API servers are not the lab's own.
-    /// </summary>
-    public Task? OwnApisStarting { get; init; }
-}
+public sealed record LabAddresses(string Kubeconfig, IReadOnlyList<LabClusterAddress> Clusters);
 
 /// <summary>The addresses of one cluster.</summary>
 /// <param name="Name">Of the cluster, its rec and its kubeconfig context.</param>

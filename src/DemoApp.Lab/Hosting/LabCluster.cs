@@ -32,7 +32,7 @@ internal sealed class LabCluster : IAsyncDisposable
         (name, pace, federation) = (address.Name, plan.Options.Pace, plan.Options.Federation);
         (this.node, this.time, this.loggers) = (node, time, loggers);
         logs = new(time);
-        containers = new(logs, node.Pods, network) { TakenOver = takenOver.Task.Unwrap() };
+        containers = new(logs, node.Pods, network) { TakenOver = TakenOver };
         var runtime = new ContainerRuntime(containers, containers, containers, time);
         api = plan.Apis[index] switch
         {
@@ -43,6 +43,9 @@ internal sealed class LabCluster : IAsyncDisposable
             _ => throw new ArgumentException("no API server is planned", nameof(plan)),
         };
     }
+
+    /// <inheritdoc cref="LabControllers.TakenOver"/>
+    public Task TakenOver => takenOver.Task.Unwrap();
 
     /// <inheritdoc cref="IClusterApi.Claimed"/>
     public Task Claimed => api.Claimed;

@@ -1,30 +1,32 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace DemoApp.Lab.Hosting;
 
-/// <summary>The lab's one door.</summary>
+/// <summary>Adds the lab to a host.</summary>
 public static class LabHostBuilderExtensions
 {
     /// <summary>
-    /// Adds the lab to the host: checks section <c>Lab</c>, the data directory and the ports at once, writes the kubeconfig, and
-    /// starts the databases in the background. The control planes follow once the host has started.
+    /// Validates section <c>Lab</c>, locks the data directory, chooses the ports and writes the kubeconfig. The clusters start with the
+    /// host: once it has started, their API servers answer and their controllers run.
     /// </summary>
-    /// <param name="prepare">
-    /// What the program changes for the whole process before any object is read, such as <see cref="Controllers.Json.CarriedJson.Use"/>.
-    /// </param>
-    /// <exception cref="LabConfigurationException">The lab cannot start as configured; the message names the setting.</exception>
-    public static LabAddresses AddLab(this IHostApplicationBuilder builder, Action? prepare = null)
+    /// <exception cref="OptionsValidationException">Settings are invalid; each failure names one.</exception>
+    /// <exception cref="LabConfigurationException">The data directory or a port cannot be used.</exception>
+    public static LabAddresses AddLab(this IHostApplicationBuilder builder)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        // A relative folder lies beside appsettings.json, wherever the program was started from.
-        var options = LabOptionsReader.Read(builder.Configuration, builder.Environment.ContentRootPath);
+        var options = LabOptionsSetup.Create(builder.Configuration, builder.Environment.ContentRootPath);
         var plan = LabPlan.Make(options, TimeProvider.System.GetUtcNow());
-        var clusters = new LabClusters(plan, TimeProvider.System, prepare);
         builder.Services.TryAddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<LabService>(services, plan, clusters));
-        builder.Services.AddHostedService(services => services.GetRequiredService<LabService>());
-        return plan.Addresses with { OwnApisStarting = plan.IsGuest ? null : clusters.Starting };
+        // Registered by a factory, because the container disposes only what it creates.
+        builder.Services.AddSingleton(_ => plan);
+        builder.Services.AddSingleton<LabClusters>();
+        builder.Services.AddHostedService<LabService>();
+        // The host would log Ctrl-C during the start as an error with a stack trace. A real failure still reaches the caller of StartAsync.
+        builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
+        return plan.Addresses;
     }
 }

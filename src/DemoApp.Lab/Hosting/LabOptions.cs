@@ -11,7 +11,7 @@ public sealed class LabOptions
     /// <summary>Every wait of the lab is multiplied by it: 1 is a recovery of 30 to 60 seconds, 0.05 one of about two.</summary>
     public double Pace { get; set; } = 1.0;
 
-    /// <summary>Where certificates, the kubeconfig and the databases' files are kept; relative to the working directory.</summary>
+    /// <summary>Where certificates, the kubeconfig and the databases' files are kept; relative to the content root.</summary>
     public string DataDirectory { get; set; } = ".lab";
 
     /// <summary>Start with the lab's own files in <see cref="DataDirectory"/> removed.</summary>
@@ -30,8 +30,8 @@ public sealed class LabOptions
     /// </summary>
     public int TestdbPort { get; set; } = 11069;
 
-    /// <summary>How many bytes testdb may hold in each cluster, where its REDB says nothing else.</summary>
-    public long TestdbMemory { get; set; } = 256L << 20;
+    /// <summary>The memory limit of testdb in each cluster, such as 256MB, unless its REDB sets one.</summary>
+    public string TestdbMemory { get; set; } = "256MB";
 
     /// <summary>
     /// A kubeconfig: its first <see cref="Clusters"/> contexts are the clusters, named as the contexts, and the lab starts no API server

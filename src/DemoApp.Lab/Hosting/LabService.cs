@@ -6,31 +6,23 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Hosting;
 
-/// <summary>Starts the control planes once the host has started, and stops the clusters with it.</summary>
+/// <summary>
+/// Runs the lab with the host. The databases start before any hosted service that was registered later. The control planes start
+/// alongside those services, and the host counts as started only when the controllers run.
+/// </summary>
 internal sealed partial class LabService(
-    LabPlan plan, LabClusters clusters, TimeProvider time, ILoggerFactory loggers, IHostApplicationLifetime lifetime) : BackgroundService
+    LabPlan plan, LabClusters clusters, TimeProvider time, ILogger<LabService> logger, IHostApplicationLifetime lifetime)
+    : BackgroundService, IHostedLifecycleService, IAsyncDisposable
 {
-    private readonly ILogger logger = loggers.CreateLogger<LabService>();
-
     /// <summary>
-    /// The head start of the first page over the controllers. The page needs a little over half as long as the start has taken so far,
-    /// whether the program is precompiled or not.
+    /// How long the host's start waits for the controllers. A given API server may be slow or away, and the lab's own waits while its
+    /// disk is full. After this time the lab goes on starting in the background.
     /// </summary>
-    private TimeSpan PageFirst => TimeSpan.FromMilliseconds(Math.Clamp(clusters.Age.TotalMilliseconds * 0.6, 200, 600));
+    private TimeSpan ReadyTimeout => TimeSpan.FromSeconds(plan.IsGuest ? 10 : 60);
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
-    {
-        await base.StopAsync(cancellationToken);
-        await clusters.DisposeAsync();
-    }
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public override void Dispose()
-    {
-        base.Dispose();
-        plan.Dispose();
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public override async Task StartAsync(CancellationToken cancellationToken)
     {
         Log.Starting(logger, plan.Options.Clusters, plan.Directory.Root);
         foreach (var damage in plan.Directory.Damage)
@@ -40,31 +32,72 @@ internal sealed partial class LabService(
 
         try
         {
-            await clusters.ResumedAsync(loggers);
-            if (await clusters.HavePagesAsync())
-            {
-                await HostStartedAsync(stoppingToken);
-                await Task.Delay(PageFirst, time, stoppingToken);
-            }
-
-            await clusters.StartAsync(stoppingToken);
-            Log.Started(logger, plan.Options.Clusters);
-            await clusters.WatchClaimsAsync(stoppingToken);
+            await clusters.StartDatabasesAsync(cancellationToken);
         }
-        catch (Exception e) when (!stoppingToken.IsCancellationRequested &&
-            e is DatabaseStartException or PortTakenException or IOException or HttpRequestException or HttpOperationException)
+        catch (Exception e) when (IsStartFailure(e))
         {
-            Log.Failed(logger, e is HttpOperationException { Response.Content: { Length: > 0 } said } ? said : e.Message);
-            Environment.ExitCode = 1;
-            lifetime.StopApplication();
+            Fail(e);
+            return;
+        }
+
+        await base.StartAsync(cancellationToken);
+    }
+
+    public async Task StartedAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await clusters.Ready.WaitAsync(ReadyTimeout, time, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            Log.NotReady(logger, ReadyTimeout.TotalSeconds);
+        }
+        catch (OperationCanceledException) when (lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            // The other services have started. Returning lets the host stop them in order; an exception would only dispose them.
         }
     }
 
-    private async Task HostStartedAsync(CancellationToken ct)
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var _ = lifetime.ApplicationStarted.Register(started.SetResult);
-        await started.Task.WaitAsync(ct);
+        await base.StopAsync(cancellationToken);
+        await clusters.DisposeAsync();
+    }
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>A host whose start was interrupted disposes its services without stopping them.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync(CancellationToken.None);
+        Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        try
+        {
+            await clusters.StartControlPlanesAsync(stoppingToken);
+            Log.Started(logger, plan.Options.Clusters);
+            await clusters.WatchClaimsAsync(stoppingToken);
+        }
+        catch (Exception e) when (!stoppingToken.IsCancellationRequested && IsStartFailure(e))
+        {
+            Fail(e);
+        }
+    }
+
+    private static bool IsStartFailure(Exception e) =>
+        e is DatabaseStartException or PortTakenException or IOException or HttpRequestException or HttpOperationException;
+
+    private void Fail(Exception e)
+    {
+        Log.Failed(logger, e is HttpOperationException { Response.Content: { Length: > 0 } body } ? body : e.Message);
+        Environment.ExitCode = 1;
+        lifetime.StopApplication();
     }
 
     private static partial class Log
@@ -74,6 +107,9 @@ internal sealed partial class LabService(
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Lab: the Kubernetes APIs of {Clusters} clusters answer")]
         public static partial void Started(ILogger logger, int clusters);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Lab: the clusters are not ready after {Seconds} s. The lab keeps trying")]
+        public static partial void NotReady(ILogger logger, double seconds);
 
         [LoggerMessage(Level = LogLevel.Error, Message = "Lab: {Damage}")]
         public static partial void Damaged(ILogger logger, string damage);

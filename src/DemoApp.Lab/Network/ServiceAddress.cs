@@ -22,7 +22,6 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
     private ImmutableArray<Backend> backends = [];
     private volatile Socket? listener;
     private Task accepting = Task.CompletedTask;
-    private bool isHeld;
     private int next;
 
     /// <param name="listen">Port 0: a free one is chosen when the address first listens, and kept.</param>
@@ -41,20 +40,6 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
 
     private TimeProvider Time { get; }
 
-    /// <summary>Opens the port ahead: who connects waits for the first backend, instead of being refused.</summary>
-    /// <exception cref="PortTakenException">Another program has the port.</exception>
-    public void Hold()
-    {
-        lock (gate)
-        {
-            ObjectDisposedException.ThrowIf(stop.IsCancellationRequested, this);
-            if (listener is null)
-            {
-                (listener, isHeld) = (Open(), true);
-            }
-        }
-    }
-
     /// <summary>Swaps the ready backends; opens the port with the first and closes it with the last.</summary>
     /// <exception cref="PortTakenException">Another program has the port. The list is not changed.</exception>
     public void SetBackends(IReadOnlyList<Backend> ready)
@@ -62,14 +47,9 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
         lock (gate)
         {
             ObjectDisposedException.ThrowIf(stop.IsCancellationRequested, this);
-            if (ready.Count == 0 && isHeld)
+            if (ready.Count > 0 && listener is null)
             {
-                return;
-            }
-
-            if (ready.Count > 0 && (listener is null || isHeld))
-            {
-                (listener, isHeld) = (listener ?? Open(), false);
+                listener = Open();
                 backends = [.. ready];
                 accepting = AcceptAsync(listener);
                 Log.Opened(logger, Listen, ready.Count);

@@ -12,7 +12,14 @@ internal static class StartBanner
     /// <param name="app">Not started yet.</param>
     /// <param name="room">The shop's address for phones, asked for once the program listens; null where there is none.</param>
     public static void PrintBanner(this WebApplication app, Func<string?> room) =>
-        app.Lifetime.ApplicationStarted.Register(() => Console.WriteLine(Text(app, room())));
+        app.Lifetime.ApplicationStarted.Register(() =>
+        {
+            // A start that was interrupted, or whose lab failed, ends with this event too.
+            if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
+            {
+                Console.WriteLine(Text(app, room()));
+            }
+        });
 
     private static string Text(WebApplication app, string? room)
     {

@@ -1,5 +1,6 @@
 using DemoApp.Lab.Hosting;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting;
@@ -78,7 +79,7 @@ public sealed class GivenKubeconfigTests : IDisposable
     {
         var configuration = new ConfigurationBuilder()
             .AddInMemoryCollection(settings.Append(("Kubeconfig", "config")).ToDictionary(s => "Lab:" + s.Item1, s => (string?)s.Item2)).Build();
-        return Assert.Throws<LabConfigurationException>(() => LabOptionsReader.Read(configuration, directory.FullName)).Message.Split('\n');
+        return [.. Assert.Throws<OptionsValidationException>(() => LabOptionsSetup.Create(configuration, directory.FullName)).Failures];
     }
 
     private void Write(params string[] names) => File.WriteAllText(At, string.Join('\n', (string[])

@@ -1,9 +1,10 @@
 using System.Text;
-using DemoApp.Lab.Controllers.Json;
 using k8s;
 using k8s.Exceptions;
+using k8s.KubeConfigModels;
 using k8s.Models;
 using YamlDotNet.Core;
+using YamlDotNet.Serialization;
 
 namespace DemoApp.Lab.Controllers.Federation;
 
@@ -39,7 +40,9 @@ internal sealed record RemoteAccess(string Kubeconfig, string? Problem)
     /// <exception cref="YamlException">The kubeconfig is no YAML.</exception>
     public static Kubernetes Client(string kubeconfig)
     {
-        return new(KubernetesClientConfiguration.BuildConfigFromConfigObject(KubeconfigYaml.Read(kubeconfig)));
+        // KubernetesClient's own YAML reader loads every model class before it reads the first line.
+        var config = new DeserializerBuilder().IgnoreUnmatchedProperties().Build().Deserialize<K8SConfiguration>(kubeconfig);
+        return new(KubernetesClientConfiguration.BuildConfigFromConfigObject(config ?? new()));
     }
 
     private static RemoteAccess Failed(string why) => new("", why);

@@ -1,4 +1,5 @@
 using DemoApp.Lab.Controllers;
+using DemoApp.Lab.Controllers.Databases;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Network;
 using Microsoft.Extensions.Logging;
@@ -14,7 +15,6 @@ internal sealed class LabNode : IAsyncDisposable
     private readonly bool bootstraps;
     private readonly TimeProvider time;
     private readonly RunningNodes record;
-    private IReadOnlyList<string> running = [];
 
     public LabNode(LabPlan plan, int index, PodNetwork network, LabLinks links, TimeProvider time, ILoggerFactory loggers)
     {
@@ -23,7 +23,8 @@ internal sealed class LabNode : IAsyncDisposable
         (state, bootstraps, this.time) = (plan.Directory.StateOf(name), plan.Options.Bootstrap, time);
         var directory = plan.Directory.OfCluster(name);
         record = new(Path.Combine(directory, "running"));
-        Database = new(new() { Site = name, Directory = directory, Memory = plan.Options.TestdbMemory }, time, loggers);
+        var memory = MemorySize.Parse(plan.Options.TestdbMemory)!.Value;
+        Database = new(new() { Site = name, Directory = directory, Memory = memory }, time, loggers);
         Pods = new(network, index);
         Host = new(Database, Pods, network, record, KubeconfigFile.Namespace);
         Proxy = new(address.Services, network, time, loggers);
@@ -43,18 +44,6 @@ internal sealed class LabNode : IAsyncDisposable
 
     public LabNetworkFaults Faults { get; }
 
-    /// <summary>Where testdb served when the lab ended, and in a new cluster, who connects meanwhile waits for it.</summary>
-    /// <exception cref="PortTakenException">Another program has the address of testdb.</exception>
-    public void Announce()
-    {
-        IsFresh = !bootstraps && !File.Exists(state);
-        running = IsFresh ? ClusterImage.Unpack(state, name, time.GetUtcNow()) : record.Read();
-        if (running.Count > 0)
-        {
-            Proxy.Hold(LabNames.Database);
-        }
-    }
-
     /// <summary>
     /// Starts the database where it served when the lab ended, and opens its address: the control plane finds it running, as it finds the
     /// containers of a node that it has lost sight of.
@@ -63,6 +52,8 @@ internal sealed class LabNode : IAsyncDisposable
     /// <exception cref="PortTakenException">Another program has the address of testdb.</exception>
     public async Task ResumeAsync(CancellationToken ct)
     {
+        IsFresh = !bootstraps && !File.Exists(state);
+        var running = IsFresh ? ClusterImage.Unpack(state, name, time.GetUtcNow()) : record.Read();
         if (running is not [var serving, ..])
         {
             return;

@@ -24,19 +24,9 @@ internal sealed class LabNodes : IAsyncDisposable
     /// <summary>What runs in a cluster that is not the lab's is for that cluster to say.</summary>
     private IReadOnlyList<LabNode> Own => isGuest ? [] : All;
 
-    /// <inheritdoc cref="LabNode.Announce"/>
-    public void Announce()
-    {
-        foreach (var node in Own)
-        {
-            node.Announce();
-        }
-    }
-
     /// <inheritdoc cref="LabNode.ResumeAsync"/>
     public async Task ResumeAsync(CancellationToken ct)
     {
-        // One after another: the home cluster's page comes first.
         foreach (var node in Own)
         {
             await node.ResumeAsync(ct);

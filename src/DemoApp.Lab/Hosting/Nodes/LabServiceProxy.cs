@@ -35,9 +35,6 @@ internal sealed class LabServiceProxy : IServiceProxy, IAsyncDisposable
         network.Changed += Reprogram;
     }
 
-    /// <inheritdoc cref="ServiceAddress.Hold"/>
-    public void Hold(string service) => addresses[service].Hold();
-
     /// <summary>
     /// Opens a service's address before its object is seen. It stays so until what is programmed leads somewhere: a control plane that
     /// only starts does not know yet where the pods are now.

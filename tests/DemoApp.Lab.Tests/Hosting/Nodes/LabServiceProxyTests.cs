@@ -71,22 +71,6 @@ public sealed class LabServiceProxyTests
         await Assert.ThrowsAsync<SocketException>(() => AnswersAsync(at, 1));
     }
 
-    [Fact]
-    public async Task Address_ThatIsHeld_LetsWhoConnectsWaitForTheFirstBackend()
-    {
-        await using var sites = await Sites.StartAsync(1);
-        var (network, at) = (new PodNetwork(), FreeAddress());
-        var ip = network.AllocateIp(0);
-        await using var proxy = Proxy(network, at);
-        proxy.Hold("testdb-federated");
-        proxy.Program([]);
-        var early = AnswersAsync(at, 1);
-
-        network.Attach(ip, 11069, sites[0].EndPoint);
-        proxy.Program([new("testdb-federated", "redis", 11069, [(ip, 11069)])]);
-        Assert.Equal(1, await early);
-    }
-
     private static LabServiceProxy Proxy(PodNetwork network, IPEndPoint at) =>
         new(new Dictionary<string, IPEndPoint> { ["testdb-federated"] = at }, network, TimeProvider.System, NullLoggerFactory.Instance);
 
