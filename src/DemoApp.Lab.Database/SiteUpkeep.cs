@@ -4,19 +4,13 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Database;
 
 /// <summary>
-/// What a primary needs every second: to forget what all peers have seen, a snapshot now and then, a new node when it holds too much of what
-/// is no more; and when it falls idle, to give memory back.
+/// Runs a primary's periodic work: drops the metadata that all peers have seen, takes snapshots, and recreates a Garnet node that has
+/// failed or is full of deleted records.
 /// </summary>
 internal sealed partial class SiteUpkeep : IAsyncDisposable
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan EveryWhileIdle = TimeSpan.FromSeconds(5);
-
-    /// <summary>Between two looks whether the node holds too much of what is no more.</summary>
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(5);
-
-    /// <summary>Nothing was written for so long: nobody is there to notice a pause.</summary>
-    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BloatCheckInterval = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource stop = new();
     private readonly SiteDatabaseOptions options;
@@ -27,12 +21,6 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
     private readonly ILogger logger;
     private readonly Task running;
 
-    /// <param name="options">Of the site.</param>
-    /// <param name="primary">Of the site.</param>
-    /// <param name="snapshots">Takes them.</param>
-    /// <param name="renewal">Makes a full node anew, and one that failed.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="logger">For what fails.</param>
     public SiteUpkeep(
         SiteDatabaseOptions options, SitePrimary primary, SiteSnapshots snapshots, SiteRenewal renewal, TimeProvider time, ILogger logger)
     {
@@ -50,9 +38,8 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
 
     private async Task RunAsync(CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(Every, time);
-        var looked = time.GetTimestamp();
-        var (moved, seen, gaveBack) = (time.GetTimestamp(), -1L, false);
+        using var timer = new PeriodicTimer(Interval, time);
+        var lastBloatCheck = time.GetTimestamp();
         while (await timer.WaitForNextTickAsync(ct))
         {
             if (primary.Live is not { } site)
@@ -63,38 +50,29 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
 
             try
             {
-                var looks = time.GetElapsedTime(looked) >= BetweenLooks;
-                var (now, bytes, shrinks) = await site.Writer.AskAsync(own =>
+                var checksBloat = time.GetElapsedTime(lastBloatCheck) >= BloatCheckInterval;
+                var (index, bytes, isBloated) = await site.Writer.AskAsync(own =>
                 {
                     if (site.Writer.Disk.Refusal is null)
                     {
                         own.Collect(site.Writer.Records);
                     }
 
-                    return (site.Writer.Records.Tail.Index, site.Writer.Volumes.LogBytes, looks && own.IsBloated());
+                    return (site.Writer.Records.Tail.Index, site.Writer.Volumes.LogBytes, checksBloat && own.IsBloated());
                 });
-                looked = looks ? time.GetTimestamp() : looked;
-                (moved, gaveBack) = now == seen ? (moved, gaveBack) : (time.GetTimestamp(), false);
-                seen = now;
-                var isIdle = time.GetElapsedTime(moved) >= Idle;
-                timer.Period = isIdle && site.Writer.Disk.Problem is null ? EveryWhileIdle : Every;
-                if (!gaveBack && isIdle)
-                {
-                    gaveBack = IdleMemory.TryGiveBack(time, moved);
-                }
-
-                if (shrinks)
+                lastBloatCheck = checksBloat ? time.GetTimestamp() : lastBloatCheck;
+                if (isBloated)
                 {
                     await renewal.RebuildAsync(site, ct);
                 }
                 else if (site.Writer.Disk.Refusal is null)
                 {
-                    await snapshots.TakeIfDueAsync(site, now, bytes, ct);
+                    await snapshots.TakeIfDueAsync(site, index, bytes, ct);
                 }
             }
             catch (Exception e) when (e is ObjectDisposedException or DiskFullException)
             {
-                // It ended meanwhile, or waits for room and has said so.
+                // The primary stopped meanwhile, or the disk is full, which DiskState has logged.
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
