@@ -1,4 +1,3 @@
-using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Nodes;
 using DemoApp.Lab.Database.Writing;

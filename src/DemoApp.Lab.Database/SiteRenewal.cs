@@ -1,6 +1,5 @@
 using DemoApp.Lab.Database.Endpoint;
 using DemoApp.Lab.Database.Files;
-using DemoApp.Lab.Database.Nodes;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database;

@@ -1,4 +1,6 @@
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using DemoApp.Lab.Database.Files;
 
 namespace DemoApp.Lab.Database;

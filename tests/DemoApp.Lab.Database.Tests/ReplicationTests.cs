@@ -1,4 +1,3 @@
-using DemoApp.Lab.Database;
 using StackExchange.Redis;
 using Xunit;
 

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Database.ActiveActive;
 
@@ -85,4 +87,23 @@ internal sealed class Author(Replica replica, IView view)
         replica.ApplyOwn(effect, view, IsViewBehind ? null : Corrections);
         written.Add(effect);
     }
+}
+
+/// <summary>What a local write puts into a cell: a field with its value, a member, a member with its score.</summary>
+internal readonly record struct CellWrite(byte[] Element, byte[]? Value = null, double Score = 0);
+
+/// <summary>What a local write does to the expiry of its key.</summary>
+internal readonly record struct ExpiryWrite(bool Keeps, long? At)
+{
+    public static readonly ExpiryWrite Keep = new(true, null);
+
+    /// <summary>As SET without KEEPTTL: what was seen is removed; unlike PERSIST it does not win over a concurrent EXPIRE.</summary>
+    public static readonly ExpiryWrite Clear = new(false, null);
+
+    public static ExpiryWrite Until(long milliseconds) => new(false, milliseconds);
+
+    public ExpiryChange? Of(KeyState? state) =>
+        Keeps || (At is null && state is not { Expiry.Length: > 0 })
+            ? null
+            : new ExpiryChange(state is { Expiry.Length: > 0 } ? [.. state.Expiry.Select(entry => entry.Dot)] : [], At);
 }

@@ -1,3 +1,6 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>RENAME and COPY: what can be seen under one name is written under the other, as it stands.</summary>

@@ -1,3 +1,5 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>
@@ -26,4 +28,40 @@ internal sealed class Effect
     public ExpiryChange? Expiry { get; init; }
 
     public HyperLogLogChange? HyperLogLog { get; init; }
+}
+
+/// <summary>A change of one text, field or member: what was seen is removed, then written or added to.</summary>
+internal sealed class CellChange
+{
+    /// <summary>Field or member; empty for the text of a key.</summary>
+    public required byte[] Element { get; init; }
+
+    /// <summary>Entries that were seen and go.</summary>
+    public Dot[] Removed { get; init; } = [];
+
+    /// <summary>Runs of increments that were seen and count no more, up to where they were seen.</summary>
+    public RunReset[] Resets { get; init; } = [];
+
+    /// <summary>True when an entry is written, with <see cref="Content"/>.</summary>
+    public bool Writes { get; init; }
+
+    public Content Content { get; init; }
+
+    public Increment? Increment { get; init; }
+}
+
+/// <summary>
+/// What its author had seen of a key: all entries up to the vector, and those named beyond it; the runs of increments as they stood.
+/// Small however many elements the key has, but for counters in it.
+/// </summary>
+internal sealed class KeyRemoval
+{
+    public required VersionVector Seen { get; init; }
+
+    public Dot[] Beyond { get; init; } = [];
+
+    public ElementReset[] Resets { get; init; } = [];
+
+    /// <summary>True when its author saw a HyperLogLog here: DEL wins over what is added to it concurrently.</summary>
+    public bool EndsHyperLogLog { get; init; }
 }

@@ -1,3 +1,5 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 
 namespace DemoApp.Lab.Database.ActiveActive;
 

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Runtime.CompilerServices;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.ActiveActive;
 

@@ -1,3 +1,5 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>What can be seen of a state, in the form that a removal names it.</summary>

@@ -1,3 +1,5 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>Removals of dots that have not come yet. Each is forgotten as soon as its dot has come.</summary>
@@ -67,4 +69,13 @@ internal sealed class PendingRemovals
 
         return copy;
     }
+}
+
+/// <summary>
+/// Where an effect that has not come yet writes in vain: one element, the expiry, or (<see cref="Part.None"/>) the whole key.
+/// </summary>
+internal readonly record struct PendingRemoval(byte[] Key, Part Part, byte[] Element)
+{
+    public bool Covers(Part part, byte[] element) =>
+        Part == Part.None || (Part == part && Element.AsSpan().SequenceEqual(element));
 }

@@ -1,3 +1,6 @@
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
+
 namespace DemoApp.Lab.Database.ActiveActive;
 
 /// <summary>

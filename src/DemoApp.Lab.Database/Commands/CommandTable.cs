@@ -106,3 +106,11 @@ internal static class CommandTable
 
     private static CommandInfo Refused(string name, string reason) => new(name, CommandKind.Refused, Refusal: reason);
 }
+
+/// <summary>All rules there are.</summary>
+internal static class WriteRules
+{
+    public static IEnumerable<(string Name, WriteRule Rule)> All =>
+        TextRules.All.Concat(ExpiryRules.All).Concat(CounterRules.All).Concat(HashRules.All).Concat(SetRules.All).Concat(SortedSetRules.All)
+            .Concat(StoreRules.All).Concat(KeyRules.All).Concat(HyperLogLogRules.All).Concat(ListRules.All).Concat(OwnRules.All);
+}

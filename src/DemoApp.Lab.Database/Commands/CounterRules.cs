@@ -1,4 +1,5 @@
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.Commands;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.Commands;
 

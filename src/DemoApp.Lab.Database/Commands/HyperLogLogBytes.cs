@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.Commands;
 

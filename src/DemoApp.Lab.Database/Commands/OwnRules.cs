@@ -1,3 +1,5 @@
+using DemoApp.Lab.Database.ActiveActive;
+
 namespace DemoApp.Lab.Database.Commands;
 
 /// <summary>What the node lacks.</summary>
@@ -12,4 +14,19 @@ internal static class OwnRules
         ("SORT_RO", new SortRule(isReadOnly: true)),
         ("BITOP", new BitOpRule()),
     ];
+}
+
+/// <summary>TOUCH: counts the keys that are there. Nothing is evicted, so there is no more to it.</summary>
+internal sealed class TouchRule : OwnRule
+{
+    public override bool OnlyReads => true;
+
+    protected override RespValue Execute(byte[][] command, Author author) => Number(command.Skip(1).Count(key => Seen(key, author) is not null));
+}
+
+internal sealed class RandomKeyRule : OwnRule
+{
+    public override bool OnlyReads => true;
+
+    protected override RespValue Execute(byte[][] command, Author author) => Bulk(author.Replica.RandomKey());
 }

@@ -40,3 +40,11 @@ internal static class RefusedForms
 
     private static bool Has(byte[][] command, string form) => command.Length > 1 && command[1].Is(form);
 }
+
+/// <summary>The errors for what an Active-Active database does not do: one wording, in one place.</summary>
+internal static class Refusals
+{
+    public static string Of(string what) => $"ERR {what} is not supported on an Active-Active database";
+
+    public static string Of(string what, string why) => $"{Of(what)}: {why}";
+}

@@ -1,5 +1,7 @@
 using System.Globalization;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Database.Commands;
 

@@ -1,6 +1,9 @@
 using System.Globalization;
 using System.Text;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Database.Commands;
 
@@ -122,4 +125,12 @@ internal sealed class TextPartRule(Action<WriteOutcome, Author> derive) : WriteR
 
     private static RespValue Number(long number) =>
         new((byte)':', Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture)), null);
+}
+
+/// <summary>A long text that was changed beside the state, see <see cref="TextPartRule"/>; the node did the same by itself.</summary>
+internal sealed class GrownText(byte[] text) : WriteRule
+{
+    public override bool ReadsReply => false;
+
+    public override void Derive(WriteOutcome outcome, Author author) => author.SetText(outcome.Key, text, ExpiryWrite.Keep);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
@@ -147,4 +148,14 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
         [LoggerMessage(Level = LogLevel.Error, Message = "A client's connection failed")]
         public static partial void Failed(ILogger logger, Exception e);
     }
+}
+
+/// <summary>What all connections of an endpoint share.</summary>
+/// <param name="Password">Null: clients need none.</param>
+internal sealed record ClientContext(SiteDatabase Site, string? Password, TimeProvider Time, ILogger Logger)
+{
+    /// <summary>Those that are answered now, by the addresses that CLIENT LIST shows.</summary>
+    public ConcurrentDictionary<string, Conversation> Clients { get; } = new(StringComparer.Ordinal);
+
+    public ApplicationTallies Applications { get; } = new(Time);
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 
 namespace DemoApp.Lab.Database.Files;
 
@@ -120,4 +121,13 @@ internal enum LogRecordKind
 internal readonly record struct LogPosition(int Epoch, long Index, uint Checksum) : IComparable<LogPosition>
 {
     public int CompareTo(LogPosition other) => Epoch != other.Epoch ? Epoch.CompareTo(other.Epoch) : Index.CompareTo(other.Index);
+}
+
+/// <summary>A record of a site's own effects on its way to a peer.</summary>
+/// <param name="Record">Its head.</param>
+/// <param name="Payload">The effects as bytes; empty when they are given as they are.</param>
+/// <param name="Effects">Those of one command with a large value, which nobody copies on the way; else null.</param>
+internal readonly record struct OwnRecord(LogRecord Record, ReadOnlyMemory<byte> Payload, Effect[]? Effects = null)
+{
+    public int Bytes => Record.Length;
 }

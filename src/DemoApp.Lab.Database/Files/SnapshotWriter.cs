@@ -1,5 +1,6 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using Microsoft.Win32.SafeHandles;
 
 namespace DemoApp.Lab.Database.Files;

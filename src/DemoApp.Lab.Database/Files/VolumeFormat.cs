@@ -1,4 +1,4 @@
-using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 
 namespace DemoApp.Lab.Database.Files;
 

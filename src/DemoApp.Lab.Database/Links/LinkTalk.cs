@@ -1,5 +1,6 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database.Links;
@@ -67,4 +68,19 @@ internal sealed partial class LinkTalk(SiteLink link, LiveSite source, LiveSite 
         [LoggerMessage(Level = LogLevel.Information, Message = "{Source} is sending its full state to {Target}: {Bytes} bytes")]
         public static partial void SendsState(ILogger logger, string source, string target, long bytes);
     }
+}
+
+/// <summary>What a peer must be sent first.</summary>
+internal enum LinkNeed
+{
+    Log,
+
+    /// <summary>
+    /// The peer lacks what an earlier replica of one of the two sites did. No log has that: this site's has only the present one's
+    /// effects, and the peer has lost its own.
+    /// </summary>
+    State,
+
+    /// <summary>The peer has effects of this replica that it does not know itself: it would give their numbers away again.</summary>
+    NewReplica,
 }

@@ -1,4 +1,5 @@
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Writing;
 using Microsoft.Extensions.Logging;

@@ -93,3 +93,6 @@ internal sealed partial class DiskState(string site, Action changed, ILogger log
         public static partial void CaughtUp(ILogger logger, string site, string pods);
     }
 }
+
+/// <summary>Nothing was done, because no disk has room for it. It has been logged.</summary>
+internal sealed class DiskFullException(Exception failure) : IOException(failure.Message, failure.HResult);

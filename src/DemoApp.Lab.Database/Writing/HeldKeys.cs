@@ -1,4 +1,5 @@
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 
 namespace DemoApp.Lab.Database.Writing;
 

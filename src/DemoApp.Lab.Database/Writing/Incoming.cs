@@ -1,5 +1,8 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Nodes;
 

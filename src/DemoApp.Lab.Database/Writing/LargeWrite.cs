@@ -1,4 +1,3 @@
-using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.Commands;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Nodes;

@@ -1,4 +1,5 @@
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Nodes;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using DemoApp.Lab.Database.Files;
 
 namespace DemoApp.Lab.Database.Writing;

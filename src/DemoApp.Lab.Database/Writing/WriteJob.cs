@@ -1,4 +1,5 @@
 using System.Threading.Tasks.Sources;
+using DemoApp.Lab.Database.Commands;
 using DemoApp.Lab.Database.Nodes;
 
 namespace DemoApp.Lab.Database.Writing;
@@ -71,3 +72,8 @@ internal sealed class WriteJob : IValueTaskSource
     void IValueTaskSource.OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
         done.OnCompleted(continuation, state, token, flags);
 }
+
+/// <summary>One command on its way through the writer. Reads are among them only within a transaction.</summary>
+/// <param name="Info">What the table says of it.</param>
+/// <param name="Args">The name first.</param>
+internal readonly record struct WriteCommand(CommandInfo Info, byte[][] Args);

@@ -1,4 +1,3 @@
-using DemoApp.Lab.Database.ActiveActive;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

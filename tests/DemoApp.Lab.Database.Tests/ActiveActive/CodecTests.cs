@@ -1,6 +1,8 @@
 using System.Buffers;
 using CsCheck;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

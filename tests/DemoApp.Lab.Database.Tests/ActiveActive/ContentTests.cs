@@ -1,4 +1,4 @@
-using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

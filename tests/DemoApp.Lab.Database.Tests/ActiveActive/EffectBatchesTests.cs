@@ -1,5 +1,6 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

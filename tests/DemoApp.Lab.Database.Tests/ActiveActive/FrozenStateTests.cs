@@ -1,5 +1,7 @@
 using System.Buffers;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

@@ -1,5 +1,7 @@
 using CsCheck;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
+using DemoApp.Lab.Database.ActiveActive.Views;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

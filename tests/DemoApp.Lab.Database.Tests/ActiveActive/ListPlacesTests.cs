@@ -1,5 +1,6 @@
 using CsCheck;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;
 

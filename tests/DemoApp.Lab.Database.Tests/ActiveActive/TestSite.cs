@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;
 

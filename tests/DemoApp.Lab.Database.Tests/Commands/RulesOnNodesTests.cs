@@ -1,4 +1,3 @@
-using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Tests.Database.ActiveActive;
 using Xunit;
 

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using DemoApp.Lab.Database.ActiveActive;
+using DemoApp.Lab.Database.ActiveActive.Codecs;
 using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.Hosting.Data;

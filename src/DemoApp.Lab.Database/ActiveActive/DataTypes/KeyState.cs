@@ -1,0 +1,250 @@
+namespace DemoApp.Lab.Database.ActiveActive.DataTypes;
+
+/// <summary>
+/// All that is kept of a key: parts of different types side by side, of which the one with the latest live content is seen, and its expiry.
+/// </summary>
+internal sealed class KeyState(byte[] key)
+{
+    private NotText? other;
+
+    public byte[] Key => key;
+
+    public Cell? Text { get; set; }
+
+    public Elements? Hash
+    {
+        get => other?.Hash;
+        set => Others(value).Hash = value;
+    }
+
+    public Elements? Set
+    {
+        get => other?.Set;
+        set => Others(value).Set = value;
+    }
+
+    public Elements? SortedSet
+    {
+        get => other?.SortedSet;
+        set => Others(value).SortedSet = value;
+    }
+
+    /// <summary>Elements by the names that <see cref="ListPlaces"/> gives them.</summary>
+    public Elements? List
+    {
+        get => other?.List;
+        set => Others(value).List = value;
+    }
+
+    public HyperLogLogState? HyperLogLog
+    {
+        get => other?.HyperLogLog;
+        set => Others(value).HyperLogLog = value;
+    }
+
+    public ExpiryEntry[] Expiry { get; set; } = [];
+
+    /// <summary>A removal that came before effects it covers.</summary>
+    public VersionVector? Removed
+    {
+        get => other?.Removed;
+        set => Others(value).Removed = value;
+    }
+
+    /// <summary>True while it waits to be looked at by <see cref="Stability"/>.</summary>
+    public bool IsSuspect { get; set; }
+
+    /// <summary>Set anew by each change; never twice the same in one replica.</summary>
+    public long Version { get; set; }
+
+    public bool IsEmpty =>
+        Text is null && Expiry.Length == 0 &&
+        (other is null or { Hash: null, Set: null, SortedSet: null, List: null, HyperLogLog: null, Removed: null });
+
+    /// <summary>The longest: PERSIST over all. <see cref="ExpiryChange.Never"/> when there is none.</summary>
+    public long ExpireAt
+    {
+        get
+        {
+            if (Expiry.Length == 0)
+            {
+                return ExpiryChange.Never;
+            }
+
+            var longest = 0L;
+            foreach (var entry in Expiry)
+            {
+                longest = Math.Max(longest, entry.At);
+            }
+
+            return longest;
+        }
+    }
+
+    /// <summary>Nothing else is here: what most keys are can be seen at one look.</summary>
+    public bool IsTextOnly => other is null;
+
+    public int LiveParts => int.PopCount(LiveMask);
+
+    /// <summary>A bit for each live part, at the position of its number.</summary>
+    public int LiveMask => Bit(Part.Text, Text?.IsLive == true) | (other is not { } parts ? 0 :
+        Bit(Part.Hash, parts.Hash?.Live > 0) | Bit(Part.Set, parts.Set?.Live > 0) | Bit(Part.SortedSet, parts.SortedSet?.Live > 0) |
+        Bit(Part.List, parts.List?.Live > 0) | Bit(Part.HyperLogLog, parts.HyperLogLog?.Registers is not null));
+
+    public bool IsExpired(long now) => ExpireAt <= now;
+
+    public bool IsLive(Part part) => (LiveMask & Bit(part, true)) != 0;
+
+    public Elements? ElementsOf(Part part) => part switch
+    {
+        Part.Hash => Hash,
+        Part.Set => Set,
+        Part.SortedSet => SortedSet,
+        Part.List => List,
+        _ => null,
+    };
+
+    public Cell? Find(Part part, ReadOnlySpan<byte> element) => part == Part.Text ? Text : ElementsOf(part)?.Find(element);
+
+    public Cell GetOrAdd(Part part, byte[] element) => part switch
+    {
+        Part.Text => Text ??= new Cell(),
+        Part.Hash => (Hash ??= new Elements()).GetOrAdd(element),
+        Part.Set => (Set ??= new Elements()).GetOrAdd(element),
+        Part.SortedSet => (SortedSet ??= new Elements()).GetOrAdd(element),
+        Part.List => (List ??= new Elements(isList: true)).GetOrAdd(element),
+        _ => throw new ArgumentOutOfRangeException(nameof(part), part, "This part has no cells."),
+    };
+
+    /// <summary>Puts a cell where there is none; the count of visible elements is the caller's.</summary>
+    public void Put(Part part, byte[] element, Cell cell)
+    {
+        switch (part)
+        {
+            case Part.Text:
+                Text ??= cell;
+                break;
+            case Part.Hash:
+                (Hash ??= new Elements()).Put(element, cell);
+                break;
+            case Part.Set:
+                (Set ??= new Elements()).Put(element, cell);
+                break;
+            case Part.SortedSet:
+                (SortedSet ??= new Elements()).Put(element, cell);
+                break;
+            case Part.List:
+                (List ??= new Elements(isList: true)).Put(element, cell);
+                break;
+        }
+    }
+
+    /// <summary>To be called after the values of a cell were changed.</summary>
+    /// <param name="part">Of the cell.</param>
+    /// <param name="cell">As it is now.</param>
+    /// <param name="before">Its bytes before.</param>
+    public void Reweigh(Part part, Cell cell, long before)
+    {
+        if (ElementsOf(part) is { } elements)
+        {
+            elements.Bytes += cell.Bytes - before;
+        }
+    }
+
+    /// <summary>Drops a cell with nothing in it, and a part with no cells.</summary>
+    public void Trim(Part part, byte[] element)
+    {
+        if (part == Part.Text)
+        {
+            Text = Text is { IsEmpty: true } ? null : Text;
+            return;
+        }
+
+        var elements = ElementsOf(part);
+        if (elements?.Find(element) is { IsEmpty: true })
+        {
+            elements.Remove(element);
+        }
+
+        TrimPart(part);
+    }
+
+    public void TrimPart(Part part)
+    {
+        switch (part)
+        {
+            case Part.Hash when Hash is { Count: 0 }:
+                Hash = null;
+                break;
+            case Part.Set when Set is { Count: 0 }:
+                Set = null;
+                break;
+            case Part.SortedSet when SortedSet is { Count: 0 }:
+                SortedSet = null;
+                break;
+            case Part.List when List is { Count: 0 }:
+                List = null;
+                break;
+            case Part.HyperLogLog when HyperLogLog is { IsEmpty: true }:
+                HyperLogLog = null;
+                break;
+        }
+    }
+
+    /// <summary>Looks at what a write to a text looks at; see <see cref="KeyTable.Prefetch"/>.</summary>
+    public long Touch() => (key.Length > 0 ? key[^1] : 0) + Expiry.Length + Version + (Text?.Touch() ?? 0);
+
+    public KeyState Clone() => new(key)
+    {
+        Text = Text?.Clone(),
+        other = other?.Clone(),
+        Expiry = Expiry,
+        Version = Version,
+    };
+
+    private static int Bit(Part part, bool isSet) => isSet ? 1 << (int)part : 0;
+
+    private NotText Others(object? value) => other ?? (value is null ? NotText.Nothing : other = new NotText());
+
+    /// <summary>What a key has that is no text. Most keys are texts: an object of its own keeps those small.</summary>
+    private sealed class NotText
+    {
+        /// <summary>Takes nulls only.</summary>
+        public static readonly NotText Nothing = new();
+
+        public Elements? Hash { get; set; }
+
+        public Elements? Set { get; set; }
+
+        public Elements? SortedSet { get; set; }
+
+        public Elements? List { get; set; }
+
+        public HyperLogLogState? HyperLogLog { get; set; }
+
+        public VersionVector? Removed { get; set; }
+
+        public NotText Clone() => new()
+        {
+            Hash = Hash?.Clone(),
+            Set = Set?.Clone(),
+            SortedSet = SortedSet?.Clone(),
+            List = List?.Clone(),
+            HyperLogLog = HyperLogLog?.Clone(),
+            Removed = Removed?.Clone(),
+        };
+    }
+}
+
+/// <summary>The parts of a key that live side by side. Written to files: never renumber.</summary>
+internal enum Part : byte
+{
+    None = 0,
+    Text = 1,
+    Hash = 2,
+    Set = 3,
+    SortedSet = 4,
+    HyperLogLog = 5,
+    Expiry = 6,
+    List = 7,
+}
