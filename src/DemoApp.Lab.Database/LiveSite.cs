@@ -29,7 +29,7 @@ internal sealed class LiveSite : IDisposable
     public CancellationToken Ended => token;
 
     /// <summary>Takes effects that a link brought; done when they are on disk, however long that is full.</summary>
-    public async Task ReceiveAsync(IReadOnlyList<OwnRecord> records, CancellationToken ct)
+    public async Task ReceiveAsync(IReadOnlyList<OutgoingRecord> records, CancellationToken ct)
     {
         for (var wait = ShortestWait; ; wait = wait * 2 < LongestWait ? wait * 2 : LongestWait)
         {
@@ -47,17 +47,17 @@ internal sealed class LiveSite : IDisposable
     }
 
     /// <summary>Small ones together, large ones each by itself.</summary>
-    private async Task TakeAsync(IReadOnlyList<OwnRecord> records)
+    private async Task TakeAsync(IReadOnlyList<OutgoingRecord> records)
     {
-        var small = records.Where(record => !LargeArrival.Is(record)).ToArray();
+        var small = records.Where(record => !LargeRemoteWrite.Matches(record)).ToArray();
         if (small.Length > 0)
         {
             await Writer.AskAsync(primary => small.Sum(record => primary.Apply(record, Writer.Records)));
         }
 
-        foreach (var large in records.Where(LargeArrival.Is))
+        foreach (var large in records.Where(LargeRemoteWrite.Matches))
         {
-            await LargeArrival.TakeAsync(large, Writer);
+            await LargeRemoteWrite.ApplyAsync(large, Writer);
         }
     }
 

@@ -22,7 +22,7 @@ public sealed class SiteDatabase : IAsyncDisposable
     private readonly DatabaseEndpoint endpoint;
     private readonly SiteSnapshots snapshots;
     private readonly SitePrimary primary;
-    private readonly SiteRenewal renewal;
+    private readonly PrimarySupervisor supervisor;
     private readonly SiteRecovery recovery;
     private readonly SiteUpkeep upkeep;
     private readonly VolumeInspector inspector;
@@ -41,9 +41,9 @@ public sealed class SiteDatabase : IAsyncDisposable
         memory = options.Memory;
         var promotion = new Promotion(options, volumes, () => Memory, () => DiskChanged?.Invoke(), time, loggers);
         primary = new SitePrimary(volumes, promotion, Peers, snapshots, endpoint, time, logger);
-        renewal = new SiteRenewal(options.Site, primary, volumes, endpoint, LockedAsync, logger);
+        supervisor = new PrimarySupervisor(options.Site, primary, volumes, endpoint, LockedAsync, logger);
         recovery = new SiteRecovery(options, primary, volumes, Peers, time, logger);
-        upkeep = new SiteUpkeep(options, primary, snapshots, renewal, time, logger);
+        upkeep = new SiteUpkeep(options, primary, snapshots, supervisor, time, logger);
     }
 
     public string Site => options.Site;
@@ -83,7 +83,7 @@ public sealed class SiteDatabase : IAsyncDisposable
             Volatile.Write(ref memory, value);
             if (Live is { } running)
             {
-                running.Writer.Primary.Limits.Memory = value;
+                running.Writer.Primary.Limits.MaxMemory = value;
             }
         }
     }
@@ -126,17 +126,17 @@ public sealed class SiteDatabase : IAsyncDisposable
     /// <param name="ct">Ends the wait for the lock.</param>
     public Task StopNodeAsync(string pod, bool snapshot, CancellationToken ct) => LockedAsync(() =>
     {
-        renewal.Serving = renewal.Serving == pod ? null : renewal.Serving;
+        supervisor.ServingPod = supervisor.ServingPod == pod ? null : supervisor.ServingPod;
         return primary.StopNodeAsync(pod, snapshot);
     }, ct);
 
     /// <summary>Puts the endpoint on a pod's node, which becomes the primary if it is not.</summary>
-    public Task ServeAsync(string pod, CancellationToken ct) => LockedAsync(() => renewal.ServeAsync(pod), ct);
+    public Task ServeAsync(string pod, CancellationToken ct) => LockedAsync(() => supervisor.ServeAsync(pod), ct);
 
     /// <summary>Silent and Closed need no primary; Serving needs one.</summary>
     public Task SetModeAsync(EndpointMode mode, CancellationToken ct) => LockedAsync(() =>
     {
-        renewal.Serving = mode is EndpointMode.Serving ? Live?.Pod : null;
+        supervisor.ServingPod = mode is EndpointMode.Serving ? Live?.Pod : null;
         endpoint.SetMode(mode, Live);
         return Task.CompletedTask;
     }, ct);
@@ -157,14 +157,15 @@ public sealed class SiteDatabase : IAsyncDisposable
     public async Task<DatabaseRecovery> RecoverAsync(string pod, bool fromDisk, IProgress<RecoveryProgress>? progress, CancellationToken ct)
     {
         var result = default(DatabaseRecovery);
-        await LockedAsync(async () => result = await recovery.RunAsync(pod, fromDisk, share => renewal.PromoteAsync(pod, share), progress, ct), ct);
+        await LockedAsync(
+            async () => result = await recovery.RunAsync(pod, fromDisk, share => supervisor.PromoteAsync(pod, share), progress, ct), ct);
         return result!;
     }
 
     /// <summary>All nodes end.</summary>
     public Task StopAsync(bool snapshot, CancellationToken ct) => LockedAsync(() =>
     {
-        renewal.Serving = null;
+        supervisor.ServingPod = null;
         return primary.StopAsync(snapshot);
     }, ct);
 
@@ -186,8 +187,8 @@ public sealed class SiteDatabase : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc cref="SiteRenewal.RenewAsync"/>
-    internal Task RenewAsync(LiveSite of, CancellationToken ct) => renewal.RenewAsync(of, ct);
+    /// <inheritdoc cref="PrimarySupervisor.RenewAsync"/>
+    internal Task RenewAsync(LiveSite of, CancellationToken ct) => supervisor.RenewAsync(of, ct);
 
     private async Task LockedAsync(Func<Task> work, CancellationToken ct)
     {

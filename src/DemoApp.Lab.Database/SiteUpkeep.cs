@@ -16,15 +16,20 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
     private readonly SiteDatabaseOptions options;
     private readonly SitePrimary primary;
     private readonly SnapshotSchedule snapshots;
-    private readonly SiteRenewal renewal;
+    private readonly PrimarySupervisor supervisor;
     private readonly TimeProvider time;
     private readonly ILogger logger;
     private readonly Task running;
 
     public SiteUpkeep(
-        SiteDatabaseOptions options, SitePrimary primary, SiteSnapshots snapshots, SiteRenewal renewal, TimeProvider time, ILogger logger)
+        SiteDatabaseOptions options,
+        SitePrimary primary,
+        SiteSnapshots snapshots,
+        PrimarySupervisor supervisor,
+        TimeProvider time,
+        ILogger logger)
     {
-        (this.options, this.primary, this.renewal, this.time, this.logger) = (options, primary, renewal, time, logger);
+        (this.options, this.primary, this.supervisor, this.time, this.logger) = (options, primary, supervisor, time, logger);
         this.snapshots = new SnapshotSchedule(options, snapshots, time, logger);
         running = RunAsync(stop.Token);
     }
@@ -44,7 +49,7 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
         {
             if (primary.Live is not { } site)
             {
-                await renewal.ReviveAsync(ct);
+                await supervisor.RetryStartAsync(ct);
                 continue;
             }
 
@@ -63,7 +68,7 @@ internal sealed partial class SiteUpkeep : IAsyncDisposable
                 lastBloatCheck = checksBloat ? time.GetTimestamp() : lastBloatCheck;
                 if (isBloated)
                 {
-                    await renewal.RebuildAsync(site, ct);
+                    await supervisor.RebuildAsync(site, ct);
                 }
                 else if (site.Writer.Disk.Refusal is null)
                 {

@@ -2,23 +2,24 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database;
 
-/// <summary>When a site takes a snapshot by itself. One that failed is tried again a while later, and is logged once.</summary>
+/// <summary>
+/// Decides when a site takes an automatic snapshot. It retries a failed snapshot after a delay, and logs the failure once.
+/// </summary>
 internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, SiteSnapshots snapshots, TimeProvider time, ILogger logger)
 {
-    private static readonly TimeSpan AfterFailure = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
 
-    private long last = time.GetTimestamp();
-    private long tail;
-    private long? failed;
+    private long lastTakenAt = time.GetTimestamp();
+    private long lastIndex;
+    private long? failedAt;
 
-    /// <param name="site">Whose state is to be kept.</param>
-    /// <param name="index">Of the last record in its log.</param>
-    /// <param name="bytes">Of the log since the last snapshot.</param>
-    /// <param name="ct">Ends the wait for another snapshot.</param>
+    /// <param name="index">The index of the last record in the log.</param>
+    /// <param name="bytes">The size of the log since the last snapshot.</param>
+    /// <param name="ct">Cancels the wait for a concurrent snapshot.</param>
     public async Task TakeIfDueAsync(LiveSite site, long index, long bytes, CancellationToken ct)
     {
-        var isDue = time.GetElapsedTime(last) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes;
-        if (!isDue || index == tail || (failed is { } before && time.GetElapsedTime(before) < AfterFailure))
+        var isDue = time.GetElapsedTime(lastTakenAt) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes;
+        if (!isDue || index == lastIndex || (failedAt is { } before && time.GetElapsedTime(before) < RetryDelay))
         {
             return;
         }
@@ -26,21 +27,21 @@ internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, Site
         try
         {
             await snapshots.TakeAsync(site, null, ct);
-            (last, tail) = (time.GetTimestamp(), index);
-            if (failed is not null)
+            (lastTakenAt, lastIndex) = (time.GetTimestamp(), index);
+            if (failedAt is not null)
             {
-                failed = null;
+                failedAt = null;
                 Log.Taken(logger, options.Site);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            if (failed is null)
+            if (failedAt is null)
             {
                 Log.Failed(logger, options.Site, e.Message);
             }
 
-            failed = time.GetTimestamp();
+            failedAt = time.GetTimestamp();
         }
     }
 

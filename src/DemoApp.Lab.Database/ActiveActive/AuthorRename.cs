@@ -12,7 +12,7 @@ internal static class AuthorRename
         {
             author.Copy(from, to);
             author.End(state);
-            author.Corrections.Follow(from, to);
+            author.Corrections.Rename(from, to);
         }
     }
 
@@ -36,7 +36,7 @@ internal static class AuthorRename
 
     private static CellWrite[] Contents(Author author, KeyState state, Part part) => part == Part.Text
         ? [new CellWrite([], CellValue.Text(state.Text!))]
-        : part == Part.List ? author.Named([.. AuthorLists.ValuesOf(state.List!)])
+        : part == Part.List ? author.CreateElements([.. AuthorLists.GetValues(state.List!)])
         : [.. state.ElementsOf(part)!.Cells.Where(cell => cell.Value.IsLive).Select(cell => Copy(part, cell.Key, cell.Value))];
 
     private static CellWrite Copy(Part part, byte[] element, Cell cell) => part switch

@@ -11,7 +11,7 @@ internal sealed class EffectApplication(KeyStore store)
     public void Apply(Effect effect, KeyEdit edit)
     {
         var state = edit.State;
-        var weight = Weight.Of(state);
+        var weight = MemoryUsage.Estimate(state);
         if (effect.Removal is { } removal)
         {
             Remove(state, removal, effect.Dot, edit);

@@ -58,7 +58,7 @@ internal sealed class KeyEdit
         var wasEmpty = false;
         if (after == Part.List)
         {
-            wasEmpty = !ListEnds.TryShow(state, CollectionsMarshal.AsSpan(touched), view) && ListView.Change(state, TouchedOfList(), view);
+            wasEmpty = !ListEnds.TryShow(state, CollectionsMarshal.AsSpan(touched), view) && ListView.Update(state, TouchedOfList(), view);
         }
         else
         {

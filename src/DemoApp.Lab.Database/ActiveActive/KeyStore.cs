@@ -24,7 +24,7 @@ internal sealed class KeyStore
     /// <inheritdoc cref="Replica.Written"/>
     public Action<byte[]>? Written { get; set; }
 
-    /// <summary>What all keys weigh; see <see cref="Weight"/>.</summary>
+    /// <summary>What all keys weigh; see <see cref="MemoryUsage"/>.</summary>
     public long Used { get; private set; }
 
     public KeyState? Find(ReadOnlySpan<byte> key) => Keys.Find(key);
@@ -56,7 +56,7 @@ internal sealed class KeyStore
     /// <param name="before">What it weighed before.</param>
     public void Settle(KeyState state, long before)
     {
-        Used += Weight.Of(state) - before;
+        Used += MemoryUsage.Estimate(state) - before;
         state.Version = ++version;
         if (!state.IsTextOnly)
         {

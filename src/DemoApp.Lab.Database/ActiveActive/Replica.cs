@@ -31,7 +31,7 @@ internal sealed class Replica
 
     public int KeyCount => store.Keys.Count;
 
-    /// <summary>About how many bytes the keys take; see <see cref="Weight"/>. For any thread.</summary>
+    /// <summary>About how many bytes the keys take; see <see cref="MemoryUsage"/>. For any thread.</summary>
     public long Used => store.Used;
 
     /// <summary>Told each key that is no text and was written to.</summary>

@@ -42,7 +42,7 @@ internal sealed class SnapshotMerge(KeyStore store, Snapshot theirs)
     private void Join(KeyState mine, KeyState? other, IView view, long now, KeyEdit edit)
     {
         edit.Begin(mine, now);
-        var weight = Weight.Of(mine);
+        var weight = MemoryUsage.Estimate(mine);
         var changed = JoinText(mine, other?.Text, edit);
         foreach (var part in WithElements)
         {

@@ -34,7 +34,7 @@ internal sealed class Stability(KeyStore store, Peers peers, Author author)
     private void Collect(KeyState state, Part part, byte[] element, Cell cell)
     {
         cell.IsSuspect = false;
-        var weight = Weight.Of(state);
+        var weight = MemoryUsage.Estimate(state);
         for (var i = cell.Runs.Length - 1; i >= 0; i--)
         {
             var run = cell.Runs[i];
@@ -52,7 +52,7 @@ internal sealed class Stability(KeyStore store, Peers peers, Author author)
     private void Collect(KeyState state, long now)
     {
         state.IsSuspect = false;
-        var weight = Weight.Of(state);
+        var weight = MemoryUsage.Estimate(state);
         if (state.Removed is { } removed &&
             removed.Entries.ToArray().All(entry => store.Context.Contiguous[entry.Replica] >= entry.Sequence))
         {

@@ -2,19 +2,19 @@ using DemoApp.Lab.Database.ActiveActive;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>BITOP: Garnet knows it, but its package leaves out the library that it needs for it.</summary>
-internal sealed class BitOpRule : OwnRule
+/// <summary>Implements BITOP. Garnet's own version needs a library that its package does not include.</summary>
+internal sealed class BitOpRule : EmulatedRule
 {
     public override bool Grows => true;
 
-    public override long Adds(byte[][] command, Replica replica) => StoreWeight.OfLargest(command, replica);
+    public override long Adds(byte[][] command, Replica replica) => StoreSizeEstimate.LargestSource(command, replica);
 
     protected override RespValue Execute(byte[][] command, Author author)
     {
         var (operation, target) = (command[1], command[2]);
         if (!operation.IsAny("AND", "OR", "XOR", "NOT"))
         {
-            return Error(Syntax);
+            return Error(SyntaxError);
         }
 
         if (operation.Is("NOT") && command.Length != 4)
@@ -25,17 +25,19 @@ internal sealed class BitOpRule : OwnRule
         byte[][] texts;
         try
         {
-            texts = [.. command.Skip(3).Select(key => Text(key, author) ?? [])];
+            texts = [.. command.Skip(3).Select(key => GetString(key, author) ?? [])];
         }
         catch (WrongTypeException)
         {
-            return Error(WrongType);
+            return Error(WrongTypeError);
         }
 
         var result = new byte[texts.Max(text => text.Length)];
         for (var i = 0; i < result.Length; i++)
         {
-            result[i] = operation.Is("NOT") ? (byte)~texts[0][i] : texts.Select(text => i < text.Length ? text[i] : (byte)0).Aggregate((a, b) =>
+            result[i] = operation.Is("NOT")
+                ? (byte)~texts[0][i]
+                : texts.Select(text => i < text.Length ? text[i] : (byte)0).Aggregate((a, b) =>
                 (byte)(operation.Is("AND") ? a & b : operation.Is("OR") ? a | b : a ^ b));
         }
 

@@ -3,12 +3,12 @@ using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>COPY, with its expiry.</summary>
-internal sealed class CopyRule : OwnRule
+/// <summary>Implements COPY, which copies the expiry too.</summary>
+internal sealed class CopyRule : EmulatedRule
 {
     public override bool Grows => true;
 
-    public override long Adds(byte[][] command, Replica replica) => Weight.Of(replica, command[1]);
+    public override long Adds(byte[][] command, Replica replica) => MemoryUsage.Estimate(replica, command[1]);
 
     protected override RespValue Execute(byte[][] command, Author author)
     {
@@ -28,7 +28,7 @@ internal sealed class CopyRule : OwnRule
             }
             else
             {
-                return Error(Syntax);
+                return Error(SyntaxError);
             }
         }
 

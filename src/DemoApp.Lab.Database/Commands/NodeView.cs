@@ -17,7 +17,7 @@ internal sealed class NodeView(IBufferWriter<byte> to) : IView
     public int Commands { get; private set; }
 
     /// <summary>A large text that need not be written again, if it is to be shown.</summary>
-    public ValueBlock? Ready { get; set; }
+    public PreparedSetCommand? Ready { get; set; }
 
     /// <summary>Runs a command after those that were written.</summary>
     public Action<Span<byte>>? RunsReady { get; init; }
@@ -28,9 +28,9 @@ internal sealed class NodeView(IBufferWriter<byte> to) : IView
 
     public void SetString(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, bool expires = true)
     {
-        if (Ready is { } ready && ready.IsOf(value))
+        if (Ready is { } ready && ready.HasValue(value))
         {
-            RunsReady!(ready.Set(key, keepsExpiry: expires));
+            RunsReady!(ready.Complete(key, keepsExpiry: expires));
         }
         else if (expires)
         {

@@ -12,9 +12,9 @@ internal static class SetRules
         ("SREM", new AskingRule((done, author) => author.Take(Part.Set, done.Key, done.From(2))) { IgnoresReply = true }),
         ("SPOP", new AskingRule((done, author) => author.Take(Part.Set, done.Key, Replied(done.Reply)))),
         ("SMOVE", new AskingRule(Move)),
-        ("SINTERSTORE", Store(StoreWeight.OfLargest)),
-        ("SUNIONSTORE", Store(StoreWeight.OfAll)),
-        ("SDIFFSTORE", Store(StoreWeight.OfLargest)),
+        ("SINTERSTORE", Store(StoreSizeEstimate.LargestSource)),
+        ("SUNIONSTORE", Store(StoreSizeEstimate.SumOfSources)),
+        ("SDIFFSTORE", Store(StoreSizeEstimate.LargestSource)),
     ];
 
     private static void Move(WriteOutcome done, Author author)

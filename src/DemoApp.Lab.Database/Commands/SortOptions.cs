@@ -2,15 +2,15 @@ using System.Buffers.Text;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>The words of SORT behind its key.</summary>
-/// <param name="By">A pattern whose * stands for the element; null: the element itself.</param>
-/// <param name="Get">Patterns of what is returned; none: the element.</param>
-/// <param name="Offset">How many are left out at the front.</param>
-/// <param name="Count">How many are returned at most; negative: all.</param>
-internal sealed record SortOptions(byte[]? By, IReadOnlyList<byte[]> Get, long Offset, long Count, bool IsDescending, bool IsAlpha, byte[]? Store)
+/// <summary>The arguments of SORT after the key.</summary>
+/// <param name="By">A pattern in which * stands for the element; null sorts by the element itself.</param>
+/// <param name="Get">The patterns of the values to return; without any, the elements are returned.</param>
+/// <param name="Count">The maximum number of results; negative means all.</param>
+internal sealed record SortOptions(
+    byte[]? By, IReadOnlyList<byte[]> Get, long Offset, long Count, bool IsDescending, bool IsAlpha, byte[]? Store)
 {
-    /// <summary>Null: they are no words of SORT.</summary>
-    public static SortOptions? Read(byte[][] command)
+    /// <summary>Returns null on a syntax error.</summary>
+    public static SortOptions? Parse(byte[][] command)
     {
         var (options, get) = (new SortOptions(null, [], 0, -1, false, false, null), new List<byte[]>());
         for (var i = 2; i < command.Length; i++)
@@ -24,7 +24,8 @@ internal sealed record SortOptions(byte[]? By, IReadOnlyList<byte[]> Get, long O
             {
                 options = options with { IsAlpha = true };
             }
-            else if (command[i].Is("LIMIT") && left >= 2 && TryRead(command[i + 1], out var offset) && TryRead(command[i + 2], out var count))
+            else if (command[i].Is("LIMIT") && left >= 2
+                && TryParse(command[i + 1], out var offset) && TryParse(command[i + 2], out var count))
             {
                 options = options with { Offset = Math.Max(0, offset), Count = count };
                 i += 2;
@@ -50,5 +51,6 @@ internal sealed record SortOptions(byte[]? By, IReadOnlyList<byte[]> Get, long O
         return options with { Get = get };
     }
 
-    private static bool TryRead(byte[] word, out long number) => Utf8Parser.TryParse(word, out number, out var used) && used == word.Length;
+    private static bool TryParse(byte[] argument, out long number) =>
+        Utf8Parser.TryParse(argument, out number, out var used) && used == argument.Length;
 }

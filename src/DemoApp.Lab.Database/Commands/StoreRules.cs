@@ -9,7 +9,7 @@ internal static class StoreRules
     public static IEnumerable<(string Name, WriteRule Rule)> All =>
     [
         ("ZRANGESTORE", Store(command => command[1])),
-        ("ZUNIONSTORE", Store(command => command[1], StoreWeight.OfAll)),
+        ("ZUNIONSTORE", Store(command => command[1], StoreSizeEstimate.SumOfSources)),
         ("ZINTERSTORE", Store(command => command[1])),
         ("ZDIFFSTORE", Store(command => command[1])),
         ("GEOSEARCHSTORE", Store(command => command[1])),
@@ -35,7 +35,7 @@ internal static class StoreRules
         author.Replace(Part.SortedSet, key, writes, ExpiryWrite.Clear);
     })
     {
-        Added = (command, replica) => target(command) is null ? 0 : (added ?? StoreWeight.OfLargest)(command, replica),
+        Added = (command, replica) => target(command) is null ? 0 : (added ?? StoreSizeEstimate.LargestSource)(command, replica),
 
         // A search of places that finds none must not be stored by Garnet 2.2.8: it leaves a record behind that breaks every later KEYS.
         Searches = GeoSearch,
@@ -71,12 +71,14 @@ internal static class StoreRules
         Array.FindLastIndex(command[..^1], word => word.IsAny("STORE", "STOREDIST")) is var at and > 3 ? at : null;
 }
 
-/// <summary>How much a command may add that stores what it makes of other keys. Words that are no keys weigh nothing.</summary>
-internal static class StoreWeight
+/// <summary>Estimates an upper bound for the result that a command stores. Arguments that name no key count as 0.</summary>
+internal static class StoreSizeEstimate
 {
-    /// <summary>For a union.</summary>
-    public static long OfAll(byte[][] command, Replica replica) => command.Skip(2).Sum(word => Weight.Of(replica, word));
+    /// <summary>Bounds a union.</summary>
+    public static long SumOfSources(byte[][] command, Replica replica) =>
+        command.Skip(2).Sum(argument => MemoryUsage.Estimate(replica, argument));
 
-    /// <summary>For what cannot become more than there is in one of the keys.</summary>
-    public static long OfLargest(byte[][] command, Replica replica) => command.Skip(1).Max(word => Weight.Of(replica, word));
+    /// <summary>Bounds a result that cannot outgrow its largest source, such as an intersection.</summary>
+    public static long LargestSource(byte[][] command, Replica replica) =>
+        command.Skip(1).Max(argument => MemoryUsage.Estimate(replica, argument));
 }

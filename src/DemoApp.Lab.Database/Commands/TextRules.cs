@@ -41,13 +41,13 @@ internal static class TextRules
             }
         })),
         ("GETEX", new AskingRule(GetEx) { AsksAfter = command => command.Length > 2 ? ExpiryRules.Question(command[1]) : null }),
-        ("APPEND", new TextPartRule(DeriveWhole)),
-        ("SETRANGE", new TextPartRule(DeriveWhole)),
-        ("SETBIT", new TextPartRule(DeriveWhole)),
+        ("APPEND", new PartialStringWriteRule(DeriveWhole)),
+        ("SETRANGE", new PartialStringWriteRule(DeriveWhole)),
+        ("SETBIT", new PartialStringWriteRule(DeriveWhole)),
         ("BITFIELD", new AskingRule(DeriveBitField)
         {
             AsksAfter = command => command.Length > 1 ? Args.Ask("GET", command[1]) : null,
-            Added = (command, replica) => BitFieldWords.LengthOf(command) - (replica.Find(command[1])?.Text?.Bytes ?? 0),
+            Added = (command, replica) => BitFieldArguments.GetRequiredLength(command) - (replica.Find(command[1])?.Text?.Bytes ?? 0),
         }),
     ];
 
@@ -71,8 +71,8 @@ internal static class TextRules
     })
     {
         HasOneKey = true,
-        IsOnState = SetUntil.Is,
-        OnState = SetUntil.Answer,
+        IsOnState = SetWithAbsoluteExpiry.Matches,
+        OnState = SetWithAbsoluteExpiry.Execute,
         AsksAfter = command => HasTime(command) ? ExpiryRules.Question(command[1]) : null,
         Forbids = command => command.Length > 3 && command.IndexOf("WITHETAG", 3) > 0 ? Refusals.Of("SET with WITHETAG") : null,
     };

@@ -65,10 +65,10 @@ internal abstract class WriteRule
     public abstract void Derive(WriteOutcome outcome, Author author);
 }
 
-/// <summary>A command with a large value, in a form that does not need the state while it runs.</summary>
-/// <param name="Rule">Derives its effects afterwards.</param>
-/// <param name="Value">Makes the value, which may take a while: the same array that the effect will have.</param>
-internal sealed record LargeCommand(WriteRule Rule, Func<byte[]> Value);
+/// <summary>Describes a command with a large value that can run without access to the replica.</summary>
+/// <param name="Rule">Derives the effects afterwards.</param>
+/// <param name="CreateValue">Builds the value, which may be slow. It returns the array that the effect will hold.</param>
+internal sealed record LargeCommand(WriteRule Rule, Func<byte[]> CreateValue);
 
 /// <summary>A command that was executed, and what the node said, all in RESP2.</summary>
 /// <param name="Command">The arguments, the name first.</param>

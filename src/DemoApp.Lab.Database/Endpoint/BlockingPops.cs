@@ -12,17 +12,17 @@ namespace DemoApp.Lab.Database.Endpoint;
 internal sealed class BlockingPops(Conversation client)
 {
     /// <summary>The table refuses them, because they must not reach the writer as they are; in a transaction they stay refused.</summary>
-    public static bool Takes(CommandInfo command) => BlockingPop.LeastWords(command.Name) > 0;
+    public static bool Takes(CommandInfo command) => BlockingPop.GetMinArguments(command.Name) > 0;
 
     public async ValueTask AnswerAsync(CommandInfo command, byte[][] args)
     {
-        if (args.Length < BlockingPop.LeastWords(command.Name))
+        if (args.Length < BlockingPop.GetMinArguments(command.Name))
         {
             client.Error($"ERR wrong number of arguments for '{command.Name.ToLowerInvariant()}' command");
             return;
         }
 
-        var pop = BlockingPop.Of(command.Name, args);
+        var pop = BlockingPop.Parse(command.Name, args);
         if (!double.TryParse(Encoding.ASCII.GetString(pop.Timeout), NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds))
         {
             client.Error("ERR timeout is not a float or out of range");
@@ -65,7 +65,7 @@ internal sealed class BlockingPops(Conversation client)
     /// <summary>One try over all keys; true when it was answered.</summary>
     private async ValueTask<bool> PopAsync(BlockingPop pop)
     {
-        foreach (var (command, key) in pop.Tries)
+        foreach (var (command, key) in pop.Attempts)
         {
             // In RESP2 the member and the score of a sorted set are in one flat array.
             client.Job.Protocol = key is null ? client.Protocol : 2;

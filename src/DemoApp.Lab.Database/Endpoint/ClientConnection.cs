@@ -75,12 +75,12 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
                     context, who, serving, output, session, until => received.ListenAsync(client, until, stop.Token), stop.Token);
                 context.Clients[address] = conversation;
                 var pipeline = new Pipeline(conversation, received, new SingleCommands(conversation, Dispose));
-                var report = new ClientReport(conversation, from?.Address ?? IPAddress.None);
+                var report = new ClientStatisticsReporter(conversation, from?.Address ?? IPAddress.None);
                 while (!conversation.Quits && await received.ReceiveAsync(client, stop.Token))
                 {
                     await pipeline.AnswerAsync();
                     await output.FlushAsync();
-                    report.Tell();
+                    report.Report();
                 }
             }
         }
@@ -108,14 +108,14 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
     /// </summary>
     private async Task KeepSilentAsync()
     {
-        var requests = new SilentRequests(who, context.Time);
+        var requests = new UnansweredRequests(who, context.Time);
         var from = IPAddress.None;
         try
         {
             from = (client.RemoteEndPoint as IPEndPoint)?.Address ?? from;
             while (await client.ReceiveAsync(requests.Buffer, SocketFlags.None) is > 0 and var read)
             {
-                requests.Take(read);
+                requests.Advance(read);
             }
         }
         catch (Exception e) when (e is SocketException or ObjectDisposedException)
@@ -125,7 +125,7 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
 
         if (requests.Wait is { } wait)
         {
-            context.Applications.Waited(who.Application, from, wait, held: ended);
+            context.Applications.RecordWait(who.Application, from, wait, held: ended);
         }
     }
 
@@ -157,5 +157,5 @@ internal sealed record ClientContext(SiteDatabase Site, string? Password, TimePr
     /// <summary>Those that are answered now, by the addresses that CLIENT LIST shows.</summary>
     public ConcurrentDictionary<string, Conversation> Clients { get; } = new(StringComparer.Ordinal);
 
-    public ApplicationTallies Applications { get; } = new(Time);
+    public ApplicationStatistics Applications { get; } = new(Time);
 }

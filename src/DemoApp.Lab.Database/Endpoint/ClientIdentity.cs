@@ -3,39 +3,40 @@ using DemoApp.Lab.Database.Commands;
 
 namespace DemoApp.Lab.Database.Endpoint;
 
-/// <summary>Who a client says it is: by CLIENT SETNAME, HELLO … SETNAME and CLIENT SETINFO.</summary>
+/// <summary>Tracks the name that a client gives with CLIENT SETNAME, HELLO … SETNAME or CLIENT SETINFO.</summary>
 internal sealed class ClientIdentity
 {
-    private const int Longest = 80;
+    private const int MaxNameLength = 80;
     private string name = "";
     private string library = "";
 
-    /// <summary>Its name, else its library's; empty: it has said neither.</summary>
+    /// <summary>The client's name, or else its library's name; empty if it gave neither.</summary>
     public string Application => name.Length > 0 ? name : library;
 
-    /// <summary>A client sends such commands before its first request.</summary>
-    public static bool Introduces(byte[] command) => command.IsAny("HELLO", "AUTH", "CLIENT", "PING", "SELECT");
+    /// <summary>Returns true for commands that clients send before their first request.</summary>
+    public static bool IsHandshake(byte[] command) => command.IsAny("HELLO", "AUTH", "CLIENT", "PING", "SELECT");
 
-    public static bool IsOfAHealthCheck(byte[] command) => command.IsAny("PING", "AUTH");
+    public static bool IsHealthCheck(byte[] command) => command.IsAny("PING", "AUTH");
 
-    /// <summary>Takes what a command says of its sender, which for most is nothing.</summary>
-    public void Learn(byte[][] args)
+    /// <summary>Updates the name if the command sets one.</summary>
+    public void Observe(byte[][] args)
     {
-        if (args is [var client, var form, var own] && client.Is("CLIENT") && form.Is("SETNAME"))
+        if (args is [var client, var subcommand, var clientName] && client.Is("CLIENT") && subcommand.Is("SETNAME"))
         {
-            name = Text(own) ?? name;
+            name = ParseName(clientName) ?? name;
         }
         else if (args is [var info, var set, var field, var value] && info.Is("CLIENT") && set.Is("SETINFO") && field.Is("LIB-NAME"))
         {
-            library = Text(value) ?? library;
+            library = ParseName(value) ?? library;
         }
-        else if (args.Length > 3 && args[0].Is("HELLO") && Array.FindIndex(args, 2, word => word.Is("SETNAME")) is > 0 and var at && at + 1 < args.Length)
+        else if (args.Length > 3 && args[0].Is("HELLO")
+            && Array.FindIndex(args, 2, word => word.Is("SETNAME")) is > 0 and var at && at + 1 < args.Length)
         {
-            name = Text(args[at + 1]) ?? name;
+            name = ParseName(args[at + 1]) ?? name;
         }
     }
 
-    /// <summary>Null: Redis refuses such a name.</summary>
-    private static string? Text(byte[] value) => value.AsSpan().ContainsAnyExceptInRange((byte)'!', (byte)'~')
-        ? null : Encoding.ASCII.GetString(value, 0, Math.Min(Longest, value.Length));
+    /// <summary>Returns null for a name that Redis rejects.</summary>
+    private static string? ParseName(byte[] value) => value.AsSpan().ContainsAnyExceptInRange((byte)'!', (byte)'~')
+        ? null : Encoding.ASCII.GetString(value, 0, Math.Min(MaxNameLength, value.Length));
 }

@@ -88,7 +88,7 @@ internal sealed class Conversation(
         {
             await Job.WaitAsync();
             Replies.Append(Job.Replies.Span);
-            Complaints += DatabaseComplaint.Count(Job.Replies.Span);
+            Complaints += ServerStateErrors.Count(Job.Replies.Span);
         }
         finally
         {
@@ -100,7 +100,7 @@ internal sealed class Conversation(
     {
         var reply = Encoding.UTF8.GetBytes($"-{line}\r\n");
         Replies.Append(reply);
-        Complaints += DatabaseComplaint.Count(reply);
+        Complaints += ServerStateErrors.Count(reply);
     }
 
     public void AppendBulk(ReadOnlySpan<byte> bytes)

@@ -44,11 +44,11 @@ internal sealed class DatabaseEndpoint : IAsyncDisposable
 
             if (Mode is EndpointMode.Serving && mode is not EndpointMode.Serving)
             {
-                context.Applications.Interrupt();
+                context.Applications.OnOutageStarted();
             }
             else if (Mode is not EndpointMode.Serving && mode is EndpointMode.Serving)
             {
-                context.Applications.Resume();
+                context.Applications.OnOutageEnded();
             }
 
             live = mode == EndpointMode.Serving ? behind ?? throw new InvalidOperationException("No node runs behind the endpoint.") : null;
@@ -107,7 +107,7 @@ internal sealed class DatabaseEndpoint : IAsyncDisposable
                 return;
             }
 
-            if (!ClientSeats.TryTake())
+            if (!ConnectionLimiter.TryAcquire())
             {
                 TurnAway(client);
                 return;
@@ -138,7 +138,7 @@ internal sealed class DatabaseEndpoint : IAsyncDisposable
         }
         finally
         {
-            ClientSeats.Leave();
+            ConnectionLimiter.Release();
             lock (gate)
             {
                 connections.Remove(connection);

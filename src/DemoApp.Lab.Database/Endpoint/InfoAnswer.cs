@@ -11,7 +11,7 @@ internal sealed class InfoAnswer(Conversation client)
         var sections = args[1..].Select(arg => Encoding.ASCII.GetString(arg).ToLowerInvariant()).ToArray();
         if (sections is ["applications"])
         {
-            client.AppendVerbatim(client.Context.Applications.Section());
+            client.AppendVerbatim(client.Context.Applications.FormatInfoSection());
             return;
         }
 

@@ -18,7 +18,7 @@ internal sealed class SingleCommands(Conversation client, Action dropped)
         command = CommandTable.Find(args);
         if (command.Name is "HELLO" or "CLIENT")
         {
-            client.Who.Learn(args);
+            client.Who.Observe(args);
         }
         else if (command.Name is "PING" or "AUTH")
         {
@@ -63,9 +63,9 @@ internal sealed class SingleCommands(Conversation client, Action dropped)
             // Nothing is evicted anyway.
             client.Replies.Append(Conversation.Ok);
         }
-        else if (command.Name is "CLIENT" && ClientListAnswer.IsAsked(args))
+        else if (command.Name is "CLIENT" && ClientListResponse.Matches(args))
         {
-            ClientListAnswer.Answer(client);
+            ClientListResponse.Write(client);
         }
         else if (command.Name is "INFO")
         {
@@ -76,7 +76,7 @@ internal sealed class SingleCommands(Conversation client, Action dropped)
             if (command.Kind is CommandKind.PubSub && !command.Name.Contains("PUB", StringComparison.Ordinal))
             {
                 client.Output.Share(dropped);
-                client.Subscriptions.Follow(command.Name, args);
+                client.Subscriptions.Update(command.Name, args);
             }
 
             var at = client.RunRewritten();
@@ -103,7 +103,7 @@ internal sealed class SingleCommands(Conversation client, Action dropped)
     {
         if (command.Name is "SCRIPT" && args is [_, var form] && form.Is("KILL"))
         {
-            if (client.Live.Writer.Primary.Scripts.Stop.Kill() is { } error)
+            if (client.Live.Writer.Primary.Scripts.Cancellation.Kill() is { } error)
             {
                 client.Error(error);
             }

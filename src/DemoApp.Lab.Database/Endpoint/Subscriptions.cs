@@ -2,7 +2,7 @@ using DemoApp.Lab.Database.ActiveActive;
 
 namespace DemoApp.Lab.Database.Endpoint;
 
-/// <summary>What a client listens to at the moment.</summary>
+/// <summary>Tracks the channels and patterns to which a client is subscribed.</summary>
 internal sealed class Subscriptions
 {
     private readonly HashSet<byte[]> channels = new(ByteKeys.Instance);
@@ -10,9 +10,9 @@ internal sealed class Subscriptions
 
     public bool Any => channels.Count + patterns.Count > 0;
 
-    /// <param name="name">Of the command, in capitals.</param>
-    /// <param name="args">It and its words.</param>
-    public void Follow(string name, byte[][] args)
+    /// <param name="name">The command name in upper case.</param>
+    /// <param name="args">The whole command, its name first.</param>
+    public void Update(string name, byte[][] args)
     {
         var all = name[0] == 'P' ? patterns : channels;
         if (name is "SUBSCRIBE" or "PSUBSCRIBE")

@@ -2,70 +2,70 @@ using Microsoft.Win32.SafeHandles;
 
 namespace DemoApp.Lab.Database.Files;
 
-/// <summary>The log of a volume that is written to.</summary>
-/// <param name="directory">Of the volume.</param>
-/// <param name="index">Names the file.</param>
-/// <param name="length">How much of it counts.</param>
+/// <summary>Appends to a volume's current log file.</summary>
+/// <param name="directory">The volume's directory.</param>
+/// <param name="index">The index in the file's name.</param>
+/// <param name="length">The number of valid bytes in the file.</param>
 internal sealed class LogFile(string directory, long index, long length) : IDisposable
 {
     private SafeFileHandle? file;
     private long index = index;
     private long length = length;
-    private long earlier;
+    private long earlierBytes;
 
-    /// <summary>Bytes of this log and of those before it since the last <see cref="Begin"/>.</summary>
-    public long Bytes => earlier + length;
+    /// <summary>The bytes logged since the last <see cref="Begin"/>, across files.</summary>
+    public long Bytes => earlierBytes + length;
 
-    /// <summary>Adds all or nothing.</summary>
-    /// <exception cref="IOException">The disk does not take it.</exception>
-    public void Append(ReadOnlySpan<byte> records, IReadOnlyList<ReadOnlyMemory<byte>>? pieces)
+    /// <summary>Appends all records or none.</summary>
+    /// <exception cref="IOException">The write failed.</exception>
+    public void Append(ReadOnlySpan<byte> records, IReadOnlyList<ReadOnlyMemory<byte>>? segments)
     {
         file ??= Open(VolumeFiles.Log(directory, index), FileMode.OpenOrCreate);
         try
         {
-            if (pieces is null)
+            if (segments is null)
             {
                 RandomAccess.Write(file, records, length);
                 length += records.Length;
             }
             else
             {
-                RandomAccess.Write(file, pieces, length);
-                length += pieces.Sum(piece => (long)piece.Length);
+                RandomAccess.Write(file, segments, length);
+                length += segments.Sum(piece => (long)piece.Length);
             }
         }
         catch (IOException)
         {
-            TakeBack();
+            RollBack();
             throw;
         }
     }
 
-    /// <summary>What follows goes to a file of its own.</summary>
-    /// <param name="from">The index of the last record before it.</param>
+    /// <summary>Starts a new file.</summary>
+    /// <param name="from">The index of the last record before the new file.</param>
     public void Begin(long from)
     {
         Dispose();
-        (index, length, earlier) = (from, 0, 0);
+        (index, length, earlierBytes) = (from, 0, 0);
         file = Create(VolumeFiles.Log(directory, index));
     }
 
-    /// <summary>Goes on in a file that has the value of the next record already.</summary>
-    /// <param name="ahead">The file.</param>
-    /// <param name="pieces">The record: what comes before the value, the value, what comes after it.</param>
-    /// <param name="from">The index of the last record before it.</param>
-    /// <exception cref="IOException">The disk does not take it; the log is as it was.</exception>
-    public void GoOnIn(ValueFile ahead, IReadOnlyList<ReadOnlyMemory<byte>> pieces, long from)
+    /// <summary>Completes a record around its staged value, and makes the staged file the current log file.</summary>
+    /// <param name="staged">The file that already holds the value.</param>
+    /// <param name="segments">The record's header, value and trailer.</param>
+    /// <param name="from">The index of the preceding record.</param>
+    /// <exception cref="IOException">The write failed; the log is unchanged.</exception>
+    public void ContinueIn(StagedFile staged, IReadOnlyList<ReadOnlyMemory<byte>> segments, long from)
     {
         var to = VolumeFiles.Log(directory, from);
-        var whole = pieces.Sum(piece => (long)piece.Length);
-        RandomAccess.Write(ahead.Handle, pieces[0].Span, 0);
-        RandomAccess.Write(ahead.Handle, pieces[2].Span, whole - pieces[2].Length);
-        RandomAccess.SetLength(ahead.Handle, whole);
-        File.Move(ahead.Path, to, overwrite: true);
+        var recordLength = segments.Sum(piece => (long)piece.Length);
+        RandomAccess.Write(staged.Handle, segments[0].Span, 0);
+        RandomAccess.Write(staged.Handle, segments[2].Span, recordLength - segments[2].Length);
+        RandomAccess.SetLength(staged.Handle, recordLength);
+        File.Move(staged.Path, to, overwrite: true);
         Dispose();
-        (file, earlier) = (ahead.Handle, earlier + length);
-        (index, length) = (from, whole);
+        (file, earlierBytes) = (staged.Handle, earlierBytes + length);
+        (index, length) = (from, recordLength);
     }
 
     public void Dispose()
@@ -75,8 +75,8 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
     }
 
     /// <summary>
-    /// Opens an empty file. <see cref="FileMode.Create"/> would truncate even a new one, and ext4 writes a truncated file out when it is
-    /// closed (auto_da_alloc): every write of the database would wait for that.
+    /// Opens an empty file. <see cref="FileMode.Create"/> would truncate even a new file, and ext4 flushes a truncated file when it is
+    /// closed (auto_da_alloc), which would stall every write of the database.
     /// </summary>
     public static SafeFileHandle Create(string path) =>
         Open(path, new FileInfo(path) is { Exists: true, Length: > 0 } ? FileMode.Create : FileMode.OpenOrCreate);
@@ -84,8 +84,8 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
     private static SafeFileHandle Open(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
 
-    /// <summary>No half-written record stays. A disk that refuses this too has it overwritten by the next one.</summary>
-    private void TakeBack()
+    /// <summary>Truncates a partly written record. If that fails too, the next record overwrites it.</summary>
+    private void RollBack()
     {
         try
         {
@@ -93,7 +93,7 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
         }
         catch (IOException)
         {
-            // A record that is not whole at the end of a log counts for nothing.
+            // Readers ignore a torn record at the end of a log.
         }
     }
 }

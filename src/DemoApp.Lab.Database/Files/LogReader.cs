@@ -16,7 +16,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
     /// <summary>Some records behind the sequence, in order; none when the end is reached for now.</summary>
     /// <param name="sequence">The last that is known.</param>
     /// <param name="written">The last that counts: what comes after it may still be taken back.</param>
-    public IReadOnlyList<OwnRecord> Next(long sequence, long written)
+    public IReadOnlyList<OutgoingRecord> Next(long sequence, long written)
     {
         last = written;
         if (volume() is var now && now != directory)
@@ -25,7 +25,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
             (file, fileIndex, directory) = (null, -1, now);
         }
 
-        var found = new List<OwnRecord>();
+        var found = new List<OutgoingRecord>();
         while (found.Count == 0)
         {
             if (file is null && !OpenNext())
@@ -54,7 +54,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
 
     public void Dispose() => file?.Dispose();
 
-    private int ReadChunk(long sequence, List<OwnRecord> found)
+    private int ReadChunk(long sequence, List<OutgoingRecord> found)
     {
         var data = chunk.AsSpan(0, RandomAccess.Read(file!, chunk, offset));
         var used = 0;
@@ -73,7 +73,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
 
             if (record.Kind is LogRecordKind.Own && record.Last > sequence)
             {
-                found.Add(new OwnRecord(record, data.Slice(used + LogRecord.HeadLength, record.Length).ToArray()));
+                found.Add(new OutgoingRecord(record, data.Slice(used + LogRecord.HeadLength, record.Length).ToArray()));
             }
 
             used += LogRecord.HeadLength + record.Length;
@@ -89,7 +89,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
     }
 
     /// <summary>A record that does not fit into the chunk.</summary>
-    private int ReadLarge(long sequence, List<OwnRecord> found)
+    private int ReadLarge(long sequence, List<OutgoingRecord> found)
     {
         LogRecord.TryRead(chunk, out var record);
         var whole = new byte[LogRecord.HeadLength + record.Length];
@@ -101,7 +101,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
 
         if (record.Kind is LogRecordKind.Own && record.Last > sequence)
         {
-            found.Add(new OwnRecord(record, whole.AsMemory(LogRecord.HeadLength)));
+            found.Add(new OutgoingRecord(record, whole.AsMemory(LogRecord.HeadLength)));
         }
 
         return whole.Length;

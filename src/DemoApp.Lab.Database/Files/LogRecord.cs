@@ -33,7 +33,7 @@ internal readonly record struct LogRecord(
     /// <summary>Writes the head before the payload that is in place behind it, and returns it with its checksum.</summary>
     /// <param name="records">Ends with the payload.</param>
     /// <param name="at">Where the head belongs.</param>
-    public LogRecord Seal(PieceBuffer records, int at)
+    public LogRecord Seal(SegmentedBuffer records, int at)
     {
         var record = records.Span[at..];
         BinaryPrimitives.WriteUInt32LittleEndian(record, Mark);
@@ -45,7 +45,7 @@ internal readonly record struct LogRecord(
         BinaryPrimitives.WriteInt32LittleEndian(record[32..], Effects);
         BinaryPrimitives.WriteInt64LittleEndian(record[36..], Time);
         BinaryPrimitives.WriteUInt32LittleEndian(record[44..], Previous);
-        var whole = this with { Checksum = records.Sum(Crc32C.Of(record[..48]), at + HeadLength) };
+        var whole = this with { Checksum = records.AppendChecksum(Crc32C.Of(record[..48]), at + HeadLength) };
         BinaryPrimitives.WriteUInt32LittleEndian(record[48..], whole.Checksum);
         return whole;
     }
@@ -123,11 +123,11 @@ internal readonly record struct LogPosition(int Epoch, long Index, uint Checksum
     public int CompareTo(LogPosition other) => Epoch != other.Epoch ? Epoch.CompareTo(other.Epoch) : Index.CompareTo(other.Index);
 }
 
-/// <summary>A record of a site's own effects on its way to a peer.</summary>
-/// <param name="Record">Its head.</param>
-/// <param name="Payload">The effects as bytes; empty when they are given as they are.</param>
-/// <param name="Effects">Those of one command with a large value, which nobody copies on the way; else null.</param>
-internal readonly record struct OwnRecord(LogRecord Record, ReadOnlyMemory<byte> Payload, Effect[]? Effects = null)
+/// <summary>A log record of local effects that is being sent to a peer.</summary>
+/// <param name="Record">The record's header.</param>
+/// <param name="Payload">The encoded effects; empty if <paramref name="Effects"/> is set.</param>
+/// <param name="Effects">The effects of one command with a large value, passed by reference to avoid copies; otherwise null.</param>
+internal readonly record struct OutgoingRecord(LogRecord Record, ReadOnlyMemory<byte> Payload, Effect[]? Effects = null)
 {
     public int Bytes => Record.Length;
 }

@@ -5,15 +5,12 @@ using Microsoft.Win32.SafeHandles;
 
 namespace DemoApp.Lab.Database.Files;
 
-/// <summary>
-/// Writes a snapshot to several volumes at once, piece by piece: beside the state only one piece is in memory. A volume without room for
-/// the snapshot is left out.
-/// </summary>
+/// <summary>Streams a snapshot to several volumes at once, with only one chunk in memory. It skips volumes that run out of space.</summary>
 internal sealed class SnapshotWriter : IValueSink, IDisposable
 {
-    private const int Piece = 1 << 20;
+    private const int ChunkBytes = 1 << 20;
     private readonly List<(Volume Volume, string Path, SafeFileHandle Handle)> files = [];
-    private readonly ArrayBufferWriter<byte> piece = new(64 * 1024);
+    private readonly ArrayBufferWriter<byte> chunk = new(64 * 1024);
     private long written;
     private Exception? failure;
 
@@ -26,8 +23,8 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
         }
     }
 
-    /// <returns>The volumes that have the whole file, under its unfinished name.</returns>
-    /// <exception cref="IOException">None has room for it.</exception>
+    /// <returns>The volumes that hold the complete file, still under its temporary name.</returns>
+    /// <exception cref="IOException">No volume has enough space.</exception>
     public static IReadOnlyList<Volume> Write(SnapshotFile head, Snapshot state, IEnumerable<Volume> volumes) =>
         Write(head, to => SnapshotCodec.Write(to, state), volumes);
 
@@ -41,18 +38,18 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
         return [.. writer.files.Select(file => file.Volume)];
     }
 
-    public void Advance(int count) => piece.Advance(count);
+    public void Advance(int count) => chunk.Advance(count);
 
     public Span<byte> GetSpan(int sizeHint = 0)
     {
-        MakeRoom(sizeHint);
-        return piece.GetSpan(sizeHint);
+        FlushIfFull(sizeHint);
+        return chunk.GetSpan(sizeHint);
     }
 
     public Memory<byte> GetMemory(int sizeHint = 0)
     {
-        MakeRoom(sizeHint);
-        return piece.GetMemory(sizeHint);
+        FlushIfFull(sizeHint);
+        return chunk.GetMemory(sizeHint);
     }
 
     public void Attach(byte[] value)
@@ -63,9 +60,9 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
 
     public void Dispose() => files.ForEach(file => file.Handle.Dispose());
 
-    private void MakeRoom(int count)
+    private void FlushIfFull(int count)
     {
-        if (piece.WrittenCount + count >= Piece)
+        if (chunk.WrittenCount + count >= ChunkBytes)
         {
             Flush();
         }
@@ -73,8 +70,8 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
 
     private void Flush()
     {
-        WriteAll(piece.WrittenMemory);
-        piece.ResetWrittenCount();
+        WriteAll(chunk.WrittenMemory);
+        chunk.ResetWrittenCount();
     }
 
     private void WriteAll(ReadOnlyMemory<byte> bytes)

@@ -18,7 +18,7 @@ internal sealed class Volume : IDisposable
     {
         System.IO.Directory.CreateDirectory(directory);
         Directory = directory;
-        (Owner, Tail, IsWhole, var logIndex, var length) = VolumeState.Find(directory);
+        (Owner, Tail, IsWhole, var logIndex, var length) = VolumeState.Recover(directory);
         log = new LogFile(directory, logIndex, length);
         foreach (var unfinished in System.IO.Directory.EnumerateFiles(directory, VolumeFiles.UnfinishedOf("*")))
         {
@@ -48,19 +48,19 @@ internal sealed class Volume : IDisposable
     /// <summary>Adds sealed records: all of them, or none.</summary>
     /// <param name="records">In one piece.</param>
     /// <param name="tail">Of the last of them.</param>
-    /// <param name="pieces">The records instead, when they are in several pieces.</param>
+    /// <param name="segments">The records instead, when they are in several pieces.</param>
     /// <exception cref="IOException">The disk does not take them.</exception>
-    public void Append(ReadOnlySpan<byte> records, LogPosition tail, IReadOnlyList<ReadOnlyMemory<byte>>? pieces = null)
+    public void Append(ReadOnlySpan<byte> records, LogPosition tail, IReadOnlyList<ReadOnlyMemory<byte>>? segments = null)
     {
-        log.Append(records, pieces);
+        log.Append(records, segments);
         Tail = tail;
     }
 
     /// <summary>Adds one record whose large value is on this disk already.</summary>
-    /// <inheritdoc cref="LogFile.GoOnIn"/>
-    public void Append(ValueFile ahead, IReadOnlyList<ReadOnlyMemory<byte>> pieces, LogPosition tail)
+    /// <inheritdoc cref="LogFile.ContinueIn"/>
+    public void Append(StagedFile staged, IReadOnlyList<ReadOnlyMemory<byte>> segments, LogPosition tail)
     {
-        log.GoOnIn(ahead, pieces, Tail.Index);
+        log.ContinueIn(staged, segments, Tail.Index);
         Tail = tail;
     }
 

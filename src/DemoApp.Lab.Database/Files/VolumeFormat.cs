@@ -3,63 +3,65 @@ using DemoApp.Lab.Database.ActiveActive.Codecs;
 namespace DemoApp.Lab.Database.Files;
 
 /// <summary>
-/// The version of a snapshot's or log's format: every record with content begins with it, see <see cref="WireWriter.Version"/>. A file
-/// without one is as old as can be. A later format must leave the heads before that byte as they are.
+/// Reads the format version of snapshots and logs. Every non-empty record begins with it (<see cref="WireWriter.Version"/>), and a file
+/// without such a record counts as the oldest format. Future formats must keep the headers before that byte unchanged.
 /// </summary>
 public static class VolumeFormat
 {
-    public const int Newest = WireWriter.Version;
+    public const int CurrentVersion = WireWriter.Version;
 
-    /// <summary>The version comes early. Only behind a large value it is not looked for; mounting the volume does.</summary>
-    private const int Looked = 1 << 20;
+    /// <summary>Only a large value pushes the version beyond this limit. Mounting the volume checks such a file.</summary>
+    private const int MaxScanBytes = 1 << 20;
 
-    /// <summary>The snapshots and logs of all volumes below a directory.</summary>
-    public static IEnumerable<string> FilesBelow(string directory) =>
+    /// <summary>Lists the snapshots and logs of all volumes below a directory.</summary>
+    public static IEnumerable<string> EnumerateFiles(string directory) =>
         Directory.Exists(directory)
             ? Directory.EnumerateDirectories(directory).SelectMany(volume => VolumeFiles.Snapshots(volume)
                 .Select(index => VolumeFiles.Snapshot(volume, index))
                 .Concat(VolumeFiles.Logs(volume).Select(index => VolumeFiles.Log(volume, index))))
             : [];
 
-    /// <summary>The version that a file says at its beginning; null: none.</summary>
-    public static int? Of(string file)
+    /// <summary>Returns the version at the start of a file, or null if there is none.</summary>
+    public static int? ReadVersion(string file)
     {
         using var stream = File.OpenRead(file);
-        var start = new byte[Math.Min(stream.Length, Looked)];
+        var start = new byte[Math.Min(stream.Length, MaxScanBytes)];
         stream.ReadExactly(start);
         if (SnapshotFile.Decode(start, out var state) is not null)
         {
-            return OfRecord(state);
+            return ReadRecordVersion(state);
         }
 
-        for (var at = 0; LogRecord.TryRead(start.AsSpan(at), out var record) is LogReading.Whole; at += LogRecord.HeadLength + record.Length)
+        for (var at = 0;
+            LogRecord.TryRead(start.AsSpan(at), out var record) is LogReading.Whole;
+            at += LogRecord.HeadLength + record.Length)
         {
             if (record.Length > 0)
             {
-                return OfRecord(start.AsSpan(at + LogRecord.HeadLength, record.Length));
+                return ReadRecordVersion(start.AsSpan(at + LogRecord.HeadLength, record.Length));
             }
         }
 
         return null;
     }
 
-    /// <exception cref="NewerFormatException">The records are of a newer program.</exception>
+    /// <exception cref="NewerFormatException">A newer release wrote the records.</exception>
     public static void Check(string file, ReadOnlySpan<byte> records)
     {
-        if (OfRecord(records) is > Newest and var version)
+        if (ReadRecordVersion(records) is > CurrentVersion and var version)
         {
             throw new NewerFormatException(file, version);
         }
     }
 
-    private static int? OfRecord(ReadOnlySpan<byte> records)
+    private static int? ReadRecordVersion(ReadOnlySpan<byte> records)
     {
         var at = 0;
         return RecordCodec.TryRead(records, ref at, out var payload) is RecordState.Whole && !payload.IsEmpty ? payload[0] : null;
     }
 }
 
-/// <summary>A newer program wrote a file. It must stay as it is.</summary>
+/// <summary>Thrown when a newer release wrote a file, which must then be left unchanged.</summary>
 public sealed class NewerFormatException(string file, int version) : IOException(
-    $"A newer DemoApp wrote {file}: it has format {version}, and this one reads up to {VolumeFormat.Newest}. "
+    $"A newer DemoApp wrote {file}: it has format {version}, and this one reads up to {VolumeFormat.CurrentVersion}. "
     + "Nothing was changed. Start the newer DemoApp, or set Lab:DataDirectory to another folder.");

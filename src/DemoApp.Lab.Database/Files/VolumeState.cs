@@ -2,20 +2,20 @@ using DemoApp.Lab.Database.ActiveActive;
 
 namespace DemoApp.Lab.Database.Files;
 
-/// <summary>How far a volume is when it is mounted.</summary>
-/// <param name="Owner">The replica whose own effects the newest log holds; none when there is no snapshot.</param>
-/// <param name="Tail">Of the newest log.</param>
-/// <param name="IsWhole">False: a file is missing or damaged.</param>
-/// <param name="LogIndex">Names the log that is written on.</param>
-/// <param name="Length">Of that log.</param>
+/// <summary>Describes a volume at the time it is mounted.</summary>
+/// <param name="Owner">The replica whose local effects the newest log holds; none if there is no snapshot.</param>
+/// <param name="Tail">The position of the last record.</param>
+/// <param name="IsWhole">False if a file is missing or damaged.</param>
+/// <param name="LogIndex">The index of the log file to append to.</param>
+/// <param name="Length">The length of that file.</param>
 internal readonly record struct VolumeState(ReplicaId Owner, LogPosition Tail, bool IsWhole, long LogIndex, long Length)
 {
-    /// <summary>Reads the newest log to its end; an unfinished record there is cut off.</summary>
-    /// <exception cref="NewerFormatException">A newer program wrote a file; none is changed.</exception>
-    public static VolumeState Find(string directory)
+    /// <summary>Scans the logs, and truncates torn records at their ends.</summary>
+    /// <exception cref="NewerFormatException">A newer release wrote a file; no file is changed.</exception>
+    public static VolumeState Recover(string directory)
     {
         var logs = VolumeFiles.Logs(directory);
-        var (owner, from, whole) = FindSnapshot(directory);
+        var (owner, from, whole) = ReadSnapshotHead(directory);
         var hasLog = logs.Any(index => index <= from.Index);
         var (logIndex, length) = (0L, 0L);
         var torn = new List<(string File, int Whole)>();
@@ -43,7 +43,7 @@ internal readonly record struct VolumeState(ReplicaId Owner, LogPosition Tail, b
         return new(owner, from, whole, logIndex, length);
     }
 
-    private static (ReplicaId Owner, LogPosition Position, bool IsWhole) FindSnapshot(string directory)
+    private static (ReplicaId Owner, LogPosition Position, bool IsWhole) ReadSnapshotHead(string directory)
     {
         var whole = true;
         foreach (var index in VolumeFiles.Snapshots(directory))

@@ -96,7 +96,7 @@ internal sealed class LinkTransfer
         }
     }
 
-    private IReadOnlyList<OwnRecord> Next(LogReader files, long sent) =>
+    private IReadOnlyList<OutgoingRecord> Next(LogReader files, long sent) =>
         source.Writer.Outgoing.After(sent, FrameBytes) ?? files.Next(sent, source.Writer.Outgoing.Last);
 
     private async Task DeliverAsync(ChannelReader<Frame> frames, CancellationToken ct)
@@ -159,7 +159,7 @@ internal sealed class LinkTransfer
         : seen.Contiguous.Entries.IsEmpty && relay.Lacks(replica, peer, seen) ? LinkNeed.State
         : LinkNeed.Log;
 
-    private readonly record struct Frame(IReadOnlyList<OwnRecord> Records, long Last, long Written, bool NeedsState, long Arrival)
+    private readonly record struct Frame(IReadOnlyList<OutgoingRecord> Records, long Last, long Written, bool NeedsState, long Arrival)
     {
         public int Bytes => Records.Sum(record => record.Bytes);
     }

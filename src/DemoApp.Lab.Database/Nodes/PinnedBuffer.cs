@@ -15,7 +15,7 @@ internal sealed unsafe class PinnedBuffer : IBufferWriter<byte>
     private readonly int initial;
     private readonly int kept;
     private byte[] array;
-    private NativeBytes? native;
+    private NativeMemoryBuffer? native;
     private int room;
 
     /// <param name="initial">Room at first, and again after much was in it.</param>
@@ -94,7 +94,7 @@ internal sealed unsafe class PinnedBuffer : IBufferWriter<byte>
         }
         else if (room > LongestArray)
         {
-            var larger = new NativeBytes(room);
+            var larger = new NativeMemoryBuffer(room);
             Span.CopyTo(larger.GetSpan());
             native = larger;
         }

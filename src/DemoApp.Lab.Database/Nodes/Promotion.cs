@@ -33,7 +33,7 @@ internal sealed class Promotion(
         var logger = loggers.CreateLogger<Writer>();
         replica.SetPeers(peers);
         var primary = new Primary(replica, options.Node, time, loggers);
-        primary.Limits.Memory = memory();
+        primary.Limits.MaxMemory = memory();
         var disk = new DiskState(options.Site, diskChanged, logger);
         var writer = new Writer(primary, best, disk, failed, time, logger);
         foreach (var volume in volumes.Running.Values)

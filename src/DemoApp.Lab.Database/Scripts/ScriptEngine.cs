@@ -6,17 +6,17 @@ using KeraLua;
 namespace DemoApp.Lab.Database.Scripts;
 
 /// <summary>
-/// One Lua with the scripts compiled in it. Used by one thread at a time, but for <see cref="ScriptStop"/>. After a script that was stopped, or
-/// that left much memory behind, <see cref="IsSpent"/> says that another engine must follow.
+/// Wraps one Lua state and the scripts compiled in it. It is not thread-safe, except for its <see cref="ScriptCancellation"/>. After a
+/// script was stopped or left much memory allocated, <see cref="NeedsReplacement"/> is true and the caller must create a new engine.
 /// </summary>
 internal sealed class ScriptEngine : IDisposable
 {
-    private const int MostMegabytes = 128;
-    private const long Most = MostMegabytes << 20;
+    private const int MaxMegabytes = 128;
+    private const long MaxBytes = MaxMegabytes << 20;
     private static readonly byte[] Sandbox = Read("sandbox.lua"), Json = Read("cjson.lua"), Binary = Read("binary.lua");
 
-    private readonly ScriptMemory memory = new(Most);
-    private readonly ScriptStop stop;
+    private readonly ScriptAllocator memory = new(MaxBytes);
+    private readonly ScriptCancellation cancellation;
     private readonly Action<int, string> log;
     private readonly Lua lua;
     private readonly List<LuaFunction> functions = [];
@@ -26,41 +26,40 @@ internal sealed class ScriptEngine : IDisposable
     private Exception? failure;
     private int protocol;
 
-    /// <param name="stop">Says when a script must end.</param>
-    /// <param name="log">Takes what scripts log, with its level.</param>
-    public ScriptEngine(ScriptStop stop, Action<int, string> log)
+    /// <param name="log">Receives the level and text of each redis.log call.</param>
+    public ScriptEngine(ScriptCancellation cancellation, Action<int, string> log)
     {
-        (this.stop, this.log) = (stop, log);
+        (this.cancellation, this.log) = (cancellation, log);
         lua = new Lua(memory.Allocate, 0);
         lua.OpenLibs();
         Load(Sandbox, "=sandbox");
         lua.NewTable();
-        Add("call", Call);
-        Add("sha1hex", thread => Push(thread, Convert.ToHexStringLower(Sha1(ScriptValues.WordAt(thread, 1) ?? []))));
-        Add("log", Log);
-        Add("search", thread => ScriptSearch.Find(thread, stop));
-        Add("stops", thread => Push(thread, failure is null ? stop.Reason : "the database failed"));
-        Add("setresp", thread => (protocol = (int)thread.ToInteger(1)) * 0);
+        Register("call", Call);
+        Register("sha1hex", thread => Push(thread, Convert.ToHexStringLower(Sha1(ScriptValues.ToArgument(thread, 1) ?? []))));
+        Register("log", Log);
+        Register("search", thread => ScriptSearch.Find(thread, cancellation));
+        Register("stops", thread => Push(thread, failure is null ? cancellation.Reason : "the database failed"));
+        Register("setresp", thread => (protocol = (int)thread.ToInteger(1)) * 0);
         lua.NewTable();
         Load(Json, "=cjson");
         lua.PushLightUserData(0);
-        Must(lua.PCall(1, 1, 0));
+        ThrowIfFailed(lua.PCall(1, 1, 0));
         lua.SetField(-2, "cjson");
         Load(Binary, "=binary");
-        Must(lua.PCall(0, 3, 0));
+        ThrowIfFailed(lua.PCall(0, 3, 0));
         lua.SetField(-4, "struct");
         lua.SetField(-3, "cmsgpack");
         lua.SetField(-2, "bit");
         lua.SetField(-2, "libraries");
-        Must(lua.PCall(1, 3, 0));
+        ThrowIfFailed(lua.PCall(1, 3, 0));
         describe = lua.Ref(LuaRegistry.Index);
         environment = lua.Ref(LuaRegistry.Index);
         globals = lua.Ref(LuaRegistry.Index);
     }
 
-    public bool IsSpent { get; private set; }
+    public bool NeedsReplacement { get; private set; }
 
-    /// <returns>What is wrong with the source; null: it can run from now on.</returns>
+    /// <returns>The compiler's error, or null on success.</returns>
     public string? Compile(string hash, byte[] source)
     {
         if (compiled.ContainsKey(hash))
@@ -73,7 +72,7 @@ internal sealed class ScriptEngine : IDisposable
         memory.IsLimited = false;
         if (status is not LuaStatus.OK)
         {
-            var error = Text(-1).Replace("near <eof>", "near '<eof>'", StringComparison.Ordinal);
+            var error = GetLine(-1).Replace("near <eof>", "near '<eof>'", StringComparison.Ordinal);
             lua.SetTop(0);
             return error;
         }
@@ -84,7 +83,7 @@ internal sealed class ScriptEngine : IDisposable
         return null;
     }
 
-    public void Forget(string hash)
+    public void Unload(string hash)
     {
         if (compiled.Remove(hash, out var script))
         {
@@ -93,37 +92,34 @@ internal sealed class ScriptEngine : IDisposable
     }
 
     /// <summary>Runs a compiled script and writes its reply.</summary>
-    /// <param name="hash">Of the script.</param>
-    /// <param name="keys">KEYS.</param>
-    /// <param name="arguments">ARGV.</param>
-    /// <param name="ask">Executes a command for it, with the form of the reply: 2 or 3.</param>
-    /// <param name="to">Gets the reply.</param>
-    /// <param name="form">Of the reply: 2 or 3.</param>
+    /// <param name="execute">Executes a redis.call, and replies in the given RESP version.</param>
+    /// <param name="clientProtocol">The RESP version of the script's reply: 2 or 3.</param>
     public void Run(
-        string hash, IReadOnlyList<byte[]> keys, IReadOnlyList<byte[]> arguments, Func<byte[][], int, RespValue> ask, PinnedBuffer to, int form)
+        string hash, IReadOnlyList<byte[]> keys, IReadOnlyList<byte[]> arguments,
+        Func<byte[][], int, RespValue> execute, PinnedBuffer to, int clientProtocol)
     {
-        (call, failure, protocol) = (ask, null, 2);
+        (call, failure, protocol) = (execute, null, 2);
         lua.RawGetInteger(LuaRegistry.Index, globals);
-        Set("KEYS", keys);
-        Set("ARGV", arguments);
+        SetGlobalArray("KEYS", keys);
+        SetGlobalArray("ARGV", arguments);
         lua.RawGetInteger(LuaRegistry.Index, describe);
         lua.RawGetInteger(LuaRegistry.Index, compiled[hash].Function);
-        stop.Begin();
+        cancellation.Begin();
         memory.IsLimited = true;
         var status = lua.PCall(0, 1, 2);
         memory.IsLimited = false;
-        IsSpent = stop.End() || status is LuaStatus.ErrMem || failure is not null;
+        NeedsReplacement = cancellation.End() || status is LuaStatus.ErrMem || failure is not null;
         if (failure is not null)
         {
             throw new InvalidDataException("A command of a script failed.", failure);
         }
 
-        Answer(hash, status, to, form);
+        WriteResult(hash, status, to, clientProtocol);
         lua.SetTop(0);
-        if (memory.Used > Most / 2)
+        if (memory.Used > MaxBytes / 2)
         {
             lua.GarbageCollector(LuaGC.Collect, 0);
-            IsSpent |= memory.Used > Most / 2;
+            NeedsReplacement |= memory.Used > MaxBytes / 2;
         }
     }
 
@@ -136,45 +132,45 @@ internal sealed class ScriptEngine : IDisposable
 #pragma warning restore CA5350
     }
 
-    private void Answer(string hash, LuaStatus status, PinnedBuffer to, int form)
+    private void WriteResult(string hash, LuaStatus status, PinnedBuffer to, int clientProtocol)
     {
         if (status is LuaStatus.ErrMem)
         {
-            RespWriter.WriteError(to, $"ERR The script needed more than {MostMegabytes} MB and was stopped. script: {hash}");
+            RespWriter.WriteError(to, $"ERR The script needed more than {MaxMegabytes} MB and was stopped. script: {hash}");
         }
         else if (status is not LuaStatus.OK)
         {
-            RespWriter.WriteError(to, Failed(hash));
+            RespWriter.WriteError(to, FormatError(hash));
         }
-        else if (to.Length is var before && !new ScriptReply(lua, to, form, protocol).TryWrite(-1))
+        else if (to.Length is var before && !new ScriptReply(lua, to, clientProtocol, protocol).TryWrite(-1))
         {
             to.Truncate(before);
             RespWriter.WriteError(to, "ERR The script returned tables that are nested too deeply");
         }
     }
 
-    /// <summary>The error on the stack, in redis-server's form.</summary>
-    private string Failed(string hash)
+    /// <summary>Formats the error on top of the stack as redis-server does.</summary>
+    private string FormatError(string hash)
     {
         if (!lua.IsTable(-1))
         {
-            return $"ERR {ScriptReply.Line(lua.ToBuffer(-1, false) ?? [])} script: {hash}";
+            return $"ERR {ScriptReply.ToSingleLine(lua.ToBuffer(-1, false) ?? [])} script: {hash}";
         }
 
         lua.GetField(-1, "err");
         lua.GetField(-2, "line");
         // A tail call leaves no trace of the line it was on.
         var place = lua.IsInteger(-1) ? $", on @user_script:{lua.ToInteger(-1)}." : compiled[hash].IsOneLine ? ", on @user_script:1." : "";
-        return $"{ScriptReply.Line(lua.ToBuffer(-2, false) ?? [])} script: {hash}{place}";
+        return $"{ScriptReply.ToSingleLine(lua.ToBuffer(-2, false) ?? [])} script: {hash}{place}";
     }
 
-    private void Set(string name, IReadOnlyList<byte[]> words)
+    private void SetGlobalArray(string name, IReadOnlyList<byte[]> arguments)
     {
         lua.PushString(name);
-        lua.CreateTable(words.Count, 0);
-        for (var i = 0; i < words.Count; i++)
+        lua.CreateTable(arguments.Count, 0);
+        for (var i = 0; i < arguments.Count; i++)
         {
-            lua.PushBuffer(words[i]);
+            lua.PushBuffer(arguments[i]);
             lua.RawSetInteger(-2, i + 1);
         }
 
@@ -183,34 +179,34 @@ internal sealed class ScriptEngine : IDisposable
 
     private int Call(Lua thread)
     {
-        var words = new byte[thread.GetTop()][];
-        for (var i = 0; i < words.Length; i++)
+        var arguments = new byte[thread.GetTop()][];
+        for (var i = 0; i < arguments.Length; i++)
         {
-            if (ScriptValues.WordAt(thread, i + 1) is not { } word)
+            if (ScriptValues.ToArgument(thread, i + 1) is not { } argument)
             {
-                return Refuse(thread, "ERR Lua redis lib command arguments must be strings or integers");
+                return PushError(thread, "ERR Lua redis lib command arguments must be strings or integers");
             }
 
-            words[i] = word;
+            arguments[i] = argument;
         }
 
-        if (words.Length == 0)
+        if (arguments.Length == 0)
         {
-            return Refuse(thread, "ERR Please specify at least one argument for this redis lib call");
+            return PushError(thread, "ERR Please specify at least one argument for this redis lib call");
         }
 
         thread.SetTop(0);
-        ScriptValues.Push(thread, call(words, protocol));
+        ScriptValues.Push(thread, call(arguments, protocol));
         return 1;
     }
 
     private int Log(Lua thread)
     {
-        log((int)thread.ToInteger(1), ScriptReply.Line(ScriptValues.WordAt(thread, 2) ?? []));
+        log((int)thread.ToInteger(1), ScriptReply.ToSingleLine(ScriptValues.ToArgument(thread, 2) ?? []));
         return 0;
     }
 
-    private static int Refuse(Lua thread, string error)
+    private static int PushError(Lua thread, string error)
     {
         ScriptValues.Push(thread, new RespValue((byte)'-', System.Text.Encoding.ASCII.GetBytes(error), null));
         return 1;
@@ -223,10 +219,10 @@ internal sealed class ScriptEngine : IDisposable
     }
 
     /// <summary>
-    /// Gives Lua one of our functions. None may throw, nor call what may raise an error of Lua: that would jump over our frames, which .NET does
-    /// not survive. So errors go back as values, and sandbox.lua raises them.
+    /// Exposes a .NET function to Lua. The function must not throw or raise a Lua error, because Lua's longjmp across managed frames
+    /// crashes the runtime. It returns errors as values, and sandbox.lua raises them.
     /// </summary>
-    private void Add(string name, Func<Lua, int> body)
+    private void Register(string name, Func<Lua, int> body)
     {
         LuaFunction function = state =>
         {
@@ -253,7 +249,7 @@ internal sealed class ScriptEngine : IDisposable
         lua.SetField(-2, name);
     }
 
-    /// <summary>The object of a coroutine would be kept for ever.</summary>
+    /// <summary>Frees the handle of KeraLua's wrapper for a coroutine, which would otherwise leak.</summary>
     private void Release(Lua thread)
     {
         if (thread != lua)
@@ -265,17 +261,17 @@ internal sealed class ScriptEngine : IDisposable
         static nint Read(Lua of) => System.Runtime.InteropServices.Marshal.ReadIntPtr(of.ExtraSpace);
     }
 
-    private void Load(byte[] source, string name) => Must(lua.LoadBuffer(source, name, "t"));
+    private void Load(byte[] source, string name) => ThrowIfFailed(lua.LoadBuffer(source, name, "t"));
 
-    private void Must(LuaStatus status)
+    private void ThrowIfFailed(LuaStatus status)
     {
         if (status is not LuaStatus.OK)
         {
-            throw new InvalidOperationException($"Lua could not be prepared: {Text(-1)}");
+            throw new InvalidOperationException($"Lua could not be prepared: {GetLine(-1)}");
         }
     }
 
-    private string Text(int index) => ScriptReply.Line(lua.ToBuffer(index, false) ?? []);
+    private string GetLine(int index) => ScriptReply.ToSingleLine(lua.ToBuffer(index, false) ?? []);
 
     private static byte[] Read(string name)
     {

@@ -1,29 +1,29 @@
 namespace DemoApp.Lab.Database.Scripts;
 
 /// <summary>
-/// Lua's patterns. Lua's own search cannot be interrupted, and a short pattern may take years over a long text; this one asks now and then
-/// whether it is to stop. The manual of Lua, section 6.4.1, says what it must find.
+/// Matches Lua patterns (Lua manual, section 6.4.1). Lua's own matcher cannot be interrupted, and a short pattern can backtrack for years
+/// over a long string; this one checks for cancellation periodically.
 /// </summary>
-internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pattern, ScriptStop stop)
+internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pattern, ScriptCancellation cancellation)
 {
-    public const int MostCaptures = 32;
-    private const int Open = -1, Place = -2, Deepest = 200, Each = 100_000;
+    public const int MaxCaptures = 32;
+    private const int OpenCapture = -1, PositionCapture = -2, MaxDepth = 200, StepsPerCancellationCheck = 100_000;
 
     private readonly ReadOnlySpan<byte> text = text, pattern = pattern;
-    private readonly (int Start, int Length)[] captures = new (int, int)[MostCaptures];
+    private readonly (int Start, int Length)[] captures = new (int, int)[MaxCaptures];
     private int depth;
     private long steps;
 
-    /// <summary>How many captures the last match has.</summary>
+    /// <summary>The number of captures in the last match.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The first match that begins at or behind a place, and does not end where the one before did.</summary>
-    /// <param name="from">Where to begin.</param>
-    /// <param name="last">The end of the match before; negative: none.</param>
-    /// <param name="anchors">False: ^ is no anchor, as for gmatch.</param>
-    /// <param name="end">Behind the match.</param>
-    /// <returns>Where it begins; negative: there is none.</returns>
-    /// <exception cref="ScriptPatternException">The pattern cannot be used.</exception>
+    /// <summary>Finds the first match that does not end where the previous one did.</summary>
+    /// <param name="from">The index at which the search starts.</param>
+    /// <param name="last">The end of the previous match; negative if there is none.</param>
+    /// <param name="anchors">False if ^ is an ordinary character, as in gmatch.</param>
+    /// <param name="end">Receives the exclusive end of the match.</param>
+    /// <returns>The start of the match; negative if there is none.</returns>
+    /// <exception cref="ScriptPatternException">The pattern is invalid, or the script was cancelled.</exception>
     public int Find(int from, int last, bool anchors, out int end)
     {
         var isAnchored = anchors && pattern is [(byte)'^', ..];
@@ -46,17 +46,19 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return -1;
     }
 
-    /// <summary>A capture; for one of a place, () in the pattern, the place from 1 on.</summary>
-    public readonly ReadOnlySpan<byte> Capture(int index, out int place)
+    /// <summary>Returns a capture. A position capture, (), sets the one-based <paramref name="position"/> instead.</summary>
+    public readonly ReadOnlySpan<byte> Capture(int index, out int position)
     {
         var (start, length) = captures[index];
-        place = length == Place ? start + 1 : 0;
-        return length >= 0 ? text.Slice(start, length) : length == Place ? default : throw new ScriptPatternException("unfinished capture");
+        position = length == PositionCapture ? start + 1 : 0;
+        return length >= 0 ? text.Slice(start, length)
+            : length == PositionCapture ? default
+            : throw new ScriptPatternException("unfinished capture");
     }
 
     private int Match(int at, int item)
     {
-        if (++depth > Deepest)
+        if (++depth > MaxDepth)
         {
             throw new ScriptPatternException("pattern too complex");
         }
@@ -74,36 +76,38 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
             switch (pattern[item])
             {
                 case (byte)'(':
-                    return next == ')' ? Begin(at, item + 2, Place) : Begin(at, item + 1, Open);
+                    return next == ')' ? BeginCapture(at, item + 2, PositionCapture) : BeginCapture(at, item + 1, OpenCapture);
                 case (byte)')':
-                    return Finish(at, item + 1);
+                    return EndCapture(at, item + 1);
                 case (byte)'$' when item + 1 == pattern.Length:
                     return at == text.Length ? at : -1;
                 case (byte)'%' when next is (byte)'b' or (byte)'f' or (>= (byte)'0' and <= (byte)'9'):
-                    at = next == 'b' ? Balance(at, item + 2) : next == 'f' ? Frontier(at, item + 2) : Repeat(at, next);
+                    at = next == 'b' ? MatchBalanced(at, item + 2)
+                        : next == 'f' ? MatchFrontier(at, item + 2)
+                        : MatchBackReference(at, next);
                     item = next == 'b' ? item + 4 : next == 'f' ? ClassEnd(item + 2) : item + 2;
                     break;
                 default:
-                    var behind = ClassEnd(item);
-                    switch (behind < pattern.Length ? pattern[behind] : (byte)0)
+                    var classEnd = ClassEnd(item);
+                    switch (classEnd < pattern.Length ? pattern[classEnd] : (byte)0)
                     {
                         case (byte)'*':
-                            return Longest(at, item, behind);
+                            return MatchGreedy(at, item, classEnd);
                         case (byte)'+':
-                            return Fits(at, item, behind) ? Longest(at + 1, item, behind) : -1;
+                            return MatchesCharacter(at, item, classEnd) ? MatchGreedy(at + 1, item, classEnd) : -1;
                         case (byte)'-':
-                            return Shortest(at, item, behind);
+                            return MatchLazy(at, item, classEnd);
                         case (byte)'?':
-                            if (Fits(at, item, behind) && Match(at + 1, behind + 1) is var end and >= 0)
+                            if (MatchesCharacter(at, item, classEnd) && Match(at + 1, classEnd + 1) is var end and >= 0)
                             {
                                 return end;
                             }
 
-                            item = behind + 1;
+                            item = classEnd + 1;
                             continue;
                         default:
-                            at = Fits(at, item, behind) ? at + 1 : -1;
-                            item = behind;
+                            at = MatchesCharacter(at, item, classEnd) ? at + 1 : -1;
+                            item = classEnd;
                             break;
                     }
 
@@ -119,17 +123,17 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return at;
     }
 
-    private int Longest(int at, int item, int behind)
+    private int MatchGreedy(int at, int item, int classEnd)
     {
         var count = 0;
-        while (Fits(at + count, item, behind))
+        while (MatchesCharacter(at + count, item, classEnd))
         {
             count++;
         }
 
         for (; count >= 0; count--)
         {
-            if (Match(at + count, behind + 1) is var end and >= 0)
+            if (Match(at + count, classEnd + 1) is var end and >= 0)
             {
                 return end;
             }
@@ -138,16 +142,16 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return -1;
     }
 
-    private int Shortest(int at, int item, int behind)
+    private int MatchLazy(int at, int item, int classEnd)
     {
         while (true)
         {
-            if (Match(at, behind + 1) is var end and >= 0)
+            if (Match(at, classEnd + 1) is var end and >= 0)
             {
                 return end;
             }
 
-            if (!Fits(at, item, behind))
+            if (!MatchesCharacter(at, item, classEnd))
             {
                 return -1;
             }
@@ -156,9 +160,9 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         }
     }
 
-    private int Begin(int at, int item, int kind)
+    private int BeginCapture(int at, int item, int kind)
     {
-        if (Count == MostCaptures)
+        if (Count == MaxCaptures)
         {
             throw new ScriptPatternException("too many captures");
         }
@@ -169,10 +173,10 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return end;
     }
 
-    private int Finish(int at, int item)
+    private int EndCapture(int at, int item)
     {
         var index = Count - 1;
-        while (index >= 0 && captures[index].Length != Open)
+        while (index >= 0 && captures[index].Length != OpenCapture)
         {
             index--;
         }
@@ -184,12 +188,12 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
 
         captures[index].Length = at - captures[index].Start;
         var end = Match(at, item);
-        captures[index].Length = end < 0 ? Open : captures[index].Length;
+        captures[index].Length = end < 0 ? OpenCapture : captures[index].Length;
         return end;
     }
 
-    /// <summary>%bxy</summary>
-    private readonly int Balance(int at, int item)
+    /// <summary>Matches <c>%bxy</c>.</summary>
+    private readonly int MatchBalanced(int at, int item)
     {
         if (item + 1 >= pattern.Length)
         {
@@ -201,48 +205,47 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
             return -1;
         }
 
-        for (var (open, place) = (1, at + 1); place < text.Length; place++)
+        for (var (open, position) = (1, at + 1); position < text.Length; position++)
         {
-            open += text[place] == pattern[item + 1] ? -1 : text[place] == pattern[item] ? 1 : 0;
+            open += text[position] == pattern[item + 1] ? -1 : text[position] == pattern[item] ? 1 : 0;
             if (open == 0)
             {
-                return place + 1;
+                return position + 1;
             }
         }
 
         return -1;
     }
 
-    /// <summary>%f[set]</summary>
-    private readonly int Frontier(int at, int item)
+    /// <summary>Matches <c>%f[set]</c>.</summary>
+    private readonly int MatchFrontier(int at, int item)
     {
         if (item >= pattern.Length || pattern[item] != '[')
         {
             throw new ScriptPatternException("missing '[' after '%f' in pattern");
         }
 
-        var behind = ClassEnd(item);
+        var classEnd = ClassEnd(item);
         var (before, here) = (at == 0 ? (byte)0 : text[at - 1], at < text.Length ? text[at] : (byte)0);
-        return !IsInSet(before, item, behind) && IsInSet(here, item, behind) ? at : -1;
+        return !IsInSet(before, item, classEnd) && IsInSet(here, item, classEnd) ? at : -1;
     }
 
-    /// <summary>%1: what a capture has, again.</summary>
-    private readonly int Repeat(int at, byte digit)
+    /// <summary>Matches <c>%1</c> to <c>%9</c>.</summary>
+    private readonly int MatchBackReference(int at, byte digit)
     {
         var index = digit - '1';
-        if (index < 0 || index >= Count || captures[index].Length == Open)
+        if (index < 0 || index >= Count || captures[index].Length == OpenCapture)
         {
             throw new ScriptPatternException($"invalid capture index %{index + 1}");
         }
 
-        var captured = Capture(index, out var place);
-        return place > 0 ? -1 : text[at..].StartsWith(captured) ? at + captured.Length : -1;
+        var captured = Capture(index, out var position);
+        return position > 0 ? -1 : text[at..].StartsWith(captured) ? at + captured.Length : -1;
     }
 
-    /// <summary>True when the one character at the place is what the item of the pattern means.</summary>
-    private bool Fits(int at, int item, int behind)
+    private bool MatchesCharacter(int at, int item, int classEnd)
     {
-        if (++steps % Each == 0 && stop.Reason is { } reason)
+        if (++steps % StepsPerCancellationCheck == 0 && cancellation.Reason is { } reason)
         {
             throw new ScriptPatternException(reason);
         }
@@ -250,8 +253,8 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return at < text.Length && pattern[item] switch
         {
             (byte)'.' => true,
-            (byte)'%' => IsOf(text[at], pattern[item + 1]),
-            (byte)'[' => IsInSet(text[at], item, behind),
+            (byte)'%' => IsInClass(text[at], pattern[item + 1]),
+            (byte)'[' => IsInSet(text[at], item, classEnd),
             var letter => letter == text[at],
         };
     }
@@ -270,7 +273,7 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         }
 
         item += item < pattern.Length && pattern[item] == '^' ? 1 : 0;
-        // The first one stands for itself, also a ].
+        // The first character of a set is a literal, even if it is a ].
         for (var isFirst = true; isFirst || item >= pattern.Length || pattern[item] != ']'; isFirst = false)
         {
             if (item >= pattern.Length)
@@ -284,41 +287,41 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
         return item + 1;
     }
 
-    private readonly bool IsInSet(byte letter, int item, int behind)
+    private readonly bool IsInSet(byte letter, int item, int classEnd)
     {
-        var isNot = pattern[++item] == '^';
-        item += isNot ? 1 : 0;
-        for (; item < behind - 1; item++)
+        var isNegated = pattern[++item] == '^';
+        item += isNegated ? 1 : 0;
+        for (; item < classEnd - 1; item++)
         {
             if (pattern[item] == '%')
             {
-                if (IsOf(letter, pattern[++item]))
+                if (IsInClass(letter, pattern[++item]))
                 {
-                    return !isNot;
+                    return !isNegated;
                 }
             }
-            else if (item + 2 < behind - 1 && pattern[item + 1] == '-')
+            else if (item + 2 < classEnd - 1 && pattern[item + 1] == '-')
             {
                 if (pattern[item] <= letter && letter <= pattern[item + 2])
                 {
-                    return !isNot;
+                    return !isNegated;
                 }
 
                 item += 2;
             }
             else if (pattern[item] == letter)
             {
-                return !isNot;
+                return !isNegated;
             }
         }
 
-        return isNot;
+        return isNegated;
     }
 
-    private static bool IsOf(byte letter, byte kind)
+    private static bool IsInClass(byte letter, byte kind)
     {
         var c = (char)letter;
-        var isOf = (char)(kind | 0x20) switch
+        var isInClass = (char)(kind | 0x20) switch
         {
             'a' => char.IsAsciiLetter(c),
             'c' => c is < ' ' or '\x7F',
@@ -333,9 +336,11 @@ internal ref struct ScriptPattern(ReadOnlySpan<byte> text, ReadOnlySpan<byte> pa
             'z' => c == '\0',
             _ => default(bool?),
         };
-        return isOf is null || !char.IsAsciiLetter((char)kind) ? kind == letter : isOf.Value == char.IsAsciiLetterLower((char)kind);
+        return isInClass is null || !char.IsAsciiLetter((char)kind)
+            ? kind == letter
+            : isInClass.Value == char.IsAsciiLetterLower((char)kind);
     }
 }
 
-/// <summary>A pattern that cannot be used, or a search that took too long.</summary>
+/// <summary>Thrown for an invalid pattern or a cancelled search.</summary>
 internal sealed class ScriptPatternException(string message) : Exception(message);

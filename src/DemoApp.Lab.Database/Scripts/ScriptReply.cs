@@ -4,19 +4,20 @@ using KeraLua;
 
 namespace DemoApp.Lab.Database.Scripts;
 
-/// <summary>Writes what a script returns as a reply, by the rules of redis-server: a number is whole, a table ends at its first nil.</summary>
-/// <param name="lua">Has the value. Only its raw content is looked at, so no code of the script runs.</param>
-/// <param name="to">Gets the reply.</param>
-/// <param name="protocol">Of the client: 2 or 3.</param>
-/// <param name="scriptProtocol">That the script has chosen by redis.setresp.</param>
+/// <summary>
+/// Converts a script's result to RESP by the rules of redis-server: numbers are truncated, and a table ends at its first nil.
+/// </summary>
+/// <param name="lua">Holds the value. Only raw access is used, so no metamethod of the script runs.</param>
+/// <param name="protocol">The client's RESP version.</param>
+/// <param name="scriptProtocol">The RESP version that the script chose with redis.setresp.</param>
 internal sealed class ScriptReply(Lua lua, PinnedBuffer to, int protocol, int scriptProtocol)
 {
-    private const int Deepest = 200;
+    private const int MaxDepth = 200;
 
-    /// <returns>False: it cannot be written.</returns>
+    /// <returns>False if tables are nested too deeply.</returns>
     public bool TryWrite(int index, int depth = 0)
     {
-        if (depth > Deepest || !lua.CheckStack(8))
+        if (depth > MaxDepth || !lua.CheckStack(8))
         {
             return false;
         }
@@ -45,24 +46,26 @@ internal sealed class ScriptReply(Lua lua, PinnedBuffer to, int protocol, int sc
 
     private bool TryWriteTable(int table, int depth)
     {
-        if (Field(table, "err") is { } error)
+        if (GetField(table, "err") is { } error)
         {
-            RespWriter.WriteError(to, Line(error));
+            RespWriter.WriteError(to, ToSingleLine(error));
         }
-        else if (Field(table, "ok") is { } status)
+        else if (GetField(table, "ok") is { } status)
         {
             to.Append("+"u8);
-            to.Append(System.Text.Encoding.Latin1.GetBytes(Line(status)));
+            to.Append(System.Text.Encoding.Latin1.GetBytes(ToSingleLine(status)));
             to.Append("\r\n"u8);
         }
-        else if (Field(table, "double") is { } number)
+        else if (GetField(table, "double") is { } number)
         {
             to.Append(protocol == 3 ? ","u8 : $"${number.Length}\r\n".Select(letter => (byte)letter).ToArray());
             to.Append([.. number, .. "\r\n"u8]);
         }
         else
         {
-            return TryWriteNamed(table, "map", '%', depth) ?? TryWriteNamed(table, "set", '~', depth) ?? TryWriteArray(table, depth);
+            return TryWriteAggregate(table, "map", '%', depth)
+                ?? TryWriteAggregate(table, "set", '~', depth)
+                ?? TryWriteArray(table, depth);
         }
 
         return true;
@@ -93,8 +96,8 @@ internal sealed class ScriptReply(Lua lua, PinnedBuffer to, int protocol, int sc
         return true;
     }
 
-    /// <returns>Null: the table is none of this name.</returns>
-    private bool? TryWriteNamed(int table, string name, char kind, int depth)
+    /// <returns>Null if the table has no table under <paramref name="name"/>.</returns>
+    private bool? TryWriteAggregate(int table, string name, char kind, int depth)
     {
         lua.PushString(name);
         if (lua.RawGet(table) is not LuaType.Table)
@@ -122,15 +125,15 @@ internal sealed class ScriptReply(Lua lua, PinnedBuffer to, int protocol, int sc
         return true;
     }
 
-    private byte[]? Field(int table, string name)
+    private byte[]? GetField(int table, string name)
     {
         lua.PushString(name);
-        var value = lua.RawGet(table) is LuaType.String or LuaType.Number ? ScriptValues.WordAt(lua, -1) : null;
+        var value = lua.RawGet(table) is LuaType.String or LuaType.Number ? ScriptValues.ToArgument(lua, -1) : null;
         lua.Pop(1);
         return value;
     }
 
-    /// <summary>A reply of one line must stay on it.</summary>
-    public static string Line(ReadOnlySpan<byte> text) =>
+    /// <summary>Replaces line breaks, which would end a simple string or an error early.</summary>
+    public static string ToSingleLine(ReadOnlySpan<byte> text) =>
         System.Text.Encoding.Latin1.GetString(text).Replace('\r', ' ').Replace('\n', ' ');
 }

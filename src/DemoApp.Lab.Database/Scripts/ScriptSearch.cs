@@ -4,25 +4,26 @@ using KeraLua;
 
 namespace DemoApp.Lab.Database.Scripts;
 
-/// <summary>The search behind string.find, match, gmatch and gsub of a script.</summary>
+/// <summary>Implements the search of string.find, match, gmatch and gsub for scripts.</summary>
 internal static unsafe class ScriptSearch
 {
-    /// <summary>Of a text that is searched as it is, between two looks whether to stop.</summary>
-    private const int Window = 1 << 16;
+    private const int BytesPerCancellationCheck = 1 << 16;
 
     /// <summary>
-    /// Called with the text, the pattern, the place to begin (from 1), the end of the match before, and 0 when ^ is no anchor, 1 when it is, 2 when
-    /// the pattern is to be found as it is.
+    /// Takes from the Lua stack: the string, the pattern, the one-based start, the end of the previous match, and a mode (0: ^ is no
+    /// anchor, 1: ^ is an anchor, 2: plain search).
     /// </summary>
-    /// <returns>First, last and captures; nothing; or false and an error.</returns>
-    public static int Find(Lua lua, ScriptStop stop)
+    /// <returns>The number of values pushed: start, end and captures; none without a match; or false and an error.</returns>
+    public static int Find(Lua lua, ScriptCancellation cancellation)
     {
         var text = TextAt(lua, 1);
         var pattern = TextAt(lua, 2);
-        var (from, last, how) = ((int)lua.ToInteger(3) - 1, (int)lua.ToInteger(4), lua.ToInteger(5));
+        var (from, last, mode) = ((int)lua.ToInteger(3) - 1, (int)lua.ToInteger(4), lua.ToInteger(5));
         try
         {
-            return how == 2 ? FindPlain(lua, text, pattern, from, stop) : FindPattern(lua, text, pattern, from, last, how == 1, stop);
+            return mode == 2
+                ? FindPlain(lua, text, pattern, from, cancellation)
+                : FindPattern(lua, text, pattern, from, last, mode == 1, cancellation);
         }
         catch (ScriptPatternException e)
         {
@@ -32,24 +33,25 @@ internal static unsafe class ScriptSearch
         }
     }
 
-    private static int FindPattern(Lua lua, ReadOnlySpan<byte> text, ReadOnlySpan<byte> pattern, int from, int last, bool anchors, ScriptStop stop)
+    private static int FindPattern(
+        Lua lua, ReadOnlySpan<byte> text, ReadOnlySpan<byte> pattern, int from, int last, bool anchors, ScriptCancellation cancellation)
     {
-        var search = new ScriptPattern(text, pattern, stop);
+        var search = new ScriptPattern(text, pattern, cancellation);
         var start = search.Find(from, last, anchors, out var end);
         if (start < 0)
         {
             return 0;
         }
 
-        lua.CheckStack(ScriptPattern.MostCaptures + 2);
+        lua.CheckStack(ScriptPattern.MaxCaptures + 2);
         lua.PushInteger(start + 1);
         lua.PushInteger(end);
         for (var i = 0; i < search.Count; i++)
         {
-            var capture = search.Capture(i, out var place);
-            if (place > 0)
+            var capture = search.Capture(i, out var position);
+            if (position > 0)
             {
-                lua.PushInteger(place);
+                lua.PushInteger(position);
             }
             else
             {
@@ -60,18 +62,18 @@ internal static unsafe class ScriptSearch
         return 2 + search.Count;
     }
 
-    private static int FindPlain(Lua lua, ReadOnlySpan<byte> text, ReadOnlySpan<byte> word, int from, ScriptStop stop)
+    private static int FindPlain(Lua lua, ReadOnlySpan<byte> text, ReadOnlySpan<byte> word, int from, ScriptCancellation cancellation)
     {
-        for (var at = from; at + word.Length <= text.Length; at += Window)
+        for (var at = from; at + word.Length <= text.Length; at += BytesPerCancellationCheck)
         {
-            if (text[at..Math.Min(text.Length, at + Window + word.Length)].IndexOf(word) is var found and >= 0)
+            if (text[at..Math.Min(text.Length, at + BytesPerCancellationCheck + word.Length)].IndexOf(word) is var found and >= 0)
             {
                 lua.PushInteger(at + found + 1);
                 lua.PushInteger(at + found + word.Length);
                 return 2;
             }
 
-            if (stop.Reason is { } reason)
+            if (cancellation.Reason is { } reason)
             {
                 throw new ScriptPatternException(reason);
             }
@@ -80,7 +82,7 @@ internal static unsafe class ScriptSearch
         return 0;
     }
 
-    /// <summary>The bytes where Lua has them: a long text is searched many times.</summary>
+    /// <summary>Returns Lua's own bytes without a copy, because a long string is searched many times.</summary>
     private static ReadOnlySpan<byte> TextAt(Lua lua, int index) => new(ToText(lua.Handle, index, out var length), (int)length);
 
     [DllImport("lua54", EntryPoint = "lua_tolstring", CallingConvention = CallingConvention.Cdecl)]

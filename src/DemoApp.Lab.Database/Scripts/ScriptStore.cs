@@ -3,64 +3,63 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Database.Scripts;
 
 /// <summary>
-/// The scripts that a primary knows, by the SHA-1 of their source, and the engine that runs them, made when it is needed. As with redis-server
-/// they are gone with the process; clients send them again. Used by the writer alone.
+/// Caches a primary's scripts by SHA-1, and owns the engine that runs them. As in redis-server, a restart loses the scripts, and clients
+/// send them again. Only the writer uses this class.
 /// </summary>
 internal sealed partial class ScriptStore(TimeProvider time, ILogger logger) : IDisposable
 {
-    /// <summary>As redis-server: of those that only EVAL has brought, the newest are kept.</summary>
-    private const int MostOfEval = 500;
+    /// <summary>Like redis-server, the store keeps only the newest of the scripts that came by EVAL.</summary>
+    private const int MaxEvalScripts = 500;
 
     private readonly Dictionary<string, byte[]> sources = new(StringComparer.Ordinal);
-    private readonly Queue<string> ofEval = new();
-    private readonly HashSet<string> loaded = new(StringComparer.Ordinal);
+    private readonly Queue<string> evalScripts = new();
+    private readonly HashSet<string> pinned = new(StringComparer.Ordinal);
     private ScriptEngine? engine;
 
-    public ScriptStop Stop { get; } = new(time);
+    public ScriptCancellation Cancellation { get; } = new(time);
 
-    public bool Has(string hash) => sources.ContainsKey(hash);
+    public bool Contains(string hash) => sources.ContainsKey(hash);
 
-    /// <param name="source">Of the script.</param>
-    /// <param name="stays">SCRIPT LOAD: it is kept until SCRIPT FLUSH.</param>
-    /// <param name="error">What is wrong with it; null: nothing.</param>
-    /// <returns>Its hash.</returns>
-    public string Add(byte[] source, bool stays, out string? error)
+    /// <param name="isPinned">True for SCRIPT LOAD, whose scripts stay until SCRIPT FLUSH.</param>
+    /// <param name="error">Receives the compiler's error, or null.</param>
+    /// <returns>The script's hash.</returns>
+    public string Add(byte[] source, bool isPinned, out string? error)
     {
         var hash = Convert.ToHexStringLower(ScriptEngine.Sha1(source));
-        error = sources.ContainsKey(hash) ? null : Engine().Compile(hash, Shebang.Without(source));
-        if (error is null && sources.TryAdd(hash, source) && !stays)
+        error = sources.ContainsKey(hash) ? null : GetEngine().Compile(hash, Shebang.Strip(source));
+        if (error is null && sources.TryAdd(hash, source) && !isPinned)
         {
-            ofEval.Enqueue(hash);
+            evalScripts.Enqueue(hash);
         }
 
-        if (error is null && stays)
+        if (error is null && isPinned)
         {
-            loaded.Add(hash);
+            pinned.Add(hash);
         }
 
-        while (ofEval.Count > MostOfEval)
+        while (evalScripts.Count > MaxEvalScripts)
         {
-            Forget(ofEval.Dequeue());
+            Evict(evalScripts.Dequeue());
         }
 
         return hash;
     }
 
-    /// <summary>The engine with the script in it.</summary>
-    public ScriptEngine EngineFor(string hash)
+    /// <summary>Returns an engine in which the script is compiled.</summary>
+    public ScriptEngine Prepare(string hash)
     {
-        var ready = Engine();
-        ready.Compile(hash, Shebang.Without(sources[hash]));
+        var ready = GetEngine();
+        ready.Compile(hash, Shebang.Strip(sources[hash]));
         return ready;
     }
 
-    public byte[] SourceOf(string hash) => sources[hash];
+    public byte[] GetSource(string hash) => sources[hash];
 
     public void Flush()
     {
         sources.Clear();
-        ofEval.Clear();
-        loaded.Clear();
+        evalScripts.Clear();
+        pinned.Clear();
         Dispose();
     }
 
@@ -70,28 +69,29 @@ internal sealed partial class ScriptStore(TimeProvider time, ILogger logger) : I
         engine = null;
     }
 
-    private void Forget(string hash)
+    private void Evict(string hash)
     {
-        if (!loaded.Contains(hash))
+        if (!pinned.Contains(hash))
         {
             sources.Remove(hash);
-            engine?.Forget(hash);
+            engine?.Unload(hash);
         }
     }
 
-    private ScriptEngine Engine()
+    private ScriptEngine GetEngine()
     {
-        if (engine is { IsSpent: true })
+        if (engine is { NeedsReplacement: true })
         {
             Dispose();
         }
 
-        return engine ??= new ScriptEngine(Stop, (level, text) => Log.Said(logger, level > 2 ? LogLevel.Warning : level == 2 ? LogLevel.Information : LogLevel.Debug, text));
+        return engine ??= new ScriptEngine(Cancellation, (level, text) =>
+            Log.ScriptLogged(logger, level > 2 ? LogLevel.Warning : level == 2 ? LogLevel.Information : LogLevel.Debug, text));
     }
 
     private static partial class Log
     {
         [LoggerMessage(Message = "A script says: {Text}")]
-        public static partial void Said(ILogger logger, LogLevel level, string text);
+        public static partial void ScriptLogged(ILogger logger, LogLevel level, string text);
     }
 }

@@ -4,7 +4,7 @@ using KeraLua;
 
 namespace DemoApp.Lab.Database.Scripts;
 
-/// <summary>What commands answer as Lua has it, and Lua's values as words of a command.</summary>
+/// <summary>Converts RESP replies to Lua values, and Lua values to command arguments.</summary>
 internal static class ScriptValues
 {
     public static void Push(Lua lua, RespValue reply)
@@ -34,7 +34,7 @@ internal static class ScriptValues
                 lua.RawSet(-3);
                 break;
             case '%' or '~' when reply.Items is { } items:
-                PushNamed(lua, reply.Kind == (byte)'%', items);
+                PushAggregate(lua, reply.Kind == (byte)'%', items);
                 break;
             default:
                 PushPlain(lua, reply);
@@ -42,8 +42,8 @@ internal static class ScriptValues
         }
     }
 
-    /// <summary>A number as redis-server hands it to a command; null: neither text nor number.</summary>
-    public static byte[]? WordAt(Lua lua, int index) => lua.Type(index) switch
+    /// <summary>Formats a value as redis-server does for redis.call; returns null unless it is a string or a number.</summary>
+    public static byte[]? ToArgument(Lua lua, int index) => lua.Type(index) switch
     {
         LuaType.String => lua.ToBuffer(index, false),
         LuaType.Number when lua.IsInteger(index) => Encoding.ASCII.GetBytes(lua.ToInteger(index).ToString(CultureInfo.InvariantCulture)),
@@ -85,8 +85,8 @@ internal static class ScriptValues
         lua.RawSet(-3);
     }
 
-    /// <summary>A map or a set of RESP3, under its name.</summary>
-    private static void PushNamed(Lua lua, bool isMap, RespValue[] items)
+    /// <summary>Pushes a RESP3 map or set as <c>{map = …}</c> or <c>{set = …}</c>.</summary>
+    private static void PushAggregate(Lua lua, bool isMap, RespValue[] items)
     {
         lua.CreateTable(0, 1);
         lua.PushString(isMap ? "map" : "set");

@@ -24,9 +24,9 @@ internal sealed class Commit
 
     public OutgoingLog Outgoing { get; } = new();
 
-    /// <param name="ahead">A value of theirs that is on the disks already.</param>
+    /// <param name="staged">A value of theirs that is on the disks already.</param>
     /// <returns>Null: the records are on disk. Else why they are on none; they stay here until <see cref="GiveUp"/>.</returns>
-    public Exception? Run(ValueAhead? ahead = null)
+    public Exception? Run(StagedValue? staged = null)
     {
         Records.End();
         if (Records.IsEmpty)
@@ -34,7 +34,7 @@ internal sealed class Commit
             return null;
         }
 
-        if (Volumes.Append(Records.Bytes, Records.Tail, ahead) is { } failure)
+        if (Volumes.Append(Records.Bytes, Records.Tail, staged) is { } failure)
         {
             return failure;
         }

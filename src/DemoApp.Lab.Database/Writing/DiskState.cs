@@ -4,72 +4,69 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>Whether the disks of a site take writes, for all who ask: clients, links, the console. Logs each change in one line.</summary>
-/// <param name="site">Its name.</param>
-/// <param name="changed">Called after each change.</param>
-/// <param name="logger">Where it is logged.</param>
-internal sealed partial class DiskState(string site, Action changed, ILogger logger)
+/// <summary>Publishes whether a site's disks accept writes, for clients, links and the console. It logs each change once.</summary>
+internal sealed partial class DiskState(string site, Action onChanged, ILogger logger)
 {
-    private volatile TaskCompletionSource? full;
+    private volatile TaskCompletionSource? spaceAvailable;
     private volatile string? refusal;
     private volatile string? problem;
-    private string behind = "";
+    private string laggingPods = "";
 
-    /// <summary>Redis' answer to a write, or a PING, while nothing can be saved; null: writes are saved.</summary>
+    /// <summary>The error reply to writes and PING while all disks are full; otherwise null.</summary>
     public string? Refusal => refusal;
 
-    /// <summary>What is wrong, in a sentence; null: nothing is.</summary>
+    /// <summary>Describes the current disk problem for the user; null if there is none.</summary>
     public string? Problem => problem;
 
-    /// <summary>Ends when a disk takes writes.</summary>
-    public Task Writable => full?.Task ?? Task.CompletedTask;
+    /// <summary>Completes when at least one disk accepts writes.</summary>
+    public Task Writable => spaceAvailable?.Task ?? Task.CompletedTask;
 
-    /// <summary>Redis' answer to a write that this kept from being saved.</summary>
-    public static string RefusalOf(Exception? failure) => $"MISCONF Errors writing to the AOF file: {ReasonOf(failure)}";
+    /// <summary>Formats Redis' error reply for a write that could not be saved.</summary>
+    public static string FormatRefusal(Exception? failure) => $"MISCONF Errors writing to the AOF file: {GetReason(failure)}";
 
-    /// <param name="taking">How many volumes take writes.</param>
-    /// <param name="late">Those that do not.</param>
-    /// <param name="failure">Why, when one has just failed.</param>
-    public void Update(int taking, IEnumerable<Volume> late, Exception? failure)
+    /// <param name="writableCount">The number of volumes that accept writes.</param>
+    /// <param name="lagging">The volumes that do not.</param>
+    /// <param name="failure">The error, if a volume has just failed.</param>
+    public void Update(int writableCount, IEnumerable<Volume> lagging, Exception? failure)
     {
-        var before = behind;
-        behind = string.Join(", ", late.Select(volume => Path.GetFileName(volume.Directory)).Order(StringComparer.Ordinal));
-        if (taking == 0 && full is null)
+        var before = laggingPods;
+        laggingPods = string.Join(", ", lagging.Select(volume => Path.GetFileName(volume.Directory)).Order(StringComparer.Ordinal));
+        if (writableCount == 0 && spaceAvailable is null)
         {
-            var why = ReasonOf(failure);
-            Log.Full(logger, site, why, behind);
-            full = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            refusal = RefusalOf(failure);
-            problem = $"testdb rejects writes: {why}. Reads still work; writes will once there is room.";
+            var reason = GetReason(failure);
+            Log.Full(logger, site, reason, laggingPods);
+            spaceAvailable = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            refusal = FormatRefusal(failure);
+            problem = $"testdb rejects writes: {reason}. Reads still work; writes will once there is room.";
         }
-        else if (taking > 0 && full is { } waits)
+        else if (writableCount > 0 && spaceAvailable is { } waits)
         {
             Log.HasRoom(logger, site);
-            (refusal, problem, full) = (null, null, null);
+            (refusal, problem, spaceAvailable) = (null, null, null);
             waits.TrySetResult();
         }
-        else if (behind == before)
+        else if (laggingPods == before)
         {
             return;
         }
 
-        if (taking > 0 && behind.Length > 0)
+        if (writableCount > 0 && laggingPods.Length > 0)
         {
-            var why = ReasonOf(failure);
-            Log.Behind(logger, site, behind, why);
-            problem = $"testdb runs without {behind}: {why}. They catch up once there is room.";
+            var reason = GetReason(failure);
+            Log.Behind(logger, site, laggingPods, reason);
+            problem = $"testdb runs without {laggingPods}: {reason}. They catch up once there is room.";
         }
-        else if (taking > 0 && before.Length > 0 && problem is not null)
+        else if (writableCount > 0 && before.Length > 0 && problem is not null)
         {
             Log.CaughtUp(logger, site, before);
             problem = null;
         }
 
-        changed();
+        onChanged();
     }
 
-    /// <summary>The system's own words, without the path that .NET adds.</summary>
-    private static string ReasonOf(Exception? failure) => failure switch
+    /// <summary>Returns the operating system's message, without the path that .NET adds.</summary>
+    private static string GetReason(Exception? failure) => failure switch
     {
         null => "No space left on device",
         { HResult: > 0 } => Marshal.GetPInvokeErrorMessage(failure.HResult),
@@ -94,5 +91,5 @@ internal sealed partial class DiskState(string site, Action changed, ILogger log
     }
 }
 
-/// <summary>Nothing was done, because no disk has room for it. It has been logged.</summary>
+/// <summary>Thrown when a write was rolled back because all disks are full. The failure has already been logged.</summary>
 internal sealed class DiskFullException(Exception failure) : IOException(failure.Message, failure.HResult);

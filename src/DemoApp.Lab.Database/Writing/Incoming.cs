@@ -15,7 +15,7 @@ internal sealed class Incoming(Replica replica, NodeWriter node, IView view)
 
     /// <summary>Applies a record of a peer; what was known already is left out.</summary>
     /// <returns>How many effects were new.</returns>
-    public int Apply(OwnRecord record, LogBuilder log)
+    public int Apply(OutgoingRecord record, LogBuilder log)
     {
         replica.Clock.Hold();
         try

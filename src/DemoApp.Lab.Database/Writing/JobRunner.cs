@@ -58,7 +58,7 @@ internal sealed class JobRunner
             {
                 job.Replies.Append(job.Protocol == 3 ? "_\r\n"u8 : "*-1\r\n"u8);
             }
-            else if (job.IsTransaction && Limits.Refuses(job.Commands) is { } refusal)
+            else if (job.IsTransaction && Limits.GetRefusal(job.Commands) is { } refusal)
             {
                 RespWriter.WriteError(job.Replies, refusal);
             }
@@ -79,7 +79,7 @@ internal sealed class JobRunner
     public void Derive(Round done, GarnetSession by, LogBuilder log)
     {
         done.Derive(by, log);
-        Limits.Settle();
+        Limits.ResetEstimates();
         flushView();
     }
 
@@ -87,7 +87,7 @@ internal sealed class JobRunner
     {
         for (var rest = CollectionsMarshal.AsSpan(job.Commands); !rest.IsEmpty;)
         {
-            var count = Limits.HasRoom ? QueueCommands.CountMergeable(rest) : 1;
+            var count = Limits.HasCapacity ? QueueCommands.CountMergeable(rest) : 1;
             if (count > 1)
             {
                 round.Add(new Step(job, QueueCommands.Merge(rest[..count]), [], [], null) { Merged = count });
@@ -149,7 +149,7 @@ internal sealed class JobRunner
             return;
         }
 
-        if ((command.Info.Refuses(command.Args) ?? (isAllowed ? null : Limits.Refuses(command.Info, command.Args))) is { } refusal)
+        if ((command.Info.Refuses(command.Args) ?? (isAllowed ? null : Limits.GetRefusal(command.Info, command.Args))) is { } refusal)
         {
             round.Add(new Step(job, command, [], [], refusal));
             return;

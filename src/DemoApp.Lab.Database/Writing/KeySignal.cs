@@ -2,7 +2,7 @@ using DemoApp.Lab.Database.ActiveActive;
 
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>Tells those who wait for something in a key that it was written to. Costs next to nothing while nobody waits.</summary>
+/// <summary>Wakes blocked clients when one of their keys is written. It takes no lock while no client waits.</summary>
 internal sealed class KeySignal
 {
     private readonly Lock gate = new();
@@ -10,10 +10,10 @@ internal sealed class KeySignal
     private readonly List<byte[]> written = [];
     private volatile int count;
 
-    /// <summary>To be disposed of. Its task ends when one of the keys is written to after the call.</summary>
+    /// <summary>Registers a wait that completes at the next write to one of the keys. The caller must dispose it.</summary>
     public KeyWait WaitFor(byte[][] keys)
     {
-        var wait = new KeyWait(keys, Forget);
+        var wait = new KeyWait(keys, Unregister);
         lock (gate)
         {
             foreach (var key in keys)
@@ -32,8 +32,8 @@ internal sealed class KeySignal
         return wait;
     }
 
-    /// <summary>By the writer, which calls <see cref="Raise"/> when all is seen and on disk.</summary>
-    public void Note(byte[] key)
+    /// <summary>Records a write. The writer calls <see cref="NotifyWaiters"/> once the write is visible and on disk.</summary>
+    public void MarkWritten(byte[] key)
     {
         if (count > 0)
         {
@@ -41,8 +41,8 @@ internal sealed class KeySignal
         }
     }
 
-    /// <summary>By the writer.</summary>
-    public void Raise()
+    /// <summary>Completes the waits for the written keys. Only the writer may call it.</summary>
+    public void NotifyWaiters()
     {
         if (written.Count == 0)
         {
@@ -53,14 +53,14 @@ internal sealed class KeySignal
         {
             foreach (var key in written)
             {
-                waiting.GetValueOrDefault(key)?.ForEach(wait => wait.End());
+                waiting.GetValueOrDefault(key)?.ForEach(wait => wait.Complete());
             }
         }
 
         written.Clear();
     }
 
-    private void Forget(KeyWait wait)
+    private void Unregister(KeyWait wait)
     {
         lock (gate)
         {
@@ -78,15 +78,15 @@ internal sealed class KeySignal
 }
 
 /// <inheritdoc cref="KeySignal.WaitFor"/>
-internal sealed class KeyWait(byte[][] keys, Action<KeyWait> forget) : IDisposable
+internal sealed class KeyWait(byte[][] keys, Action<KeyWait> unregister) : IDisposable
 {
-    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public byte[][] Keys => keys;
 
-    public Task Task => ended.Task;
+    public Task Task => completion.Task;
 
-    public void End() => ended.TrySetResult();
+    public void Complete() => completion.TrySetResult();
 
-    public void Dispose() => forget(this);
+    public void Dispose() => unregister(this);
 }

@@ -6,16 +6,17 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Database.Writing;
 
 /// <summary>
-/// A command with a large value, done beside the writer, so that only those wait who name its key: on another thread the value goes to the
-/// disks and the command to the node. Then the writer takes it as a question, and only has to note what was done.
+/// Runs a command with a large value in the background, so that only commands on the same key wait for it. A background thread stages the
+/// value on disk and runs the command on Garnet. The writer then receives this object as an <see cref="IQuestion"/>, and only records the
+/// effects.
 /// </summary>
 internal sealed class LargeWrite : IQuestion
 {
-    /// <summary>With less, the writer is done before another thread has begun.</summary>
-    private const int Least = 1 << 20;
+    /// <summary>The writer handles smaller values faster than another thread could start.</summary>
+    private const int MinValueBytes = 1 << 20;
 
-    /// <summary>More than comes before the value in its record, besides the key.</summary>
-    private const int Head = 512;
+    /// <summary>Bounds the bytes before the value in its record, the key excluded.</summary>
+    private const int MaxHeaderBytes = 512;
 
     private readonly WriteJob job;
     private readonly LargeCommand large;
@@ -23,7 +24,7 @@ internal sealed class LargeWrite : IQuestion
     private readonly LogBuilder log;
     private readonly Round round;
     private readonly long version;
-    private readonly long memory;
+    private readonly long reservedBytes;
     private GarnetSession? session;
     private Exception? failure;
 
@@ -32,33 +33,34 @@ internal sealed class LargeWrite : IQuestion
         (this.job, this.large, this.primary, this.log) = (job, large, primary, log);
         round = new Round(primary.Author, logger);
         version = primary.Replica.VersionOf(Key);
-        memory = primary.Limits.Reserve(Command);
+        reservedBytes = primary.Limits.Reserve(Command);
     }
 
     public byte[] Key => Command.Args[1];
 
-    public ValueAhead? Ahead { get; private set; }
+    public StagedValue? Staged { get; private set; }
 
     private WriteCommand Command => job.Commands[0];
 
-    /// <summary>True for a job that is worth it. What the limits refuse is none: its value would be made only to be thrown away.</summary>
+    /// <summary>Returns true if the job should run in the background. A refused job never does: its value would be built in vain.</summary>
     public static bool IsLarge(WriteJob job, Primary primary) =>
-        job.Commands is [var command] && !job.IsTransaction && (job.Bytes >= Least || command.Info.Grows) &&
-        command.Info.Refuses(command.Args) is null && primary.Limits.Refuses(command.Info, command.Args) is null && command.Info.Rule?.Beside(command.Args, primary.Author) is not null;
+        job.Commands is [var command] && !job.IsTransaction && (job.Bytes >= MinValueBytes || command.Info.Grows) &&
+        command.Info.Refuses(command.Args) is null && primary.Limits.GetRefusal(command.Info, command.Args) is null &&
+        command.Info.Rule?.Beside(command.Args, primary.Author) is not null;
 
-    /// <summary>Takes over the job, by the state as it is now; null: it is refused, and the writer says why.</summary>
-    public static LargeWrite? Of(WriteJob job, Primary primary, LogBuilder log, ILogger logger) =>
-        job.Commands[0] is var command && primary.Limits.Refuses(command.Info, command.Args) is null &&
+    /// <summary>Returns null if the job no longer qualifies in the current state; the writer then runs or refuses it.</summary>
+    public static LargeWrite? TryCreate(WriteJob job, Primary primary, LogBuilder log, ILogger logger) =>
+        job.Commands[0] is var command && primary.Limits.GetRefusal(command.Info, command.Args) is null &&
         command.Info.Rule!.Beside(command.Args, primary.Author) is { } large
             ? new(job, large, primary, log, logger)
             : null;
 
-    /// <summary>What takes long. On any thread.</summary>
-    public void Work(IReadOnlyList<Volume> volumes)
+    /// <summary>Does the slow part. Any thread may call it.</summary>
+    public void Run(IReadOnlyList<Volume> volumes)
     {
         try
         {
-            Ahead = ValueAhead.Write(large.Value(), LogRecord.HeadLength + Head + Key.Length, volumes);
+            Staged = StagedValue.Write(large.CreateValue(), LogRecord.HeadLength + MaxHeaderBytes + Key.Length, volumes);
             session = primary.Node.Open(job.Protocol);
             var command = Command with { Info = Command.Info with { Rule = large.Rule } };
             round.Add(new Step(job, command, large.Rule.Before(command.Args), large.Rule.After(command.Args), null));
@@ -72,10 +74,10 @@ internal sealed class LargeWrite : IQuestion
 
     public Action Answer(Primary own)
     {
-        own.Limits.Free(memory);
+        own.Limits.Release(reservedBytes);
         if (failure is IOException or UnauthorizedAccessException)
         {
-            job.Refuse(DiskState.RefusalOf(failure));
+            job.Refuse(DiskState.FormatRefusal(failure));
         }
         else if (failure is not null)
         {
@@ -85,11 +87,11 @@ internal sealed class LargeWrite : IQuestion
         {
             if (own.Replica.VersionOf(Key) != version)
             {
-                // A peer's write, or the end of its time, came to the node in between.
+                // A peer's write or an expiry changed the key meanwhile, so Garnet's value must be rewritten.
                 own.Author.ShowAgain(Key);
             }
 
-            log.ValueAt = Ahead?.Place;
+            log.ValueAt = Staged?.Offset;
             own.Derive(round, session!, log);
             log.ValueAt = null;
         }
@@ -101,10 +103,10 @@ internal sealed class LargeWrite : IQuestion
     public void Fail(Exception e)
     {
         session?.Dispose();
-        Ahead?.Dispose();
+        Staged?.Dispose();
         if (e is DiskFullException)
         {
-            job.Refuse(DiskState.RefusalOf(e));
+            job.Refuse(DiskState.FormatRefusal(e));
             Answers.Give([job]);
         }
         else

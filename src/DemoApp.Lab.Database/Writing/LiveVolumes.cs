@@ -6,48 +6,47 @@ using DemoApp.Lab.Database.Nodes;
 namespace DemoApp.Lab.Database.Writing;
 
 /// <summary>
-/// The volumes of the nodes that run. Those in <see cref="Current"/> have every write that was answered. One whose disk is full falls behind
-/// and catches up once there is room; while all are full, no write is taken. Used by the writer alone.
+/// Writes to the volumes of all running nodes. Those in <see cref="Current"/> hold every acknowledged write. A volume on a full disk lags,
+/// and catches up once there is space; while all lag, writes are refused. Only the writer uses this class.
 /// </summary>
 internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider time)
 {
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly List<Volume> current = [];
-    private readonly List<Volume> behind = [];
+    private readonly List<Volume> lagging = [];
     private volatile string directory = "";
-    private long looked;
+    private long lastProbeAt;
 
-    /// <summary>Empty only while the disks are full.</summary>
+    /// <summary>The up-to-date volumes. The list is empty only while all disks are full.</summary>
     public IReadOnlyList<Volume> Current => current;
 
-    /// <summary>Of a volume that is up to date, or was the last to be. For any thread.</summary>
+    /// <summary>The directory of an up-to-date volume, or of the last one that was. Any thread may read it.</summary>
     public string Directory => directory;
 
-    /// <summary>Of the log that is written to.</summary>
+    /// <summary>The size of the log since the last snapshot.</summary>
     public long LogBytes => current.Count > 0 ? current[0].LogBytes : 0;
 
-    /// <summary>A node starts: nothing is answered without its volume any more, unless that has no room for what it missed.</summary>
-    /// <param name="volume">The node's.</param>
-    /// <param name="tail">Of the last record that is in the state.</param>
+    /// <summary>Adds the volume of a starting node, and brings it up to date if its disk has space.</summary>
+    /// <param name="tail">The position of the last record that the replica has applied.</param>
     public void Join(Volume volume, LogPosition tail)
     {
-        if (!current.Contains(volume) && !behind.Contains(volume))
+        if (!current.Contains(volume) && !lagging.Contains(volume))
         {
-            behind.Add(volume);
+            lagging.Add(volume);
             CatchUp([volume], tail);
         }
     }
 
-    /// <summary>A node ends.</summary>
+    /// <summary>Removes the volume of a stopped node.</summary>
     public void Leave(Volume volume, LogPosition tail)
     {
         current.Remove(volume);
-        behind.Remove(volume);
-        CatchUp(current.Count == 0 ? [.. behind] : [], tail);
+        lagging.Remove(volume);
+        CatchUp(current.Count == 0 ? [.. lagging] : [], tail);
     }
 
-    /// <summary>Makes the volume the first, unless it is behind.</summary>
+    /// <summary>Makes the volume the one that links read from, unless it lags.</summary>
     public void Prefer(Volume volume)
     {
         if (current.Remove(volume))
@@ -57,25 +56,24 @@ internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider 
         }
     }
 
-    /// <param name="records">To be written.</param>
-    /// <param name="tail">Of the last of them.</param>
-    /// <param name="ahead">A value of theirs that is on the disks already.</param>
-    /// <returns>Null: a volume has the records, whole. Else why none has, and then none holds a part of them.</returns>
-    public Exception? Append(PieceBuffer records, LogPosition tail, ValueAhead? ahead)
+    /// <param name="tail">The position of the last record.</param>
+    /// <param name="staged">A value of the records that is already on disk.</param>
+    /// <returns>Null if at least one volume has the records. Otherwise the error; no volume then holds any part of them.</returns>
+    public Exception? Append(SegmentedBuffer records, LogPosition tail, StagedValue? staged)
     {
         var (failed, failure) = (default(List<Volume>), default(Exception));
-        var pieces = records.HasValues ? records.Pieces : null;
+        var segments = records.HasAttachments ? records.Segments : null;
         for (var i = current.Count - 1; i >= 0; i--)
         {
             try
             {
-                if (ahead?.Take(current[i], records) is { } file)
+                if (staged?.Take(current[i], records) is { } file)
                 {
-                    current[i].Append(file, pieces!, tail);
+                    current[i].Append(file, segments!, tail);
                 }
                 else
                 {
-                    current[i].Append(records.Span, tail, pieces);
+                    current[i].Append(records.Span, tail, segments);
                 }
             }
             catch (Exception e) when (e is IOException or ObjectDisposedException or UnauthorizedAccessException)
@@ -90,27 +88,27 @@ internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider 
             return current.Count > 0 ? null : new IOException("No space left on device");
         }
 
-        // One disk may hold them all: what had room for this may have none for the next. And what was too much for all is missed by none.
-        var isTaken = failed.Count < current.Count;
-        var full = current.FindAll(volume => (isTaken && failed.Contains(volume)) || !DiskRoom.IsIn(volume.Directory));
-        behind.AddRange(full);
+        // Volumes may share a disk, so all are probed. A write that fitted nowhere is rolled back and leaves no volume lagging.
+        var isWritten = failed.Count < current.Count;
+        var full = current.FindAll(volume => (isWritten && failed.Contains(volume)) || !DiskSpaceProbe.HasSpace(volume.Directory));
+        lagging.AddRange(full);
         current.RemoveAll(full.Contains);
-        looked = time.GetTimestamp();
-        Tell(failure);
-        return isTaken ? null : failure;
+        lastProbeAt = time.GetTimestamp();
+        PublishState(failure);
+        return isWritten ? null : failure;
     }
 
-    /// <summary>Looks now and then whether there is room again.</summary>
-    public void Look(LogPosition tail)
+    /// <summary>Lets lagging volumes catch up if their disks have space again.</summary>
+    public void ProbeIfDue(LogPosition tail)
     {
-        if (behind.Count > 0 && time.GetElapsedTime(looked) >= BetweenLooks)
+        if (lagging.Count > 0 && time.GetElapsedTime(lastProbeAt) >= ProbeInterval)
         {
-            looked = time.GetTimestamp();
-            CatchUp(behind.FindAll(volume => DiskRoom.IsIn(volume.Directory)), tail);
+            lastProbeAt = time.GetTimestamp();
+            CatchUp(lagging.FindAll(volume => DiskSpaceProbe.HasSpace(volume.Directory)), tail);
         }
     }
 
-    /// <summary>The newest first: the others copy what they missed from it.</summary>
+    /// <summary>Starts with the newest volume, because the others copy their missing records from it.</summary>
     private void CatchUp(List<Volume> volumes, LogPosition tail)
     {
         var failure = default(Exception);
@@ -119,7 +117,7 @@ internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider 
             try
             {
                 Follower.CatchUp(volume, current.FirstOrDefault(), replica, tail);
-                behind.Remove(volume);
+                lagging.Remove(volume);
                 current.Add(volume);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -128,12 +126,12 @@ internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider 
             }
         }
 
-        Tell(failure);
+        PublishState(failure);
     }
 
-    private void Tell(Exception? failure)
+    private void PublishState(Exception? failure)
     {
         directory = current.Count > 0 ? current[0].Directory : directory;
-        disk.Update(current.Count, behind, failure);
+        disk.Update(current.Count, lagging, failure);
     }
 }

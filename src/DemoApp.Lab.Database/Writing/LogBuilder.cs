@@ -11,7 +11,7 @@ internal sealed class LogBuilder
     /// <summary>A record is read, sent and lost as a whole; a very large one would be too much of each.</summary>
     private const int Large = 64 * 1024;
 
-    private readonly PieceBuffer buffer = new();
+    private readonly SegmentedBuffer buffer = new();
     private readonly WireWriter wire = new();
     private readonly List<(LogRecord Record, int Start, Effect[]? Large)> records = [];
     private int start = -1;
@@ -23,7 +23,7 @@ internal sealed class LogBuilder
     public int Epoch { get; set; }
 
     /// <summary>
-    /// Where a large value is to be in the file that begins with its record, see <see cref="ValueAhead"/>; null: wherever it comes.
+    /// Where a large value is to be in the file that begins with its record, see <see cref="StagedValue"/>; null: wherever it comes.
     /// </summary>
     public int? ValueAt { get; set; }
 
@@ -32,7 +32,7 @@ internal sealed class LogBuilder
     public bool IsEmpty => buffer.Length == 0;
 
     /// <summary>All records, as they are written.</summary>
-    public PieceBuffer Bytes => buffer;
+    public SegmentedBuffer Bytes => buffer;
 
     /// <summary>Each with its place; those with a large value also with their effects.</summary>
     public IReadOnlyList<(LogRecord Record, int Start, Effect[]? Large)> Records => records;

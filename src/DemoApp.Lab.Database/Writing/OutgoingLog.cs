@@ -10,7 +10,7 @@ internal sealed class OutgoingLog
     private const long Largest = 4 << 20;
 
     private readonly Lock gate = new();
-    private readonly Queue<OwnRecord> records = new();
+    private readonly Queue<OutgoingRecord> records = new();
     private TaskCompletionSource grew = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long bytes;
     private int readers;
@@ -52,7 +52,7 @@ internal sealed class OutgoingLog
             Last = record.Last;
             if (readers > 0)
             {
-                records.Enqueue(new OwnRecord(record, large is null ? payload.ToArray() : default, large));
+                records.Enqueue(new OutgoingRecord(record, large is null ? payload.ToArray() : default, large));
                 bytes += record.Length;
                 // The last one stays, however large: a link that keeps up has no need of the files.
                 while (bytes > Largest && records.Count > 1)
@@ -103,7 +103,7 @@ internal sealed class OutgoingLog
     }
 
     /// <summary>The records behind a sequence, up to a number of bytes; null when they are no longer here.</summary>
-    public IReadOnlyList<OwnRecord>? After(long sequence, int most)
+    public IReadOnlyList<OutgoingRecord>? After(long sequence, int most)
     {
         lock (gate)
         {
@@ -117,7 +117,7 @@ internal sealed class OutgoingLog
                 return null;
             }
 
-            var taken = new List<OwnRecord>();
+            var taken = new List<OutgoingRecord>();
             foreach (var entry in records)
             {
                 if (entry.Record.Last > sequence)

@@ -61,7 +61,7 @@ internal sealed partial class Primary : IDisposable
     /// <param name="valueAt">See <see cref="LogBuilder.ValueAt"/>.</param>
     /// <param name="block">A large text of the record as the node takes it.</param>
     /// <returns>How many effects were new.</returns>
-    public int Apply(OwnRecord record, LogBuilder log, int? valueAt = null, ValueBlock? block = null)
+    public int Apply(OutgoingRecord record, LogBuilder log, int? valueAt = null, PreparedSetCommand? block = null)
     {
         (log.ValueAt, view.Ready) = (valueAt, block);
         try
@@ -99,7 +99,7 @@ internal sealed partial class Primary : IDisposable
     /// <summary>
     /// A removed record keeps its place at the node: true when a new one, made from the state, would take less than half the memory.
     /// </summary>
-    public bool IsBloated() => Node.UsedBytes() > 2 * Math.Max(SmallNode, Math.Max(Replica.Used, Math.Min(Limits.Memory, LargeNode)));
+    public bool IsBloated() => Node.UsedBytes() > 2 * Math.Max(SmallNode, Math.Max(Replica.Used, Math.Min(Limits.MaxMemory, LargeNode)));
 
     /// <summary>Goes back to what a volume has: what was done since is on no disk.</summary>
     /// <param name="directory">Of the volume.</param>

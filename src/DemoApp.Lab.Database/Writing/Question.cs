@@ -6,7 +6,7 @@ namespace DemoApp.Lab.Database.Writing;
 internal sealed class Question<T>(Func<Primary, T> ask)
     : TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously), IQuestion
 {
-    public ValueAhead? Ahead { get; init; }
+    public StagedValue? Staged { get; init; }
 
     public Action Answer(Primary primary)
     {
@@ -28,7 +28,7 @@ internal sealed class Question<T>(Func<Primary, T> ask)
 internal interface IQuestion
 {
     /// <summary>A value of its record that is on the disks already; else null.</summary>
-    ValueAhead? Ahead => null;
+    StagedValue? Staged => null;
 
     /// <summary>Asks, and returns what tells the asker once all is on disk.</summary>
     Action Answer(Primary primary);

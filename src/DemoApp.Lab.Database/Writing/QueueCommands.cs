@@ -12,14 +12,14 @@ namespace DemoApp.Lab.Database.Writing;
 internal static class QueueCommands
 {
     /// <summary>Together these two keep a merged command within the usual size of a log record.</summary>
-    private const int MostCommands = 64;
-    private const int LongestValue = 1024;
+    private const int MaxCommands = 64;
+    private const int MaxValueBytes = 1024;
 
-    /// <summary>How many commands, from the first on, can run as one.</summary>
+    /// <summary>Counts the leading commands that can run as one.</summary>
     public static int CountMergeable(ReadOnlySpan<WriteCommand> commands)
     {
         var (first, count) = (commands[0], 0);
-        while (count < Math.Min(commands.Length, MostCommands) && commands[count] is var next && IsOfOneElement(next)
+        while (count < Math.Min(commands.Length, MaxCommands) && commands[count] is var next && IsSingleElement(next)
             && ReferenceEquals(next.Info, first.Info) && next.Args[1].AsSpan().SequenceEqual(first.Args[1]))
         {
             count++;
@@ -57,15 +57,16 @@ internal static class QueueCommands
             }
             else
             {
-                RespWriter.WriteValue(to, reply.IsError ? reply : Popped(reply, i), protocol);
+                RespWriter.WriteValue(to, reply.IsError ? reply : GetPopped(reply, i), protocol);
             }
         }
     }
 
     /// <summary>Garnet 2.2.8 answers without an array when the list had only one element.</summary>
-    private static RespValue Popped(RespValue reply, int index) =>
+    private static RespValue GetPopped(RespValue reply, int index) =>
         index < reply.Items?.Length ? reply.Items[index] : new((byte)'$', index == 0 ? reply.Bytes : null, null);
 
-    private static bool IsOfOneElement(WriteCommand command) =>
-        command is { Info.Name: "LPUSH" or "RPUSH", Args: [_, _, { Length: <= LongestValue }] } or { Info.Name: "LPOP" or "RPOP", Args.Length: 2 };
+    private static bool IsSingleElement(WriteCommand command) =>
+        command is { Info.Name: "LPUSH" or "RPUSH", Args: [_, _, { Length: <= MaxValueBytes }] }
+            or { Info.Name: "LPOP" or "RPOP", Args.Length: 2 };
 }

@@ -13,7 +13,7 @@ internal sealed class Round(Author author, ILogger logger)
     private static readonly byte[] Exec = "*1\r\n$4\r\nEXEC\r\n"u8.ToArray();
 
     private readonly PinnedBuffer requests = new();
-    private readonly StepReplies taking = new(author, logger);
+    private readonly StepReplyDispatcher taking = new(author, logger);
     private readonly List<Step> steps = [];
 
     /// <summary>Of each step, the first it names.</summary>
@@ -73,7 +73,7 @@ internal sealed class Round(Author author, ILogger logger)
             for (var i = 0; i < steps.Count; i++)
             {
                 author.Replica.Prefetch(CollectionsMarshal.AsSpan(keys), i);
-                i = taking.Take(steps, i, ref replies);
+                i = taking.Dispatch(steps, i, ref replies);
                 Take(log, now);
             }
 

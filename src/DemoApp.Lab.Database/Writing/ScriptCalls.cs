@@ -4,31 +4,31 @@ using DemoApp.Lab.Database.Scripts;
 
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>What a script may ask for by redis.call.</summary>
-/// <param name="stop">Told when the script writes.</param>
-/// <param name="ask">Executes a command, with the form of its reply.</param>
-/// <param name="isReadOnly">EVAL_RO, or so said by the script itself.</param>
-internal sealed class ScriptCalls(ScriptStop stop, Func<WriteCommand, int, RespValue> ask, bool isReadOnly)
+/// <summary>Checks and executes a script's redis.call commands.</summary>
+/// <param name="cancellation">Is notified when the script writes.</param>
+/// <param name="execute">Executes a command, and replies in the given RESP version.</param>
+/// <param name="isReadOnly">True for EVAL_RO, and for a script with the no-writes flag.</param>
+internal sealed class ScriptCalls(ScriptCancellation cancellation, Func<WriteCommand, int, RespValue> execute, bool isReadOnly)
 {
     private const string NotAllowed = "ERR This Redis command is not allowed from script";
 
-    public RespValue Execute(byte[][] words, int form)
+    public RespValue Execute(byte[][] arguments, int protocol)
     {
-        var info = CommandTable.Find(words);
-        if (Refuses(info) is { } error)
+        var info = CommandTable.Find(arguments);
+        if (GetRefusal(info) is { } error)
         {
             return new RespValue((byte)'-', Encoding.UTF8.GetBytes(error), null);
         }
 
         if (info.Rule is { OnlyReads: false })
         {
-            stop.Writes();
+            cancellation.MarkWritten();
         }
 
-        return ask(new WriteCommand(info, words), form);
+        return execute(new WriteCommand(info, arguments), protocol);
     }
 
-    private string? Refuses(CommandInfo info) => info.Kind switch
+    private string? GetRefusal(CommandInfo info) => info.Kind switch
     {
         CommandKind.Unknown => "ERR Unknown Redis command called from script",
         CommandKind.Refused => info.Refusal,

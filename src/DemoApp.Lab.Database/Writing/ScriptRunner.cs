@@ -51,21 +51,22 @@ internal sealed class ScriptRunner(ScriptStore scripts)
         var hash = Encoding.ASCII.GetString(command[1]).ToLowerInvariant();
         if (!name.StartsWith("EVALSHA", StringComparison.Ordinal))
         {
-            var error = Shebang.Refuses(command[1]);
-            hash = error is null ? scripts.Add(command[1], stays: false, out error) : "";
+            var error = Shebang.Validate(command[1]);
+            hash = error is null ? scripts.Add(command[1], isPinned: false, out error) : "";
             if (error is not null)
             {
                 return error.StartsWith("ERR", StringComparison.Ordinal) ? error : $"ERR Error compiling script (new function): {error}";
             }
         }
-        else if (!scripts.Has(hash))
+        else if (!scripts.Contains(hash))
         {
             return NoScript;
         }
 
-        var calls = new ScriptCalls(scripts.Stop, ask, name.EndsWith("_RO", StringComparison.Ordinal) || Shebang.HasNoWrites(scripts.SourceOf(hash)));
+        var calls = new ScriptCalls(
+            scripts.Cancellation, ask, name.EndsWith("_RO", StringComparison.Ordinal) || Shebang.HasNoWrites(scripts.GetSource(hash)));
         var first = (int)keys + 3;
-        scripts.EngineFor(hash).Run(hash, command[3..first], command[first..], calls.Execute, job.Replies, job.Protocol);
+        scripts.Prepare(hash).Run(hash, command[3..first], command[first..], calls.Execute, job.Replies, job.Protocol);
         return null;
     }
 
@@ -74,8 +75,8 @@ internal sealed class ScriptRunner(ScriptStore scripts)
         switch (command)
         {
             case [_, var form, var source] when form.Is("LOAD"):
-                var error = Shebang.Refuses(source);
-                var hash = error is null ? scripts.Add(source, stays: true, out error) : "";
+                var error = Shebang.Validate(source);
+                var hash = error is null ? scripts.Add(source, isPinned: true, out error) : "";
                 if (error is null)
                 {
                     RespWriter.WriteBulk(job.Replies, Encoding.ASCII.GetBytes(hash));
@@ -86,7 +87,7 @@ internal sealed class ScriptRunner(ScriptStore scripts)
                 RespWriter.WriteArrayHeader(job.Replies, command.Length - 2);
                 foreach (var word in command[2..])
                 {
-                    RespWriter.WriteHeader(job.Replies, (byte)':', scripts.Has(Encoding.ASCII.GetString(word).ToLowerInvariant()) ? 1 : 0);
+                    RespWriter.WriteHeader(job.Replies, (byte)':', scripts.Contains(Encoding.ASCII.GetString(word).ToLowerInvariant()) ? 1 : 0);
                 }
 
                 return null;

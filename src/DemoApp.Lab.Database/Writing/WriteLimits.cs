@@ -5,55 +5,56 @@ using DemoApp.Lab.Database.Commands;
 namespace DemoApp.Lab.Database.Writing;
 
 /// <summary>
-/// Which writes are refused at the moment, in Redis' words: those that need memory when there is none left, and all while the disk is full.
-/// Looked at before a command runs.
+/// Decides before a command runs whether to refuse it, with Redis' error: writes that need memory when the limit is reached, and all writes
+/// while the disks are full.
 /// </summary>
 internal sealed class WriteLimits(Replica replica)
 {
     private const string OutOfMemory = "OOM command not allowed when used memory > 'maxmemory'.";
 
-    /// <summary>As in Redis, what adds little is taken until the limit is passed.</summary>
-    private const long Little = 64 * 1024;
+    /// <summary>As in Redis, a write up to this size is accepted until the limit is exceeded.</summary>
+    private const long MaxSmallWriteBytes = 64 * 1024;
 
-    /// <summary>A byte of a request is at most so many of the state: an element of one byte has an overhead.</summary>
-    private const int Swelling = 16;
+    /// <summary>One byte of a request adds at most this many bytes, because even a one-byte element has overhead.</summary>
+    private const int MaxExpansionFactor = 16;
 
     /// <summary>The writes that Redis does not flag with denyoom.</summary>
-    private static readonly FrozenSet<string> Freeing = new[]
+    private static readonly FrozenSet<string> AllowedWhenFull = new[]
     {
         "DEL", "UNLINK", "HDEL", "SREM", "ZREM", "SPOP", "SMOVE", "ZPOPMIN", "ZPOPMAX", "ZMPOP", "GETDEL", "GETEX", "EXPIRE", "PEXPIRE",
-        "EXPIREAT", "PEXPIREAT", "PERSIST", "RENAME", "RENAMENX", "LPOP", "RPOP", "LMPOP", "LREM", "LTRIM", "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "ZREMRANGEBYLEX",
+        "EXPIREAT", "PEXPIREAT", "PERSIST", "RENAME", "RENAMENX", "LPOP", "RPOP", "LMPOP", "LREM", "LTRIM",
+        "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "ZREMRANGEBYLEX",
     }.ToFrozenSet(StringComparer.Ordinal);
 
     private long expected;
     private long added;
     private long reserved;
-    private bool isNear;
+    private bool isNearLimit;
 
-    /// <summary>How many bytes the keys may take, see <see cref="Replica.Used"/>.</summary>
-    public long Memory { get; set; } = long.MaxValue;
+    /// <summary>The limit for <see cref="Replica.Used"/>, in bytes.</summary>
+    public long MaxMemory { get; set; } = long.MaxValue;
 
-    /// <summary>The answer to every write while no disk takes any; else null.</summary>
-    public string? Disk { get; set; }
+    /// <summary>The error reply to every write while all disks are full; otherwise null.</summary>
+    public string? DiskRefusal { get; set; }
 
-    /// <summary>Memory and disk have room for the requests that are expected.</summary>
-    public bool HasRoom => !isNear && Disk is null;
+    /// <summary>True if memory and disk suffice for the expected requests.</summary>
+    public bool HasCapacity => !isNearLimit && DiskRefusal is null;
 
-    /// <summary>True for a command that is refused while the memory is full.</summary>
-    public static bool NeedsMemory(CommandInfo command) => command.Rule is not null && !Freeing.Contains(command.Name);
+    /// <summary>Returns true for a command that is refused at the memory limit.</summary>
+    public static bool NeedsMemory(CommandInfo command) => command.Rule is not null && !AllowedWhenFull.Contains(command.Name);
 
-    /// <summary>Some requests of so many bytes come next. Far from the limit they need not be looked at one by one.</summary>
+    /// <summary>Announces the size of the next requests. Far from the limit, they need no individual check.</summary>
     public void Expect(long bytes)
     {
-        expected += bytes * Swelling;
-        isNear = replica.Used + reserved > Memory - expected;
+        expected += bytes * MaxExpansionFactor;
+        isNearLimit = replica.Used + reserved > MaxMemory - expected;
     }
 
-    /// <summary>What was taken has been added to the state.</summary>
-    public void Settle() => (expected, added) = (0, 0);
+    /// <summary>Drops the estimates once the replica includes the accepted writes.</summary>
+    public void ResetEstimates() => (expected, added) = (0, 0);
 
-    /// <summary>Sets memory aside for a command that runs beside the others.</summary>
-    /// <returns>How much.</returns>
+    /// <summary>Reserves memory for a command that runs in the background.</summary>
+    /// <returns>The bytes to pass to <see cref="Release"/>.</returns>
     public long Reserve(WriteCommand command)
     {
         var bytes = Math.Max(0, command.Info.Rule!.Adds(command.Args, replica));
@@ -61,26 +62,25 @@ internal sealed class WriteLimits(Replica replica)
         return bytes;
     }
 
-    /// <summary>The command has run, or will not.</summary>
-    public void Free(long bytes) => reserved -= bytes;
+    public void Release(long bytes) => reserved -= bytes;
 
-    /// <returns>The error line; null: the command may run.</returns>
-    public string? Refuses(CommandInfo info, byte[][] command)
+    /// <returns>The error reply, or null if the command may run.</returns>
+    public string? GetRefusal(CommandInfo info, byte[][] command)
     {
-        if ((HasRoom && !info.Grows) || info.Rule is not { OnlyReads: false } rule)
+        if ((HasCapacity && !info.Grows) || info.Rule is not { OnlyReads: false } rule)
         {
             return null;
         }
 
-        return Freeing.Contains(info.Name) || Fits(rule.Adds(command, replica)) ? Disk : OutOfMemory;
+        return AllowedWhenFull.Contains(info.Name) || TryAdmit(rule.Adds(command, replica)) ? DiskRefusal : OutOfMemory;
     }
 
-    /// <returns>The error line for the whole transaction; null: it may run.</returns>
-    public string? Refuses(IReadOnlyList<WriteCommand> transaction)
+    /// <returns>The error reply for the whole transaction, or null if it may run.</returns>
+    public string? GetRefusal(IReadOnlyList<WriteCommand> transaction)
     {
         for (var i = 0; i < transaction.Count; i++)
         {
-            if (Refuses(transaction[i].Info, transaction[i].Args) is { } refusal)
+            if (GetRefusal(transaction[i].Info, transaction[i].Args) is { } refusal)
             {
                 return $"EXECABORT Transaction discarded because of: {refusal}";
             }
@@ -89,10 +89,10 @@ internal sealed class WriteLimits(Replica replica)
         return null;
     }
 
-    private bool Fits(long more)
+    private bool TryAdmit(long more)
     {
         var used = replica.Used + reserved + added;
-        if (used > Memory || (more > Little && used + more > Memory))
+        if (used > MaxMemory || (more > MaxSmallWriteBytes && used + more > MaxMemory))
         {
             return false;
         }

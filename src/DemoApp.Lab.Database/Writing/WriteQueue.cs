@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>What waits for the writer, jobs and questions, in its order; and the one thread at a time that works it off.</summary>
-/// <param name="work">Takes some of it, or all. Called until nothing waits.</param>
+/// <summary>Queues jobs and questions for the writer, and runs <paramref name="work"/> on one thread-pool thread at a time.</summary>
+/// <param name="work">Processes queued items. It is called until the queue is empty.</param>
 internal sealed class WriteQueue(Action work) : IThreadPoolWorkItem
 {
     private readonly ConcurrentQueue<object> waiting = new();
@@ -20,21 +20,21 @@ internal sealed class WriteQueue(Action work) : IThreadPoolWorkItem
         }
     }
 
-    /// <summary>Takes what waits, up to the first question.</summary>
-    /// <param name="jobs">Gets the jobs.</param>
-    /// <param name="most">So many commands at most, as long as jobs are small.</param>
-    /// <param name="large">Takes those that it can do beside the others.</param>
-    /// <returns>The question.</returns>
-    public IQuestion? Take(List<WriteJob> jobs, int most, LargeWrites large)
+    /// <summary>Dequeues a batch of jobs, which ends at the first question.</summary>
+    /// <param name="jobs">Receives the jobs.</param>
+    /// <param name="maxCommands">Ends the batch once reached; a job is never split.</param>
+    /// <param name="large">Takes the jobs that run in the background or must wait.</param>
+    /// <returns>The question that ended the batch, or null.</returns>
+    public IQuestion? Dequeue(List<WriteJob> jobs, int maxCommands, LargeWriteScheduler large)
     {
-        for (var commands = 0; commands < most && waiting.TryDequeue(out var item);)
+        for (var commands = 0; commands < maxCommands && waiting.TryDequeue(out var item);)
         {
             if (item is not WriteJob job)
             {
                 return (IQuestion)item;
             }
 
-            if (!large.Takes(job))
+            if (!large.TryDefer(job))
             {
                 jobs.Add(job);
                 commands += job.Commands.Count;
@@ -64,7 +64,7 @@ internal sealed class WriteQueue(Action work) : IThreadPoolWorkItem
         do
         {
             work();
-            // A full fence: the look at what waits must not come before others can see that nobody works.
+            // The full fence publishes the cleared flag before the queue is checked again; otherwise an item could be missed.
             Interlocked.Exchange(ref scheduled, 0);
         }
         while (!waiting.IsEmpty && Interlocked.CompareExchange(ref scheduled, 1, 0) == 0);

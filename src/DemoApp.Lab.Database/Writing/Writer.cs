@@ -19,7 +19,7 @@ internal sealed partial class Writer : IDisposable
     private readonly WriteQueue waiting;
     private readonly List<WriteJob> jobs = [];
     private readonly List<Action> after = [];
-    private readonly LargeWrites large;
+    private readonly LargeWriteScheduler large;
     private readonly Commit commit;
     private readonly ILogger logger;
     private readonly Action<Exception> failed;
@@ -36,8 +36,8 @@ internal sealed partial class Writer : IDisposable
         (Primary, Disk, this.failed, this.logger) = (primary, disk, failed, logger);
         commit = new Commit(new LiveVolumes(primary.Replica, disk, time), volume);
         waiting = new WriteQueue(Work);
-        large = new LargeWrites(primary, Volumes, Records, waiting.Add, logger);
-        primary.Replica.Written = Keys.Note;
+        large = new LargeWriteScheduler(primary, Volumes, Records, waiting.Add, logger);
+        primary.Replica.Written = Keys.MarkWritten;
         Outgoing.Start(primary.Replica.Context.Contiguous[primary.Replica.Self]);
     }
 
@@ -59,10 +59,10 @@ internal sealed partial class Writer : IDisposable
 
     /// <summary>Does something with the state, between batches. What it adds to the log is on disk when the call returns.</summary>
     /// <param name="ask">What to do.</param>
-    /// <param name="ahead">A value of what it adds that is on the disks already.</param>
-    public Task<T> AskAsync<T>(Func<Primary, T> ask, ValueAhead? ahead = null)
+    /// <param name="staged">A value of what it adds that is on the disks already.</param>
+    public Task<T> AskAsync<T>(Func<Primary, T> ask, StagedValue? staged = null)
     {
-        var question = new Question<T>(ask) { Ahead = ahead };
+        var question = new Question<T>(ask) { Staged = staged };
         waiting.Add(question);
         return question.Task;
     }
@@ -77,7 +77,7 @@ internal sealed partial class Writer : IDisposable
     /// <summary>Nothing that waits or comes is answered any more.</summary>
     public void Dispose()
     {
-        Primary.Scripts.Stop.Abandon();
+        Primary.Scripts.Cancellation.Abort();
         lock (jobs)
         {
             ended = true;
@@ -104,11 +104,11 @@ internal sealed partial class Writer : IDisposable
                 return;
             }
 
-            var question = waiting.Take(jobs, Most, large);
+            var question = waiting.Dequeue(jobs, Most, large);
             try
             {
-                Volumes.Look(Records.Tail);
-                Primary.Limits.Disk = Disk.Refusal;
+                Volumes.ProbeIfDue(Records.Tail);
+                Primary.Limits.DiskRefusal = Disk.Refusal;
                 if (jobs.Count > 0)
                 {
                     Primary.Execute(jobs, Records);
@@ -117,7 +117,7 @@ internal sealed partial class Writer : IDisposable
                 if (commit.Run() is { } failure)
                 {
                     Undo();
-                    jobs.ForEach(job => job.Refuse(DiskState.RefusalOf(failure)));
+                    jobs.ForEach(job => job.Refuse(DiskState.FormatRefusal(failure)));
                 }
 
                 if (question is not null)
@@ -125,7 +125,7 @@ internal sealed partial class Writer : IDisposable
                     Ask(question);
                 }
 
-                large.Begin();
+                large.StartPending();
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -142,9 +142,9 @@ internal sealed partial class Writer : IDisposable
 
     private void Ask(IQuestion question)
     {
-        using var ahead = question.Ahead;
+        using var staged = question.Staged;
         var done = question.Answer(Primary);
-        if (commit.Run(ahead) is { } failure)
+        if (commit.Run(staged) is { } failure)
         {
             Undo();
             after.Add(() => question.Fail(new DiskFullException(failure)));
@@ -156,7 +156,7 @@ internal sealed partial class Writer : IDisposable
 
         if (question is LargeWrite write)
         {
-            large.End(write);
+            large.Complete(write);
         }
     }
 
@@ -169,7 +169,7 @@ internal sealed partial class Writer : IDisposable
 
     private void Answer()
     {
-        Keys.Raise();
+        Keys.NotifyWaiters();
         Answers.Give(jobs);
         foreach (var done in after)
         {
@@ -183,7 +183,7 @@ internal sealed partial class Writer : IDisposable
     private void Fail(Exception e)
     {
         waiting.Fail(e);
-        foreach (var job in jobs.Concat(large.GiveUp()))
+        foreach (var job in jobs.Concat(large.Drain()))
         {
             job.Fail(e);
         }

@@ -19,7 +19,7 @@ public sealed class FrozenStateTests
         var author = new Author(replica, NoView.Instance);
         for (var i = 0; i < Keys; i++)
         {
-            author.SetText(BitConverter.GetBytes(i), new byte[i == 7 ? ValueSink.Large : valueLength], ExpiryWrite.Clear);
+            author.SetText(BitConverter.GetBytes(i), new byte[i == 7 ? ValueSink.MinLargeBytes : valueLength], ExpiryWrite.Clear);
         }
 
         var expected = new ArrayBufferWriter<byte>();
@@ -31,9 +31,9 @@ public sealed class FrozenStateTests
 
         author.SetText(BitConverter.GetBytes(1), "later"u8.ToArray(), ExpiryWrite.Clear);
         author.Delete(BitConverter.GetBytes(7));
-        var written = new PieceBuffer();
+        var written = new SegmentedBuffer();
         frozen.WriteTo(written);
-        Assert.True(written.HasValues);
-        Assert.True(expected.WrittenSpan.SequenceEqual([.. written.Pieces.SelectMany(piece => piece.ToArray())]));
+        Assert.True(written.HasAttachments);
+        Assert.True(expected.WrittenSpan.SequenceEqual([.. written.Segments.SelectMany(piece => piece.ToArray())]));
     }
 }

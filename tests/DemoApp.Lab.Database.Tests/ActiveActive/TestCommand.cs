@@ -157,7 +157,7 @@ internal sealed record TestCommand(TestVerb Verb, string Key, string Element = "
                 author.Put(Part.List, KeyBytes, [new CellWrite(author.Replica.Find(KeyBytes)!.List!.Order![(int)(Amount % CountOf(author))], ValueBytes)]);
                 break;
             case TestVerb.ListPopFront or TestVerb.ListPopBack:
-                author.TakeRange(KeyBytes, Verb == TestVerb.ListPopFront ? 0 : CountOf(author) - 1, 1);
+                author.RemoveRange(KeyBytes, Verb == TestVerb.ListPopFront ? 0 : CountOf(author) - 1, 1);
                 break;
         }
     }

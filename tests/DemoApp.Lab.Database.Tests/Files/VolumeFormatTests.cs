@@ -12,7 +12,7 @@ namespace DemoApp.Lab.Tests.Database.Files;
 
 public sealed class VolumeFormatTests
 {
-    private const byte Newer = VolumeFormat.Newest + 1;
+    private const byte Newer = VolumeFormat.CurrentVersion + 1;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -33,9 +33,9 @@ public sealed class VolumeFormatTests
         await File.WriteAllTextAsync(Path.Combine(volume, "snapshot-7.tmp"), "unfinished", Ct);
         var before = await ContentAsync(volume);
 
-        Assert.Equal(Newer, VolumeFormat.Of(file));
+        Assert.Equal(Newer, VolumeFormat.ReadVersion(file));
         var refused = await Assert.ThrowsAsync<NewerFormatException>(() => sites[0].RecoverAsync("pod-0", fromDisk: true, null, Ct));
-        Assert.StartsWith($"A newer DemoApp wrote {file}: it has format {Newer}, and this one reads up to {VolumeFormat.Newest}.", refused.Message);
+        Assert.StartsWith($"A newer DemoApp wrote {file}: it has format {Newer}, and this one reads up to {VolumeFormat.CurrentVersion}.", refused.Message);
         await Assert.ThrowsAsync<NewerFormatException>(() => sites[0].ServeAsync("pod-0", Ct));
         // A start looks before it writes anything anywhere.
         var root = Directory.CreateDirectory(Path.Combine(sites.Directory, "lab")).FullName;
@@ -52,7 +52,7 @@ public sealed class VolumeFormatTests
         var directory = Directory.CreateTempSubdirectory("demoapp-db-").FullName;
         var volume = Directory.CreateDirectory(Path.Combine(directory, "site0", "pod-0")).FullName;
         await UnpackAsync(Path.Combine(Stored(), cluster, cluster + "-0"), volume);
-        Assert.All(VolumeFormat.FilesBelow(Path.Combine(directory, "site0")), file => Assert.InRange(VolumeFormat.Of(file) ?? 1, 1, VolumeFormat.Newest));
+        Assert.All(VolumeFormat.EnumerateFiles(Path.Combine(directory, "site0")), file => Assert.InRange(VolumeFormat.ReadVersion(file) ?? 1, 1, VolumeFormat.CurrentVersion));
         await using var sites = await Sites.StartAsync(1, directory: directory);
         Assert.True(sites[0].Facts.Problems.IsWhole, $"{sites[0].Facts.Problems}");
         var db = await sites.ClientAsync(0);

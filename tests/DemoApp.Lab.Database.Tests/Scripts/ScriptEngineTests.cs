@@ -9,10 +9,10 @@ namespace DemoApp.Lab.Tests.Database.Scripts;
 
 public sealed class ScriptEngineTests
 {
-    private static readonly ScriptStop Calm = new(new FakeTimeProvider());
+    private static readonly ScriptCancellation Calm = new(new FakeTimeProvider());
 
     /// <summary>Each look at the clock takes a second.</summary>
-    private static readonly ScriptStop Hasty = new(new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) });
+    private static readonly ScriptCancellation Hasty = new(new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) });
 
     [Theory]
     [InlineData("while true do end")]
@@ -74,7 +74,7 @@ public sealed class ScriptEngineTests
     public void Coroutine_ThatCalls_IsAnsweredAsOften() =>
         Assert.Equal(":3000\r\n", Run("local n = 0 for i = 1, 3000 do coroutine.wrap(function() n = n + redis.call('x') end)() end return n", Calm));
 
-    private static string Run(string source, ScriptStop stop)
+    private static string Run(string source, ScriptCancellation stop)
     {
         using var engine = new ScriptEngine(stop, (_, _) => { });
         return Run(source, engine);

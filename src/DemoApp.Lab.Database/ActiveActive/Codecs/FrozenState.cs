@@ -1,26 +1,25 @@
 using System.Buffers;
-using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.ActiveActive.Codecs;
 
 /// <summary>
-/// A replica's state at one moment, to be written as a snapshot while the replica goes on. Writes wait while it is taken, so it is taken the
-/// cheaper way. Small keys are encoded at once: a clone has several objects for each, and takes much more memory. Larger ones are
-/// cloned, which shares their values.
+/// Captures a replica's state, so that a snapshot can be written while the replica keeps changing. Writes are blocked during the capture,
+/// so it picks the cheaper method: it encodes small keys at once, because a clone needs several objects per key, and clones large keys,
+/// because a clone shares their values.
 /// </summary>
 internal sealed class FrozenState
 {
-    /// <summary>The average <see cref="Weight"/> up to which the bytes of a key take less memory than its clone.</summary>
-    private const int SmallKey = 256;
+    /// <summary>Up to this average size, a key takes less memory encoded than cloned.</summary>
+    private const int MaxSmallKeyBytes = 256;
 
-    private readonly PieceBuffer? encoded;
+    private readonly SegmentedBuffer? encoded;
     private readonly Snapshot? clone;
 
     public FrozenState(Replica replica)
     {
-        if (replica.Used <= Math.Min((long)replica.KeyCount * SmallKey, Array.MaxLength / 8))
+        if (replica.Used <= Math.Min((long)replica.KeyCount * MaxSmallKeyBytes, Array.MaxLength / 8))
         {
-            encoded = new PieceBuffer();
+            encoded = new SegmentedBuffer();
             encoded.Reserve((int)replica.Used);
             SnapshotCodec.Write(encoded, replica.Borrow());
         }

@@ -2,21 +2,21 @@ using System.Buffers;
 
 namespace DemoApp.Lab.Database.ActiveActive.Codecs;
 
-/// <summary>Takes large values as they are, without a copy.</summary>
+/// <summary>A buffer writer that accepts large values without copying them.</summary>
 internal interface IValueSink : IBufferWriter<byte>
 {
-    /// <summary>Adds the whole array. Nobody writes to it any more.</summary>
+    /// <summary>Appends the array by reference. The caller must not change it afterwards.</summary>
     void Attach(byte[] value);
 }
 
 internal static class ValueSink
 {
-    /// <summary>Values from here on are worth a piece of their own.</summary>
-    public const int Large = 64 * 1024;
+    /// <summary>From this size on, a separate segment is cheaper than a copy.</summary>
+    public const int MinLargeBytes = 64 * 1024;
 
-    public static bool IsLarge(byte[]? value) => value is { Length: >= Large };
+    public static bool IsLarge(byte[]? value) => value is { Length: >= MinLargeBytes };
 
-    public static bool IsLarge(long length) => length >= Large;
+    public static bool IsLarge(long length) => length >= MinLargeBytes;
 
     public static void WriteValue(this IBufferWriter<byte> to, byte[] value)
     {

@@ -37,7 +37,7 @@ internal sealed class Elements
     /// <summary>How many elements are visible.</summary>
     public int Live { get; set; }
 
-    /// <summary>What they weigh; see <see cref="Weight"/>. Who changes a cell keeps it right.</summary>
+    /// <summary>What they weigh; see <see cref="MemoryUsage"/>. Who changes a cell keeps it right.</summary>
     public long Bytes { get; set; }
 
     public Cell? Find(ReadOnlySpan<byte> element) =>
@@ -58,7 +58,7 @@ internal sealed class Elements
     {
         if (cells?.TryAdd(element, cell) ?? Order!.TryAdd(element, cell))
         {
-            Bytes += Weight.Each + element.Length + cell.Bytes;
+            Bytes += MemoryUsage.EntryOverhead + element.Length + cell.Bytes;
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed class Elements
         cells?.Remove(element, out cell);
         if (cell is not null)
         {
-            Bytes -= Weight.Each + element.Length + cell.Bytes;
+            Bytes -= MemoryUsage.EntryOverhead + element.Length + cell.Bytes;
         }
     }
 

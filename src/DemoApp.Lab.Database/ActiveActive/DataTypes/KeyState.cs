@@ -29,7 +29,7 @@ internal sealed class KeyState(byte[] key)
         set => Others(value).SortedSet = value;
     }
 
-    /// <summary>Elements by the names that <see cref="ListPlaces"/> gives them.</summary>
+    /// <summary>Elements by the names that <see cref="ListPositions"/> gives them.</summary>
     public Elements? List
     {
         get => other?.List;

@@ -3,8 +3,8 @@ using Element = System.Collections.Generic.KeyValuePair<byte[], DemoApp.Lab.Data
 namespace DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 /// <summary>
-/// Neighbouring elements of a list. Those that wait in the middle of a long queue are packed into three arrays: as two objects each they
-/// take twice the memory, and the garbage collector spends more time on them than the push did.
+/// Holds adjacent elements of a list. Blocks in the middle of a long queue are packed into three arrays: as two objects each, the elements
+/// take twice the memory and cost more garbage collection time than their push did.
 /// </summary>
 internal sealed class ListBlock
 {
@@ -36,9 +36,9 @@ internal sealed class ListBlock
         packed = new(First, new byte[elements.Sum(element => element.Key.Length)], new int[Count + 1], new Entry[Count]);
         for (var i = 0; i < elements.Count; i++)
         {
-            var (name, cell) = elements[i];
-            name.CopyTo(packed.Names.AsSpan(packed.Starts[i]));
-            packed.Starts[i + 1] = packed.Starts[i] + name.Length;
+            var (id, cell) = elements[i];
+            id.CopyTo(packed.Ids.AsSpan(packed.Starts[i]));
+            packed.Starts[i + 1] = packed.Starts[i] + id.Length;
             packed.Entries[i] = cell.EntryAt(0);
         }
 
@@ -55,7 +55,7 @@ internal sealed class ListBlock
     }
 
     /// <summary>Never changed once filled, so clones share it.</summary>
-    private sealed record Packed(byte[] First, byte[] Names, int[] Starts, Entry[] Entries)
+    private sealed record Packed(byte[] First, byte[] Ids, int[] Starts, Entry[] Entries)
     {
         public List<Element> ToElements()
         {
@@ -64,7 +64,7 @@ internal sealed class ListBlock
             {
                 var cell = new Cell();
                 cell.Add(Entries[i]);
-                all.Add(new(Names[Starts[i]..Starts[i + 1]], cell));
+                all.Add(new(Ids[Starts[i]..Starts[i + 1]], cell));
             }
 
             return all;

@@ -3,15 +3,15 @@ using Element = System.Collections.Generic.KeyValuePair<byte[], DemoApp.Lab.Data
 namespace DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 /// <summary>
-/// A list's cells, sorted by their names as bytes and found by name or by index. They are kept in blocks, so that a change in the middle
-/// of a long list moves little. Queues work at the ends, which are found without a search. A cell that was found may be changed only until
-/// the next is added, which may pack its block.
+/// Keeps a list's cells sorted by id, and finds them by id or by index. The cells are stored in blocks, so a change in the middle of a long
+/// list moves few of them, and the ends need no search. A returned cell may be changed only until the next <see cref="TryAdd"/>, which may
+/// pack its block.
 /// </summary>
 internal sealed class ListOrder
 {
     private const int BlockSize = 256;
 
-    /// <summary>None is empty.</summary>
+    /// <summary>No block is ever empty.</summary>
     private readonly List<ListBlock> blocks = [];
 
     public int Count { get; private set; }
@@ -34,7 +34,6 @@ internal sealed class ListOrder
     /// <inheritdoc cref="ListBlock.Read"/>
     public IEnumerable<Element> Read() => blocks.SelectMany(block => block.Read());
 
-    /// <summary>So many elements, from an index on.</summary>
     public Element[] Range(int index, int count)
     {
         var range = new Element[count];
@@ -48,29 +47,29 @@ internal sealed class ListOrder
         return range;
     }
 
-    public Cell? Find(ReadOnlySpan<byte> name) => Search(name) is (var block, >= 0 and var at) ? blocks[block].Elements[at].Value : null;
+    public Cell? Find(ReadOnlySpan<byte> id) => Search(id) is (var block, >= 0 and var at) ? blocks[block].Elements[at].Value : null;
 
-    /// <summary>True when there are elements both before and after the name.</summary>
-    public bool Surrounds(ReadOnlySpan<byte> name) => Count > 1 && name.SequenceCompareTo(First) > 0 && name.SequenceCompareTo(Last) < 0;
+    /// <summary>Returns true if elements exist both before and after the id.</summary>
+    public bool Surrounds(ReadOnlySpan<byte> id) => Count > 1 && id.SequenceCompareTo(First) > 0 && id.SequenceCompareTo(Last) < 0;
 
-    public bool TryAdd(byte[] name, Cell cell)
+    public bool TryAdd(byte[] id, Cell cell)
     {
-        var (block, found) = Search(name);
+        var (block, found) = Search(id);
         if (found >= 0)
         {
             return false;
         }
 
-        (block, var at) = MakeRoom(block, ~found);
-        blocks[block].Elements.Insert(at, new(name, cell));
+        (block, var at) = EnsureCapacity(block, ~found);
+        blocks[block].Elements.Insert(at, new(id, cell));
         Count++;
         return true;
     }
 
     /// <returns>The cell that was removed, or null.</returns>
-    public Cell? Remove(ReadOnlySpan<byte> name)
+    public Cell? Remove(ReadOnlySpan<byte> id)
     {
-        if (Search(name) is not (var block, >= 0 and var at))
+        if (Search(id) is not (var block, >= 0 and var at))
         {
             return null;
         }
@@ -86,10 +85,10 @@ internal sealed class ListOrder
         return cell;
     }
 
-    /// <summary>How many come before the name, whether it is here or not.</summary>
-    public int RankOf(ReadOnlySpan<byte> name)
+    /// <summary>Counts the elements before the id, which need not be in the list.</summary>
+    public int RankOf(ReadOnlySpan<byte> id)
     {
-        var (block, found) = Search(name);
+        var (block, found) = Search(id);
         var before = block < blocks.Count / 2 ? CountIn(0, block) : Count - CountIn(block, blocks.Count);
         return before + (found < 0 ? ~found : found);
     }
@@ -112,8 +111,8 @@ internal sealed class ListOrder
         return count;
     }
 
-    /// <summary>The same position, in a block that is not full.</summary>
-    private (int Block, int At) MakeRoom(int block, int at)
+    /// <summary>Returns the same position in a block that has space, adding or splitting a block if necessary.</summary>
+    private (int Block, int At) EnsureCapacity(int block, int at)
     {
         const int Half = BlockSize / 2;
         if (Count == 0)
@@ -129,12 +128,12 @@ internal sealed class ListOrder
 
         if (at == 0 || (at == BlockSize && block == blocks.Count - 1))
         {
-            // A queue that grows leaves full blocks behind.
+            // A push at an end starts a new block, so a growing queue keeps its blocks full.
             var end = at == 0 ? block : block + 1;
             blocks.Insert(end, new(new List<Element>(BlockSize)));
             if (blocks.Count > 3)
             {
-                // Not the nearest: the next pops may need that one again.
+                // The adjacent block stays unpacked, because the next pops may need it.
                 blocks[end == 0 ? 2 : ^3].Pack();
             }
 
@@ -146,7 +145,7 @@ internal sealed class ListOrder
         return at <= Half ? (block, at) : (block + 1, at - Half);
     }
 
-    /// <summary>Counts from the nearer end.</summary>
+    /// <summary>Finds an index by counting from the nearer end.</summary>
     private (int Block, int At) Locate(int index)
     {
         var (block, at) = index < Count / 2 ? (0, index) : (blocks.Count, index - Count);
@@ -163,34 +162,34 @@ internal sealed class ListOrder
         return (block, at);
     }
 
-    /// <returns>As of a binary search: for a name that is not here, the complement of the position it would take.</returns>
-    private (int Block, int Found) Search(ReadOnlySpan<byte> name)
+    /// <returns>The position; for a missing id, the complement of its insertion point, as in a binary search.</returns>
+    private (int Block, int Found) Search(ReadOnlySpan<byte> id)
     {
-        var order = Count == 0 ? -1 : name.SequenceCompareTo(First);
+        var order = Count == 0 ? -1 : id.SequenceCompareTo(First);
         if (order <= 0)
         {
             return (0, order == 0 ? 0 : ~0);
         }
 
-        order = name.SequenceCompareTo(Last);
+        order = id.SequenceCompareTo(Last);
         if (order >= 0)
         {
             return (blocks.Count - 1, order == 0 ? blocks[^1].Count - 1 : ~blocks[^1].Count);
         }
 
-        var block = LastUpTo(name, blocks, static one => one.First);
-        var at = LastUpTo(name, blocks[block].Elements, static element => element.Key);
-        return (block, name.SequenceEqual(blocks[block].Elements[at].Key) ? at : ~(at + 1));
+        var block = FloorIndex(id, blocks, static one => one.First);
+        var at = FloorIndex(id, blocks[block].Elements, static element => element.Key);
+        return (block, id.SequenceEqual(blocks[block].Elements[at].Key) ? at : ~(at + 1));
     }
 
-    /// <summary>The index of the last item whose name is not after the given one. The first item's is not.</summary>
-    private static int LastUpTo<T>(ReadOnlySpan<byte> name, List<T> items, Func<T, byte[]> nameOf)
+    /// <summary>Finds the last item whose id is at most <paramref name="id"/>. The first item must qualify.</summary>
+    private static int FloorIndex<T>(ReadOnlySpan<byte> id, List<T> items, Func<T, byte[]> getId)
     {
         var (low, high) = (0, items.Count - 1);
         while (low < high)
         {
             var middle = (low + high + 1) / 2;
-            (low, high) = name.SequenceCompareTo(nameOf(items[middle])) >= 0 ? (middle, high) : (low, middle - 1);
+            (low, high) = id.SequenceCompareTo(getId(items[middle])) >= 0 ? (middle, high) : (low, middle - 1);
         }
 
         return low;

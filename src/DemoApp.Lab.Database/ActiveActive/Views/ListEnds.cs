@@ -4,14 +4,15 @@ using Touched = (DemoApp.Lab.Database.ActiveActive.DataTypes.Part Part, byte[] E
 namespace DemoApp.Lab.Database.ActiveActive.Views;
 
 /// <summary>
-/// Recognizes a change that only pushes to one end of a list, or only pops from one. A view does that in one command, however long the list is.
+/// Detects a change that only pushes to, or only pops from, one end of a list. A view applies such a change with one command, however long
+/// the list is.
 /// </summary>
 internal static class ListEnds
 {
-    /// <param name="state">As it is now. Its list is not empty, and was not before.</param>
-    /// <param name="touched">What the change touched, in its order.</param>
-    /// <param name="view">Has the list as it was.</param>
-    /// <returns>False: it is another kind of change, and the view was told nothing.</returns>
+    /// <param name="state">The key after the change. Its list is non-empty, before and after.</param>
+    /// <param name="touched">The elements that the change touched, in order.</param>
+    /// <param name="view">Still holds the list from before the change.</param>
+    /// <returns>False if this is another kind of change; the view is then untouched.</returns>
     public static bool TryShow(KeyState state, ReadOnlySpan<Touched> touched, IView view)
     {
         if (touched.IsEmpty)
@@ -27,7 +28,7 @@ internal static class ListEnds
             return true;
         }
 
-        if (Pushed(order, touched, atFront) is { } cells)
+        if (FindPushed(order, touched, atFront) is { } cells)
         {
             view.ListPush(state.Key, cells, atFront);
             return true;
@@ -36,25 +37,25 @@ internal static class ListEnds
         return false;
     }
 
-    /// <summary>Each was there, and lies further out than the next; the last lies outside the list.</summary>
+    /// <summary>Checks that every element existed, and that they were removed from the outside inwards.</summary>
     private static bool WerePopped(ListOrder order, ReadOnlySpan<Touched> touched, bool atFront)
     {
         var inner = atFront ? order.First : order.Last;
         for (var i = touched.Length - 1; i >= 0; i--)
         {
-            if (touched[i] is not (Part.List, var name, true) || Math.Sign(name.AsSpan().SequenceCompareTo(inner)) != (atFront ? -1 : 1))
+            if (touched[i] is not (Part.List, var id, true) || Math.Sign(id.AsSpan().SequenceCompareTo(inner)) != (atFront ? -1 : 1))
             {
                 return false;
             }
 
-            inner = name;
+            inner = id;
         }
 
         return true;
     }
 
-    /// <returns>Their cells, if all are new and are the outermost of the list; else null.</returns>
-    private static Cell[]? Pushed(ListOrder order, ReadOnlySpan<Touched> touched, bool atFront)
+    /// <returns>The cells, if all elements are new and are the outermost of the list; otherwise null.</returns>
+    private static Cell[]? FindPushed(ListOrder order, ReadOnlySpan<Touched> touched, bool atFront)
     {
         if (touched.Length > order.Count)
         {
@@ -65,8 +66,8 @@ internal static class ListEnds
         var cells = new Cell[touched.Length];
         for (var i = 0; i < cells.Length; i++)
         {
-            (var there, cells[i]) = outermost[atFront ? ^(i + 1) : i];
-            if (touched[i] is not (Part.List, var name, false) || !name.AsSpan().SequenceEqual(there))
+            (var currentId, cells[i]) = outermost[atFront ? ^(i + 1) : i];
+            if (touched[i] is not (Part.List, var id, false) || !id.AsSpan().SequenceEqual(currentId))
             {
                 return null;
             }

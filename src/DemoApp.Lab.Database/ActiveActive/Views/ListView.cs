@@ -2,29 +2,29 @@ using DemoApp.Lab.Database.ActiveActive.DataTypes;
 
 namespace DemoApp.Lab.Database.ActiveActive.Views;
 
-/// <summary>Tells a view what became of a list. It knows elements by their places alone.</summary>
+/// <summary>Applies the changes of a list to a view, which addresses elements by index only.</summary>
 internal static class ListView
 {
-    /// <summary>With more changes than this, and than an eighth of the list, it is told the whole list.</summary>
-    private const int Few = 8;
+    /// <summary>The whole list is rewritten when the changes exceed both this number and an eighth of the list.</summary>
+    private const int MaxIncrementalChanges = 8;
 
-    /// <summary>To a view that has nothing of it.</summary>
+    /// <summary>Writes the whole list to a view that does not have the key.</summary>
     public static void Show(KeyState state, IView view)
     {
-        foreach (var value in AuthorLists.ValuesOf(state.List!))
+        foreach (var value in AuthorLists.GetValues(state.List!))
         {
             view.ListAppend(state.Key, value);
         }
     }
 
-    /// <param name="state">As it is now.</param>
-    /// <param name="changes">Elements that may be different, once each and in order, and whether the view has each.</param>
-    /// <param name="view">Has the list as it was.</param>
-    /// <returns>True: the view may have had no element for a moment, and then forgot the expiry.</returns>
-    public static bool Change(KeyState state, ReadOnlySpan<(byte[] Name, bool WasLive)> changes, IView view)
+    /// <param name="state">The key after the change.</param>
+    /// <param name="changes">The changed elements in list order, each once, and whether the view has them.</param>
+    /// <param name="view">Still holds the list from before the change.</param>
+    /// <returns>True if the view's list may have been empty in between, which drops its expiry.</returns>
+    public static bool Update(KeyState state, ReadOnlySpan<(byte[] Name, bool WasLive)> changes, IView view)
     {
         var (list, order) = (state.List!, state.List!.Order!);
-        if (changes.Length > Few && changes.Length > order.Count / 8)
+        if (changes.Length > MaxIncrementalChanges && changes.Length > order.Count / 8)
         {
             view.Delete(state.Key);
             Show(state, view);
@@ -32,16 +32,16 @@ internal static class ListView
         }
 
         var length = order.Count;
-        foreach (var (name, wasLive) in changes)
+        foreach (var (id, wasLive) in changes)
         {
-            length += (wasLive ? 1 : 0) - (list.Find(name) is null ? 0 : 1);
+            length += (wasLive ? 1 : 0) - (list.Find(id) is null ? 0 : 1);
         }
 
         var wasEmpty = length == 0;
-        foreach (var (name, wasLive) in changes)
+        foreach (var (id, wasLive) in changes)
         {
-            // From the front on: all before it is as it is now, at the view too.
-            var (cell, index) = (list.Find(name), order.RankOf(name));
+            // Changes are applied front to back, so the indexes before this one already match the view.
+            var (cell, index) = (list.Find(id), order.RankOf(id));
             if (cell is null)
             {
                 if (wasLive)

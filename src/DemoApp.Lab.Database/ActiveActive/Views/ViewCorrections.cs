@@ -3,8 +3,8 @@ using DemoApp.Lab.Database.ActiveActive.DataTypes;
 namespace DemoApp.Lab.Database.ActiveActive.Views;
 
 /// <summary>
-/// Keys and elements that a command left different in the view than in the state. Only their names are noted: the view may have run later
-/// commands of a pipeline already, which a value from before them would undo.
+/// Collects the keys and elements in which a command left the view different from the replica. It records no values: the view may already
+/// have run later commands of a pipeline, and an older value would undo them.
 /// </summary>
 internal sealed class ViewCorrections
 {
@@ -15,8 +15,8 @@ internal sealed class ViewCorrections
 
     public void Add(byte[] key, Part part, byte[] element) => elements.Add((key, part, element));
 
-    /// <summary>What was wrong under one name is now wrong under the other.</summary>
-    public void Follow(byte[] from, byte[] to)
+    /// <summary>Carries a pending correction over to the target of a rename or copy.</summary>
+    public void Rename(byte[] from, byte[] to)
     {
         if (keys.Contains(from) || elements.Exists(one => one.Key.AsSpan().SequenceEqual(from)))
         {
@@ -24,7 +24,9 @@ internal sealed class ViewCorrections
         }
     }
 
-    /// <summary>To be called when the state has the effects of all commands that the view has run.</summary>
+    /// <summary>
+    /// Rewrites the collected keys and elements. The replica must have the effects of every command that the view has run.
+    /// </summary>
     public void Apply(Replica replica, IView view)
     {
         foreach (var (key, part, element) in elements)

@@ -31,9 +31,9 @@ internal static class DirectoryFormat
         {
             var journal = LabDirectory.StateIn(cluster);
             Check(directory, journal, JournalFormat.Of(journal), JournalFormat.Newest);
-            foreach (var file in VolumeFormat.FilesBelow(cluster))
+            foreach (var file in VolumeFormat.EnumerateFiles(cluster))
             {
-                Check(directory, file, VolumeFormat.Of(file), VolumeFormat.Newest);
+                Check(directory, file, VolumeFormat.ReadVersion(file), VolumeFormat.CurrentVersion);
             }
         }
     }

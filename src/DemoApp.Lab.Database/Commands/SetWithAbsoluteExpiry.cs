@@ -5,19 +5,20 @@ using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>SET with EXAT or PXAT, which the node does not know.</summary>
-internal static class SetUntil
+/// <summary>Implements SET with EXAT or PXAT, which Garnet lacks.</summary>
+internal static class SetWithAbsoluteExpiry
 {
-    public static bool Is(byte[][] command) => command.Length > 4 && (command.IndexOf("EXAT", 3) > 0 || command.IndexOf("PXAT", 3) > 0);
+    public static bool Matches(byte[][] command) =>
+        command.Length > 4 && (command.IndexOf("EXAT", 3) > 0 || command.IndexOf("PXAT", 3) > 0);
 
-    /// <returns>Null: the node has the words for what is wrong.</returns>
-    public static RespValue? Answer(byte[][] command, Author author)
+    /// <returns>The reply, or null for invalid options, which Garnet then reports.</returns>
+    public static RespValue? Execute(byte[][] command, Author author)
     {
         bool nx = false, xx = false, get = false;
-        long? until = null;
+        long? expiresAt = null;
         for (var i = 3; i < command.Length; i++)
         {
-            if (command[i].IsAny("EXAT", "PXAT") && until is null && i + 1 < command.Length)
+            if (command[i].IsAny("EXAT", "PXAT") && expiresAt is null && i + 1 < command.Length)
             {
                 if (!Utf8Parser.TryParse(command[i + 1], out long time, out var used) || used != command[i + 1].Length)
                 {
@@ -29,7 +30,7 @@ internal static class SetUntil
                     return Error("ERR invalid expire time in 'set' command");
                 }
 
-                until = command[i++].Is("EXAT") ? time * 1000 : time;
+                expiresAt = command[i++].Is("EXAT") ? time * 1000 : time;
                 continue;
             }
 
@@ -42,7 +43,7 @@ internal static class SetUntil
             }
         }
 
-        if (until is null || (nx && xx))
+        if (expiresAt is null || (nx && xx))
         {
             return null;
         }
@@ -57,16 +58,18 @@ internal static class SetUntil
 
         var old = part == Part.Text ? CellValue.Text(state!.Text!) : null;
         var writes = nx ? part == Part.None : !xx || part != Part.None;
-        if (writes && until > author.Replica.Clock.Now)
+        if (writes && expiresAt > author.Replica.Clock.Now)
         {
-            author.SetText(key, command[2], ExpiryWrite.Until(until.Value));
+            author.SetText(key, command[2], ExpiryWrite.Until(expiresAt.Value));
         }
         else if (writes)
         {
             author.Delete(key);
         }
 
-        return get ? new RespValue((byte)'$', old, null) : writes ? new RespValue((byte)'+', "OK"u8.ToArray(), null) : new RespValue((byte)'$', null, null);
+        return get ? new RespValue((byte)'$', old, null)
+            : writes ? new RespValue((byte)'+', "OK"u8.ToArray(), null)
+            : new RespValue((byte)'$', null, null);
     }
 
     private static RespValue Error(string line) => new((byte)'-', System.Text.Encoding.ASCII.GetBytes(line), null);

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Database.Endpoint;
 
 /// <summary>While the database is silent nobody else sees who asks: it tells afterwards.</summary>
-public sealed partial class ApplicationTalliesTests
+public sealed partial class ApplicationStatisticsTests
 {
     private const string Named = "HELLO 3 SETNAME cart\r\nGET k\r\n";
 
@@ -62,22 +62,22 @@ public sealed partial class ApplicationTalliesTests
     [InlineData(9000, "longest_wait_ms=9000,held=1")]
     public void Wait_CutShortByTheReturn_IsHeldOnlyFarBeyondTheClientsTimeout(int milliseconds, string expected)
     {
-        var tallies = new ApplicationTallies(TimeProvider.System);
-        tallies.Waited("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(501), held: false);
-        tallies.Waited("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(milliseconds), held: true);
-        Assert.Contains(expected, tallies.Section(), StringComparison.Ordinal);
+        var tallies = new ApplicationStatistics(TimeProvider.System);
+        tallies.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(501), held: false);
+        tallies.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(milliseconds), held: true);
+        Assert.Contains(expected, tallies.FormatInfoSection(), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Names_WithoutEnd_TakeNoRoomWithoutEnd()
     {
-        var tallies = new ApplicationTallies(TimeProvider.System);
+        var tallies = new ApplicationStatistics(TimeProvider.System);
         for (var i = 0; i < 1000; i++)
         {
-            tallies.Waited($"worker-{i}", IPAddress.Loopback, TimeSpan.FromSeconds(1), held: false);
+            tallies.RecordWait($"worker-{i}", IPAddress.Loopback, TimeSpan.FromSeconds(1), held: false);
         }
 
-        var lines = Line().Matches(tallies.Section());
+        var lines = Line().Matches(tallies.FormatInfoSection());
         Assert.Equal(100, lines.Count);
         Assert.Contains(lines, line => line.Groups["name"].Value == "worker-999");
     }

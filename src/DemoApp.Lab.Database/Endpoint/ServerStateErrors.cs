@@ -1,14 +1,14 @@
 namespace DemoApp.Lab.Database.Endpoint;
 
-/// <summary>Errors that a client gets because of how the database is, and not because of what it asked.</summary>
-internal static class DatabaseComplaint
+/// <summary>Counts the error replies that are caused by the database's state and not by the request.</summary>
+internal static class ServerStateErrors
 {
-    /// <param name="replies">Of one or more commands.</param>
+    /// <param name="replies">The RESP replies to one or more commands.</param>
     public static long Count(ReadOnlySpan<byte> replies)
     {
         for (var count = 0L; ;)
         {
-            count += Is(replies) ? 1 : 0;
+            count += IsStateError(replies) ? 1 : 0;
             if (replies.IndexOf("\r\n-"u8) is not (>= 0 and var next))
             {
                 return count;
@@ -18,7 +18,7 @@ internal static class DatabaseComplaint
         }
     }
 
-    /// <summary>Those the database has, and the loss of its scripts, which a restart brings.</summary>
-    private static bool Is(ReadOnlySpan<byte> reply) => reply is [(byte)'-', ..]
+    /// <summary>NOSCRIPT counts too, because a restart loses the loaded scripts.</summary>
+    private static bool IsStateError(ReadOnlySpan<byte> reply) => reply is [(byte)'-', ..]
         && (reply.StartsWith("-MISCONF"u8) || reply.StartsWith("-OOM"u8) || reply.StartsWith("-BUSY"u8) || reply.StartsWith("-NOSCRIPT"u8));
 }

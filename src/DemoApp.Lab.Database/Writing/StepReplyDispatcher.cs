@@ -4,22 +4,22 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>Gives each reply of the node to its job, and with its command to the rule that makes effects of it.</summary>
-internal sealed partial class StepReplies(Author author, ILogger logger)
+/// <summary>Passes each of Garnet's replies to its job, and to the rule that derives the command's effects.</summary>
+internal sealed partial class StepReplyDispatcher(Author author, ILogger logger)
 {
-    /// <returns>The last step that was taken: that of a whole transaction.</returns>
-    public int Take(List<Step> steps, int at, ref Replies replies)
+    /// <returns>The index of the last step consumed; a transaction consumes several.</returns>
+    public int Dispatch(List<Step> steps, int at, ref Replies replies)
     {
         if (steps[at].IsTransaction)
         {
-            return Transaction(steps, at, ref replies);
+            return DispatchTransaction(steps, at, ref replies);
         }
 
-        One(steps[at], ref replies);
+        DispatchCommand(steps[at], ref replies);
         return at;
     }
 
-    private int Transaction(List<Step> steps, int at, ref Replies replies)
+    private int DispatchTransaction(List<Step> steps, int at, ref Replies replies)
     {
         var job = steps[at].Job;
         var last = at + job.Commands.Count;
@@ -46,13 +46,13 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         RespWriter.WriteArrayHeader(job.Replies, job.Commands.Count);
         for (var i = at + 1; i <= last; i++)
         {
-            One(steps[i], ref replies);
+            DispatchCommand(steps[i], ref replies);
         }
 
         return last;
     }
 
-    private void One(Step step, ref Replies replies)
+    private void DispatchCommand(Step step, ref Replies replies)
     {
         if (step.Refusal is { } refusal)
         {
@@ -62,13 +62,13 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
 
         if (step.Merged > 1)
         {
-            Merged(step, replies.Next());
+            DispatchMerged(step, replies.Next());
             return;
         }
 
-        var before = Answers(step.Before.Count, ref replies);
+        var before = ReadReplies(step.Before.Count, ref replies);
         var reply = step.Command.Info.Rule?.ReadsReply == false ? replies.Skip(out var bytes) : replies.Next(out bytes);
-        var after = Answers(step.After.Count, ref replies);
+        var after = ReadReplies(step.After.Count, ref replies);
         if (step.Command.Info.HasOldNulls && step.Job.Protocol == 3)
         {
             RespWriter.WriteValue(step.Job.Replies, reply, protocol: 3);
@@ -80,9 +80,9 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         }
         else
         {
-            if (rule.Corrects(step.Command.Args, reply, author) is { } right)
+            if (rule.Corrects(step.Command.Args, reply, author) is { } corrected)
             {
-                RespWriter.WriteValue(step.Job.Replies, right, step.Job.Protocol);
+                RespWriter.WriteValue(step.Job.Replies, corrected, step.Job.Protocol);
             }
             else
             {
@@ -93,7 +93,7 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         }
     }
 
-    private void Merged(Step step, RespValue reply)
+    private void DispatchMerged(Step step, RespValue reply)
     {
         QueueCommands.SplitReply(reply, step.Merged, step.Job.Replies, step.Job.Protocol);
         if (!reply.IsError)
@@ -102,7 +102,7 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         }
     }
 
-    /// <summary>A rule that fails must not take the writer with it; the node then shows what the state has not.</summary>
+    /// <summary>Logs a failing rule, so that it does not stop the writer. Garnet then holds a change that the replica lacks.</summary>
     private void Derive(WriteRule rule, WriteOutcome outcome)
     {
         try
@@ -115,20 +115,20 @@ internal sealed partial class StepReplies(Author author, ILogger logger)
         }
     }
 
-    private static RespValue[] Answers(int count, ref Replies replies)
+    private static RespValue[] ReadReplies(int count, ref Replies replies)
     {
         if (count == 0)
         {
             return [];
         }
 
-        var answers = new RespValue[count];
+        var values = new RespValue[count];
         for (var i = 0; i < count; i++)
         {
-            answers[i] = replies.Next();
+            values[i] = replies.Next();
         }
 
-        return answers;
+        return values;
     }
 
     private static partial class Log

@@ -2,8 +2,8 @@ using DemoApp.Lab.Database.ActiveActive;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>What the node lacks.</summary>
-internal static class OwnRules
+/// <summary>Lists the Redis commands that Garnet lacks.</summary>
+internal static class EmulatedRules
 {
     public static IEnumerable<(string Name, WriteRule Rule)> All =>
     [
@@ -16,15 +16,16 @@ internal static class OwnRules
     ];
 }
 
-/// <summary>TOUCH: counts the keys that are there. Nothing is evicted, so there is no more to it.</summary>
-internal sealed class TouchRule : OwnRule
+/// <summary>Implements TOUCH. testdb evicts nothing, so the command only counts the existing keys.</summary>
+internal sealed class TouchRule : EmulatedRule
 {
     public override bool OnlyReads => true;
 
-    protected override RespValue Execute(byte[][] command, Author author) => Number(command.Skip(1).Count(key => Seen(key, author) is not null));
+    protected override RespValue Execute(byte[][] command, Author author) =>
+        Number(command.Skip(1).Count(key => Seen(key, author) is not null));
 }
 
-internal sealed class RandomKeyRule : OwnRule
+internal sealed class RandomKeyRule : EmulatedRule
 {
     public override bool OnlyReads => true;
 

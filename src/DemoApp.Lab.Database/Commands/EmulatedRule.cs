@@ -6,12 +6,11 @@ using DemoApp.Lab.Database.ActiveActive.Views;
 
 namespace DemoApp.Lab.Database.Commands;
 
-/// <summary>A command of Redis that the node does not know: executed on the state.</summary>
-internal abstract class OwnRule : StateRule
+/// <summary>Implements a Redis command that Garnet lacks, directly on the replica.</summary>
+internal abstract class EmulatedRule : StateRule
 {
-    protected const string Syntax = "ERR syntax error", WrongType = "WRONGTYPE Operation against a key holding the wrong kind of value";
-
-    protected const string NoInteger = "ERR value is not an integer or out of range";
+    protected const string SyntaxError = "ERR syntax error";
+    protected const string WrongTypeError = "WRONGTYPE Operation against a key holding the wrong kind of value";
 
     public sealed override bool NodeKnows => false;
 
@@ -20,9 +19,9 @@ internal abstract class OwnRule : StateRule
 
     protected static RespValue Bulk(byte[]? text) => new((byte)'$', text, null);
 
-    /// <summary>The text of a key; null: it has none. Throws for a key of another type.</summary>
-    /// <exception cref="WrongTypeException">The key holds no text.</exception>
-    protected static byte[]? Text(byte[] key, Author author) =>
+    /// <summary>Returns the key's string, or null for a missing key.</summary>
+    /// <exception cref="WrongTypeException">The key holds another type.</exception>
+    protected static byte[]? GetString(byte[] key, Author author) =>
         Seen(key, author) is not { } state ? null
         : state.IsLive(Part.Text) && Visible.PartOf(state, author.Replica.Clock.Now) == Part.Text ? CellValue.Text(state.Text!)
         : throw new WrongTypeException();

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;
 
-public sealed class ListPlacesTests
+public sealed class ListPositionsTests
 {
     /// <summary>Anywhere, at one place again and again, and at the ends.</summary>
     [Fact]
@@ -16,7 +16,7 @@ public sealed class ListPlacesTests
         {
             var index = (place % 4) switch { 0 => 0, 1 => list.Count, 2 => list.Count / 2, _ => place % (list.Count + 1) };
             var (before, after) = (index == 0 ? null : list[index - 1], index == list.Count ? null : list[index]);
-            var names = ListPlaces.Between(before, after, 1 + (place % 3), new Stamp(++time << 40, ReplicaId.Of($"site{place % 2}.1")));
+            var names = ListPositions.Between(before, after, 1 + (place % 3), new Stamp(++time << 40, ReplicaId.Of($"site{place % 2}.1")));
             list.InsertRange(index, names);
             Array.ForEach(names, name => Assert.True(order.TryAdd(name, new Cell())));
             if (place % 7 == 0)
@@ -46,7 +46,7 @@ public sealed class ListPlacesTests
     public void LongQueue_ThatIsPacked_KeepsEveryEntry_AndItsCloneIsIndependent(bool atFront)
     {
         var (order, site) = (new ListOrder(), ReplicaId.Of("site.1"));
-        var names = ListPlaces.Between(null, null, 3000, new Stamp(1, site));
+        var names = ListPositions.Between(null, null, 3000, new Stamp(1, site));
         var indexes = Enumerable.Range(0, names.Length).ToArray();
         foreach (var i in atFront ? indexes.Reverse() : indexes)
         {
@@ -71,7 +71,7 @@ public sealed class ListPlacesTests
     public void Order_OfAQueueOfAMillion_FindsEveryPlace()
     {
         var order = new ListOrder();
-        var names = ListPlaces.Between(null, null, 1_000_000, new Stamp(1, ReplicaId.Of("site.1")));
+        var names = ListPositions.Between(null, null, 1_000_000, new Stamp(1, ReplicaId.Of("site.1")));
         Array.ForEach(names, name => Assert.True(order.TryAdd(name, new Cell())));
         Assert.Same(names[777_777], order[777_777]);
         Assert.Equal(names[777_777..778_777], order.Range(777_777, 1000).Select(element => element.Key));

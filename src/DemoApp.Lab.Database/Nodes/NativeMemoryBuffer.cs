@@ -4,20 +4,17 @@ using System.Runtime.InteropServices;
 
 namespace DemoApp.Lab.Database.Nodes;
 
-/// <summary>
-/// Memory outside of the managed heap, for what is large and short-lived: the system makes it longer without a second copy where it can, and
-/// has it back at once.
-/// </summary>
-internal sealed unsafe class NativeBytes : MemoryManager<byte>
+/// <summary>Holds large, short-lived data in unmanaged memory, which can often grow without a copy and is freed at once.</summary>
+internal sealed unsafe class NativeMemoryBuffer : MemoryManager<byte>
 {
     private byte* start;
     private int length;
 
-    public NativeBytes(int length) => Resize(length);
+    public NativeMemoryBuffer(int length) => Resize(length);
 
-    // For a client that leaves in the middle of a large value. Whoever takes a span is held by the buffer's owner, which goes on to use it.
+    // Frees the memory of a client that disconnects in the middle of a large value. While a span is in use, its owner is reachable.
     [SuppressMessage("Reliability", "CA2015", Justification = "No span outlives the buffer that owns the bytes.")]
-    ~NativeBytes() => Dispose(false);
+    ~NativeMemoryBuffer() => Dispose(false);
 
     public byte* Start => start;
 
@@ -35,7 +32,6 @@ internal sealed unsafe class NativeBytes : MemoryManager<byte>
     {
     }
 
-    /// <summary>Nobody uses it any more.</summary>
     public void Free() => ((IDisposable)this).Dispose();
 
     protected override void Dispose(bool disposing)
