@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Measures the built program, and the peers it is measured against, and prints each figure with its limit.
-#   ./bench.sh               all of it (about an hour)
-#   ./bench.sh page outage   those named; a wrong name shows the right ones
-#   ./bench.sh --quick …     fewer and shorter, to try a change
-# BENCHMARKS.md keeps the last run of each, quick ones left out.
-# JSON of every run is kept in test-output/bench/.
+# Measures the figures of BENCHMARKS.md and writes them into that page. Needs Linux and an otherwise idle machine.
+#   ./bench.sh               everything: about 13 minutes after the builds
+#   ./bench.sh page outage   the named measurements; a wrong name lists the right ones
+#   ./bench.sh --quick …     a short run that shows that they work; the page stays as it is
+#   ./bench.sh --build       only builds. The benchmark and its peers are not in the solution
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 
-need() { # program, Debian package -> there afterwards, or the end
+# need PROGRAM [PACKAGE]: as root, installs a missing program from its Debian package; otherwise names it and exits.
+need() {
   command -v "$1" >/dev/null && return
   if [ -n "${2:-}" ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     [ -n "${updated:-}" ] || { apt-get update -qq >/dev/null 2>&1 || true; updated=1; }
@@ -19,24 +19,21 @@ need() { # program, Debian package -> there afterwards, or the end
   exit 2
 }
 
-if [ "${1:-}" = --quick ]; then
-  export BENCH_QUICK=1
-  shift
-fi
+for project in src/DemoApp tests/DemoApp.Lab.Site bench/DemoApp.Bench bench/peers/NaiveShop bench/peers/ShopWithoutRedis; do
+  dotnet build "$project" --configuration Release --verbosity quiet -clp:NoSummary
+done
+case "${1:-}" in
+  --build) exit ;;
+  --quick) export BENCH_QUICK=1 && shift ;;
+esac
+
 need redis-server redis-server
 need redis-benchmark redis-tools
 need wrk wrk
 need node nodejs
 need npm npm
 need kubectl
-need chromium chromium
-
-build() { dotnet build "$1" --configuration Release --verbosity quiet -clp:NoSummary; }
-build bench/DemoApp.Bench
-build bench/peers/NaiveShop
-build bench/peers/ShopWithoutRedis
-for folder in bench/peers/ExpressShop bench/lighthouse; do
-  [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] ||
-    (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error)
-done
-exec dotnet bench/DemoApp.Bench/bin/Release/net10.0/DemoApp.Bench.dll "$@"
+express=bench/peers/ExpressShop
+[ "$express/node_modules/.package-lock.json" -nt "$express/package-lock.json" ] ||
+  (cd "$express" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error)
+exec bench/DemoApp.Bench/bin/Release/net10.0/DemoApp.Bench "$@"

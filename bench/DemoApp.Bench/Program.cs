@@ -1,42 +1,57 @@
-using DemoApp.Bench.Databases;
-using DemoApp.Bench.Failover;
+using System.Diagnostics;
+using DemoApp.Bench;
 using DemoApp.Bench.Measurements;
-using DemoApp.Bench.Measuring;
-using DemoApp.Bench.Outages;
-using DemoApp.Bench.Pages;
-using DemoApp.Bench.Room;
-using DemoApp.Bench.Soak;
-using DemoApp.Bench.Survival;
 
-if (args is [BareGarnet.Argument])
+var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Figure[]>>>
 {
-    await BareGarnet.RunAsync();
-    return 0;
-}
-IMeasurement[] all =
-[
-    new WatchLatency(), new KubectlLatency(), new ManyWatches(), new LargeList(), new StartTime(), new IdleCpu(), new MemoryPerCluster(),
-    new Throughput(), new ReplicationLag(), new CatchUp(), new WriteSurvival(),
-    new PageThroughput(), new LighthouseScores(), new OutageLoad(), new ReturnTime(), new FailoverTime(), new RouteSwitch(),
-    new ApplicationMemory(), new LiveRoom(), new ChangedPixel(), new ResetTime(), new Soaking(), new LongOutages(),
-];
-var chosen = args.Length == 0 ? all : [.. all.Where(m => Array.Exists(args, name => m.Name == name || m.Name.StartsWith($"{name}-", StringComparison.Ordinal)))];
-if (chosen.Length == 0)
+    ["failover"] = FailoverTime.MeasureAsync,
+    ["return"] = ReturnTime.MeasureAsync,
+    ["outage"] = OutageLatency.MeasureAsync,
+    ["survival"] = WriteSurvival.MeasureAsync,
+    ["page"] = PageThroughput.MeasureAsync,
+    ["live"] = LiveLatency.MeasureAsync,
+    ["testdb"] = TestdbThroughput.MeasureAsync,
+    ["start"] = StartTime.MeasureAsync,
+    ["memory"] = MemoryUse.MeasureAsync,
+};
+if (args.FirstOrDefault(name => !measurements.ContainsKey(name)) is { } unknown)
 {
-    await Console.Error.WriteLineAsync($"Nothing to measure. Names: {string.Join(' ', all.Select(m => m.Name))}");
+    Console.Error.WriteLine($"There is no measurement '{unknown}'. Names: {string.Join(' ', measurements.Keys)}");
     return 2;
 }
+
 using var interrupt = new CancellationTokenSource();
 Console.CancelKeyPress += (_, e) =>
 {
     e.Cancel = true;
     interrupt.Cancel();
 };
-var sections = new List<Section>();
-foreach (var measurement in chosen)
+var allMet = true;
+foreach (var name in args.Length > 0 ? args : [.. measurements.Keys])
 {
-    sections.Add(await Section.OfAsync(measurement, Console.WriteLine, interrupt.Token));
+    Console.WriteLine(name);
+    var watch = Stopwatch.StartNew();
+    using var timeout = CancellationTokenSource.CreateLinkedTokenSource(interrupt.Token);
+    timeout.CancelAfter(TimeSpan.FromMinutes(10));
+    Figure[]? figures = null;
+    try
+    {
+        figures = await measurements[name](timeout.Token);
+        Array.ForEach(figures, Console.WriteLine);
+    }
+    catch (Exception) when (interrupt.IsCancellationRequested)
+    {
+        return 130;
+    }
+    catch (Exception e)
+    {
+        Console.Error.WriteLine($"{name} failed; the servers' logs are in test-output/bench. {e}");
+    }
+    Console.WriteLine($"  took {watch.Elapsed.TotalSeconds:0} s");
+    allMet &= figures?.All(figure => figure.IsMet) ?? false;
+    if (!Runs.Quick)
+    {
+        BenchmarksFile.Update(name, figures);
+    }
 }
-var report = new Report(TimeProvider.System.GetUtcNow(), Machine.Current(), sections);
-await report.WriteAsync([.. all.Select(m => m.Name)], interrupt.Token);
-return sections.All(s => s.IsMet) ? 0 : 1;
+return allMet ? 0 : 1;

@@ -2,47 +2,67 @@ using System.Diagnostics;
 
 namespace DemoApp.Bench.Load;
 
-/// <summary>
-/// So many requests a second, whatever becomes of those before: attendees do not wait for each other, so a stall is seen by everybody
-/// who comes meanwhile.
-/// </summary>
-internal sealed class SteadyLoad(HttpClient http, double perSecond, Func<long, HttpRequestMessage> request)
-{
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
+/// <summary>The result of one request.</summary>
+/// <param name="Seconds">Counts from when the request was due. It is infinite without an answer, so no statistic can miss that.</param>
+/// <param name="IsSuccess">The answer was a page, or the redirect after a write.</param>
+internal readonly record struct Response(double Seconds, bool IsSuccess);
 
-    /// <summary>Sends until cancelled, then waits for what is under way.</summary>
-    public async Task<IReadOnlyList<Answer>> RunAsync(CancellationToken until)
+/// <summary>
+/// Sends requests at a fixed rate, whatever happens to the earlier ones, and accounts for each. wrk cannot measure an outage: it sends
+/// less while the server stalls, and leaves timed-out and unfinished requests out of its latencies.
+/// </summary>
+internal sealed class SteadyLoad(Uri shop) : IDisposable
+{
+    public const int TimeoutSeconds = 10;
+
+    // Spare connections close soon, so that they do not count among the server's open files.
+    private readonly HttpClient http = new(
+        new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2) })
     {
-        var (started, underway) = (Stopwatch.GetTimestamp(), new List<Task<Answer>>());
-        while (!until.IsCancellationRequested)
+        BaseAddress = shop,
+        Timeout = TimeSpan.FromSeconds(TimeoutSeconds),
+    };
+
+    /// <summary>Sends until <paramref name="until"/> completes, then waits for the requests in flight. Results are in sending order.</summary>
+    public async Task<Response[]> RunAsync(int perSecond, Func<int, HttpRequestMessage> request, Task until)
+    {
+        var started = Stopwatch.GetTimestamp();
+        List<Task<Response>> sent = [];
+        while (!until.IsCompleted)
         {
-            var due = started + (long)(underway.Count / perSecond * Stopwatch.Frequency);
+            var due = started + (sent.Count * Stopwatch.Frequency / perSecond);
             if (Stopwatch.GetTimestamp() < due)
             {
-                await Task.Delay(Tick, TimeProvider.System, until).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Runs.WaitAsync(0.001, CancellationToken.None);
                 continue;
             }
-            underway.Add(SendAsync(http, request(underway.Count), due));
+            sent.Add(SendAsync(request(sent.Count), due));
         }
-        return await Task.WhenAll(underway);
+        await until;
+        return await Task.WhenAll(sent);
     }
 
-    /// <summary>Owns the request. Never throws: an answer that did not come is an answer too.</summary>
-    public static async Task<Answer> SendAsync(HttpClient http, HttpRequestMessage request, long due)
+    /// <summary>Sends and disposes one request. <paramref name="due"/> is a Stopwatch timestamp.</summary>
+    public async Task<Response> SendAsync(HttpRequestMessage request, long due)
     {
         using (request)
         {
             try
             {
-                using var answer = await http.SendAsync(request);
-                return new(due, Elapsed(), (int)answer.StatusCode, request.Method == HttpMethod.Post);
+                using var response = await http.SendAsync(request);
+                return new(Stopwatch.GetElapsedTime(due).TotalSeconds, (int)response.StatusCode < 400);
             }
             catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
             {
-                return new(due, Elapsed(), 0, request.Method == HttpMethod.Post);
+                return new(double.PositiveInfinity, IsSuccess: false);
             }
         }
-
-        double Elapsed() => Stopwatch.GetElapsedTime(due).TotalMilliseconds;
     }
+
+    public static HttpRequestMessage Get(string path) => new(HttpMethod.Get, path);
+
+    public static FormUrlEncodedContent CartForm(string action, string product) =>
+        new(new Dictionary<string, string> { ["action"] = action, ["product"] = product, ["quantity"] = "7" });
+
+    public void Dispose() => http.Dispose();
 }

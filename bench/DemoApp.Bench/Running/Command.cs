@@ -2,17 +2,22 @@ using System.Diagnostics;
 
 namespace DemoApp.Bench.Running;
 
-/// <summary>A command that is run to its end.</summary>
 internal static class Command
 {
-    /// <exception cref="InvalidOperationException">It ended with another code than 0.</exception>
-    public static async Task<string> OutputAsync(string program, IEnumerable<string> arguments, CancellationToken ct)
+    /// <summary>Runs a command to its end and returns its output. An exit code other than 0 throws.</summary>
+    public static async Task<string> RunAsync(string[] command, CancellationToken ct, string directory = "")
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var process = Process.Start(new ProcessStartInfo(command[0], command[1..])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            WorkingDirectory = directory,
+        })!;
+        await using var kill = ct.Register(() => process.Kill(entireProcessTree: true));
         var (output, error) = (process.StandardOutput.ReadToEndAsync(ct), process.StandardError.ReadToEndAsync(ct));
         await process.WaitForExitAsync(ct);
-        return process.ExitCode == 0 ? await output : throw new InvalidOperationException(
-            $"{program} ended with {process.ExitCode}: {await error}{await output}");
+        return process.ExitCode == 0
+            ? await output
+            : throw new InvalidOperationException($"{string.Join(' ', command)} ended with {process.ExitCode}: {await error}{await output}");
     }
 }

@@ -3,29 +3,45 @@ using System.Net.Sockets;
 
 namespace DemoApp.Bench.Running;
 
-/// <summary>
-/// Ports of the bench's own, below those the kernel gives to connections that go out: one that is closed for a while stays free.
-/// </summary>
+/// <summary>Hands out ports below the kernel's ephemeral range, so that a port stays free while its server is down.</summary>
 internal static class Ports
 {
-    private const int First = 21_000, Last = 32_000;
-    private static int next = Random.Shared.Next(First, Last);
+    private const int First = 20_000, Count = 8_000;
+    private static int next = Random.Shared.Next(Count);
 
-    public static int Free()
+    /// <summary>Returns a free port. The ports at the given distances from it are free too.</summary>
+    public static int Free(params int[] offsets)
     {
         while (true)
         {
-            var port = First + (Interlocked.Increment(ref next) % (Last - First));
-            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-            try
+            // The step leaves room for the neighbouring ports that a lab takes.
+            var port = First + (Interlocked.Add(ref next, 11) % Count);
+            if (IsFree(port) && offsets.All(offset => IsFree(port + offset)))
             {
-                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 return port;
             }
-            catch (SocketException)
-            {
-                // Somebody's.
-            }
+        }
+    }
+
+    /// <summary>Binds without listening: the port refuses connections, and no other program can take it.</summary>
+    public static Socket Reserve()
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket;
+    }
+
+    private static bool IsFree(int port)
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
         }
     }
 }

@@ -5,7 +5,7 @@ using StackExchange.Redis;
 namespace NaiveShop;
 
 /// <summary>What the shop asks of Redis, one await after the other.</summary>
-internal sealed class Shop(IDatabaseAsync database, ICarts carts)
+internal sealed class Shop(IDatabaseAsync database, Carts carts)
 {
     private const string Visits = "naive:visits";
     private const string Orders = "naive:orders";
