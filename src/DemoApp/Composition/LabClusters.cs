@@ -1,22 +1,31 @@
+using DemoApp.Lab.Hosting;
+
 namespace DemoApp.Composition;
 
-/// <summary>Turns the lab's addresses into the section <c>Clusters</c>, as if a user had written it.</summary>
+/// <summary>Starts the lab unless the user names clusters. The rest of the application knows it only as section <c>Clusters</c>.</summary>
 internal static class LabClusters
 {
     /// <summary>Whether the configuration names clusters of its own; then no lab starts.</summary>
     public static bool NamesClusters(this IConfiguration configuration) => configuration.GetSection("Clusters").GetChildren().Any();
 
-    public static void AddClusters(
-        this IConfigurationBuilder configuration, string kubeconfig, IEnumerable<(string Name, string Testdb, string Federated)> clusters)
+    /// <summary>Returns <c>lab</c> or <c>real</c>. Call it before <see cref="AddLabIfNeeded"/>, which fills section <c>Clusters</c>.</summary>
+    public static string GetMode(this IConfiguration configuration) => configuration.NamesClusters() ? "real" : "lab";
+
+    public static void AddLabIfNeeded(this WebApplicationBuilder builder)
     {
-        var settings = clusters.SelectMany((cluster, n) => new Dictionary<string, string?>
+        if (builder.Configuration.NamesClusters())
+        {
+            return;
+        }
+        var lab = builder.AddLab();
+        builder.Configuration["Operations:RemoveNodes"] ??= "true";
+        builder.Configuration.AddInMemoryCollection(lab.Clusters.SelectMany((cluster, n) => new Dictionary<string, string?>
         {
             [$"Clusters:{n}:Name"] = cluster.Name,
             [$"Clusters:{n}:Context"] = cluster.Name,
-            [$"Clusters:{n}:Kubeconfig"] = kubeconfig,
-            [$"Clusters:{n}:Testdb"] = cluster.Testdb,
-            [$"Clusters:{n}:Federated"] = cluster.Federated,
-        });
-        configuration.AddInMemoryCollection(settings);
+            [$"Clusters:{n}:Kubeconfig"] = lab.Kubeconfig,
+            [$"Clusters:{n}:Testdb"] = $"{cluster.Testdb}",
+            [$"Clusters:{n}:Federated"] = $"{cluster.TestdbFederated}",
+        }));
     }
 }

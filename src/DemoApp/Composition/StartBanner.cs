@@ -1,6 +1,9 @@
 using DemoApp.Auth;
+using DemoApp.Cli;
+using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Settings;
+using Microsoft.AspNetCore.Hosting.Server;
 
 namespace DemoApp.Composition;
 
@@ -10,14 +13,14 @@ internal static class StartBanner
     private const int LabelWidth = 12;
 
     /// <param name="app">Not started yet.</param>
-    /// <param name="room">The shop's address for phones, asked for once the program listens; null where there is none.</param>
-    public static void PrintBanner(this WebApplication app, Func<string?> room) =>
+    public static void PrintBanner(this WebApplication app, StartOptions start) =>
         app.Lifetime.ApplicationStarted.Register(() =>
         {
             // A start that was interrupted, or whose lab failed, ends with this event too.
             if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
             {
-                Console.WriteLine(Text(app, room()));
+                var room = HostNetwork.RoomAddressOf(app.Services.GetRequiredService<IServer>(), app.Configuration, start.Room);
+                Console.WriteLine(Text(app, room));
             }
         });
 

@@ -24,7 +24,7 @@ internal static class ConsoleLog
             o.UseUtcTimestamp = configuration.GetValue($"{Console}:FormatterOptions:UseUtcTimestamp", true);
             o.TimestampFormat ??= o.UseUtcTimestamp ? Utc : Local;
         });
-        // The slim host has already chosen a formatter.
-        services.PostConfigure<ConsoleLoggerOptions>(o => o.FormatterName = configuration[$"{Console}:FormatterName"] ?? o.FormatterName);
+        // Without a formatter's name, the console provider overwrites the formatter's options with its own obsolete ones.
+        services.PostConfigure<ConsoleLoggerOptions>(o => o.FormatterName ??= ConsoleFormatterNames.Simple);
     }
 }

@@ -31,7 +31,7 @@ public sealed class ConsoleLogTests
 
     private static string Line(string[] settings)
     {
-        var builder = WebApplication.CreateSlimBuilder(settings);
+        var builder = WebApplication.CreateBuilder(settings);
         builder.AddTelemetry();
         using var services = builder.Services.BuildServiceProvider();
         var chosen = services.GetRequiredService<IOptions<ConsoleLoggerOptions>>().Value.FormatterName;

@@ -1,0 +1,38 @@
+using DemoApp.Lab.Hosting;
+using DemoApp.Platform.Settings;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.Options;
+
+namespace DemoApp.Composition;
+
+/// <summary>Prints the errors that a user can correct as one line each, without a stack trace. Any other exception is a bug and passes.</summary>
+internal static class StartupErrors
+{
+    /// <returns>The exit code of <paramref name="run"/>, or 1 after an error.</returns>
+    public static async Task<int> ReportAsync(Func<Task<int>> run)
+    {
+        try
+        {
+            return await run();
+        }
+        catch (OperationCanceledException)
+        {
+            // The host was stopped before it listened: by Ctrl-C, or by a lab that cannot start and has set the exit code.
+            return Environment.ExitCode;
+        }
+        catch (Exception e) when (Describe(e) is { } lines)
+        {
+            await Console.Error.WriteLineAsync(string.Join(Environment.NewLine, lines));
+            return 1;
+        }
+    }
+
+    private static IEnumerable<string>? Describe(Exception error) => error switch
+    {
+        OptionsValidationException invalid => invalid.Failures,
+        LabConfigurationException => [error.Message],
+        InvalidDataException or UnauthorizedAccessException => [SettingsFile.Mistake(error)],
+        IOException { InnerException: AddressInUseException } => [$"Urls: {error.Message} Stop the other program or set Urls."],
+        _ => null,
+    };
+}
