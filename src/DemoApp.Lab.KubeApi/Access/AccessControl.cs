@@ -38,9 +38,9 @@ internal sealed class AccessControl : IAsyncDisposable
 
     /// <summary>Lets a request in; its user is a feature of the request from then on.</summary>
     /// <exception cref="ApiError">401 for a wrong token, 403 for what the user may not do.</exception>
-    public void Admit(HttpContext http)
+    public async Task AdmitAsync(HttpContext http)
     {
-        var user = Impersonation.Apply(http.Request, authenticator.WhoAsks(http), asked => Check(http, asked));
+        var user = Impersonation.Apply(http.Request, await authenticator.AuthenticateAsync(http), asked => Check(http, asked));
         Check(http, RequestAttributes.Of(http.Request, user));
         http.Features.Set(user);
     }

@@ -28,7 +28,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, stopping);
         try
         {
-            access.Admit(http);
+            await access.AdmitAsync(http);
             if (!await discovery.TryAnswerAsync(http))
             {
                 await AnswerResourceAsync(http, ends.Token);

@@ -12,9 +12,10 @@ internal sealed class Authenticator(ApiCluster cluster, ServiceAccountTokens acc
     public static IReadOnlyList<string> Audiences { get; } = [ServiceAccountTokens.Issuer];
 
     /// <exception cref="ApiError">401 for a wrong token.</exception>
-    public UserInfo WhoAsks(HttpContext http) => BearerToken.Of(http) is { } token
-        ? Find(token, Audiences) ?? throw ApiError.Unauthorized()
+    public async Task<UserInfo> AuthenticateAsync(HttpContext http) => BearerToken.Of(http) is { } token
+        ? await FindAsync(token, Audiences) ?? throw ApiError.Unauthorized()
         : UserInfo.Anonymous;
 
-    public UserInfo? Find(string token, IReadOnlyCollection<string> audiences) => people.Find(token) ?? accounts.Find(token, audiences);
+    public async Task<UserInfo?> FindAsync(string token, IReadOnlyCollection<string> audiences) =>
+        people.Find(token) ?? await accounts.FindAsync(token, audiences);
 }

@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi.Store;
 using DemoApp.Lab.KubeApi.Types;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
 
 namespace DemoApp.Lab.KubeApi.Access.Identities;
 
@@ -15,7 +17,8 @@ internal sealed class ServiceAccountTokens : IDisposable
     private const string Private = "kubernetes.io";
     private readonly ApiCluster cluster;
     private readonly ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-    private readonly JsonWebToken format;
+    private readonly JsonWebTokenHandler handler = new() { SetDefaultTimesOnTokenCreation = false };
+    private readonly SigningCredentials credentials;
 
     public ServiceAccountTokens(ApiCluster cluster)
     {
@@ -24,7 +27,13 @@ internal sealed class ServiceAccountTokens : IDisposable
         {
             key.ImportFromPem(pem);
         }
-        format = new(key);
+        var signingKey = new ECDsaSecurityKey(key)
+        {
+            KeyId = Base64UrlEncoder.Encode(SHA256.HashData(key.ExportSubjectPublicKeyInfo())),
+            // The library's process-wide cache would keep using this key after it is disposed.
+            CryptoProviderFactory = new() { CacheSignatureProviders = false },
+        };
+        credentials = new(signingKey, SecurityAlgorithms.EcdsaSha256);
     }
 
     /// <summary>The types a token may be bound to.</summary>
@@ -39,20 +48,19 @@ internal sealed class ServiceAccountTokens : IDisposable
         {
             about[to.Type.Singular] = Reference(to.Object);
         }
-        return format.Write(new JsonObject
+        var claims = new JsonObject
         {
             ["aud"] = new JsonArray([.. audiences.Select(a => (JsonNode)a)]), ["exp"] = now + seconds, ["iat"] = now, ["iss"] = Issuer,
             ["jti"] = Guid.NewGuid().ToString(), [Private] = about, ["nbf"] = now,
             ["sub"] = ServiceAccountUser.Name(account.Namespace(), account.Name()),
-        });
+        };
+        return handler.CreateToken(claims.ToJsonString(), credentials);
     }
 
     /// <returns>The account as a user; null for a token that is not, or no longer, good for any of these audiences.</returns>
-    public UserInfo? Find(string token, IReadOnlyCollection<string> audiences)
+    public async Task<UserInfo?> FindAsync(string token, IReadOnlyCollection<string> audiences)
     {
-        if (format.Read(token) is not { } claims
-            || claims["exp"].AsLong() is not { } end || cluster.Time.GetUtcNow().ToUnixTimeSeconds() >= end
-            || claims["aud"] is not JsonArray meant || !meant.Any(a => audiences.Contains(a.AsText() ?? ""))
+        if (await ValidateAsync(token, audiences) is not { } claims
             || claims[Private] is not JsonObject about || about["namespace"].AsText() is not { } ns)
         {
             return null;
@@ -70,6 +78,24 @@ internal sealed class ServiceAccountTokens : IDisposable
     }
 
     public void Dispose() => key.Dispose();
+
+    /// <returns>The claims, or null if signature, issuer, audience or lifetime is wrong.</returns>
+    private async Task<JsonObject?> ValidateAsync(string token, IReadOnlyCollection<string> audiences)
+    {
+        var result = await handler.ValidateTokenAsync(token, new()
+        {
+            IssuerSigningKey = credentials.Key,
+            ValidAlgorithms = [credentials.Algorithm],
+            ValidIssuer = Issuer,
+            ValidAudiences = audiences,
+            IgnoreTrailingSlashWhenValidatingAudience = false,
+            // The default reads the system's clock and allows five minutes of skew.
+            LifetimeValidator = (_, expires, _, _) => cluster.Time.GetUtcNow().UtcDateTime < expires,
+        });
+        return result is { IsValid: true, SecurityToken: JsonWebToken jwt }
+            ? JsonNode.Parse(Base64UrlEncoder.DecodeBytes(jwt.EncodedPayload)) as JsonObject
+            : null;
+    }
 
     private bool Lives(ResourceType type, string ns, JsonNode? reference) =>
         reference?["name"].AsText() is { } name && cluster.Store.Find(type, ns, name) is { } obj && obj.Uid() == reference["uid"].AsText();

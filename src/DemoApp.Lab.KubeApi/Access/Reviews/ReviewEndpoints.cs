@@ -28,7 +28,7 @@ internal sealed class ReviewEndpoints(Authenticator authenticator, Authorizer au
         var status = path.Type.Kind switch
         {
             "SelfSubjectReview" => new JsonObject { ["userInfo"] = user.ToJson() },
-            "TokenReview" => tokens.Answer(spec),
+            "TokenReview" => await tokens.AnswerAsync(spec),
             "SelfSubjectRulesReview" => rules.Answer(spec, user),
             "SelfSubjectAccessReview" => access.Answer(path.Type, spec, user),
             "LocalSubjectAccessReview" => access.AnswerFor(path.Type, AccessReview.Within(spec, path.Namespace)),

@@ -8,13 +8,13 @@ namespace DemoApp.Lab.KubeApi.Access.Reviews;
 internal sealed class TokenReview(Authenticator authenticator)
 {
     /// <exception cref="ApiError">400 without a token.</exception>
-    public JsonObject Answer(JsonObject spec)
+    public async Task<JsonObject> AnswerAsync(JsonObject spec)
     {
         var token = spec["token"].AsText() is { Length: > 0 } given
             ? given : throw ApiError.BadRequest("token is required for TokenReview in authentication");
         var audiences = (spec["audiences"] as JsonArray ?? []).Select(a => a.AsText() ?? "").ToList();
         var meant = audiences.Count == 0 ? Authenticator.Audiences : audiences;
-        return authenticator.Find(token, meant) is { } user
+        return await authenticator.FindAsync(token, meant) is { } user
             ? new()
             {
                 ["authenticated"] = true, ["user"] = user.ToJson(),
