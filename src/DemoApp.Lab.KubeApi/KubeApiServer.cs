@@ -40,9 +40,9 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
         store = new ObjectStore(options.HistoryLength, options.StateFile, time, loggers.CreateLogger<ObjectStore>());
         var cluster = new ApiCluster(store, new TypeCatalog(), time, options);
         housekeeper = new Housekeeper(cluster, loggers.CreateLogger<Housekeeper>());
-        await OnceStored.DoAsync(housekeeper.Seed, time, ct);
+        await DiskErrorRetry.RunAsync(housekeeper.Seed, time, ct);
         access = new AccessControl(cluster, loggers);
-        await OnceStored.DoAsync(access.Seed, time, ct);
+        await DiskErrorRetry.RunAsync(access.Seed, time, ct);
         var router = new Router(cluster, access, loggers.CreateLogger<Router>(), stopping.Token);
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -77,7 +77,7 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
         await app.StartAsync(ct);
         var bound = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!;
         Address = new Uri(bound.Addresses.First());
-        await OnceStored.DoAsync(() => housekeeper.Advertise(new(options.Address, Address.Port)), time, ct);
+        await DiskErrorRetry.RunAsync(() => housekeeper.Advertise(new(options.Address, Address.Port)), time, ct);
     }
 
     public async ValueTask DisposeAsync()

@@ -56,7 +56,7 @@ internal sealed class DiscoveryEndpoints(ApiCluster cluster)
         }
         if (path == "/openapi/v2")
         {
-            await http.WriteAsync(200, OpenApiV2Json.Of(cluster.Types.All));
+            await http.WriteAsync(200, OpenApiV2Json.Create(cluster.Types.All));
             return true;
         }
         if (path.StartsWith("/openapi/v3", StringComparison.Ordinal))

@@ -3,9 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace DemoApp.Lab.KubeApi.Discovery;
 
-/// <summary>
-/// Versions of a group by the order in which Kubernetes prefers them: v2, v1, v1beta2, v1beta1, v1alpha1, then all others by name.
-/// </summary>
+/// <summary>Sorts API versions by Kubernetes' priority: v2, v1, v1beta2, v1beta1, v1alpha1, then all others by name.</summary>
 internal sealed partial class VersionOrder : IComparer<string>
 {
     public static VersionOrder Instance { get; } = new();
@@ -20,7 +18,7 @@ internal sealed partial class VersionOrder : IComparer<string>
 
     private static (int Stability, int Major, int Minor)? Rank(string version)
     {
-        if (Known().Match(version) is not { Success: true } match)
+        if (KubeVersion().Match(version) is not { Success: true } match)
         {
             return null;
         }
@@ -31,5 +29,5 @@ internal sealed partial class VersionOrder : IComparer<string>
     private static int Number(Group digits) => int.Parse(digits.Value, CultureInfo.InvariantCulture);
 
     [GeneratedRegex("^v([1-9][0-9]{0,7})(?:(alpha|beta)([1-9][0-9]{0,7}))?$")]
-    private static partial Regex Known();
+    private static partial Regex KubeVersion();
 }

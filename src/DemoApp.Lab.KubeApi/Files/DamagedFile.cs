@@ -2,11 +2,11 @@ using System.Globalization;
 
 namespace DemoApp.Lab.Files;
 
-/// <summary>Keeps a copy of a damaged file beside it, before the program writes the file anew.</summary>
+/// <summary>Backs up a damaged file before the program rewrites it.</summary>
 public static class DamagedFile
 {
-    /// <returns>The copy's path; null: it could not be made, so the file must stay as it is.</returns>
-    public static string? Keep(string path, DateTimeOffset now)
+    /// <returns>The backup's path, or null if copying failed. The caller must then leave the file unchanged.</returns>
+    public static string? Backup(string path, DateTimeOffset now)
     {
         var copy = path + now.ToString("'.damaged-'yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
         try
@@ -14,9 +14,9 @@ public static class DamagedFile
             File.Copy(path, copy, overwrite: true);
             return copy;
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e))
+        catch (Exception e) when (DiskProblems.IsDiskError(e))
         {
-            // Half a copy helps nobody, and takes room that is needed.
+            // A partial copy is useless and takes up disk space.
             File.Delete(copy);
             return null;
         }

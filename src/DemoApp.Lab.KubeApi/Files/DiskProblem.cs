@@ -10,22 +10,35 @@ public enum DiskProblem
     InUse,
 }
 
-/// <summary>Tells the failures of a disk apart. .NET has one exception for most of them, and the system's own number in it.</summary>
+/// <summary>Classifies disk errors. .NET throws IOException for most of them, with the system's error code in HResult.</summary>
 public static class DiskProblems
 {
-    /// <summary>The low half of Windows' HResult is the system's number; elsewhere the number is all there is.</summary>
+    /// <summary>On Windows, HResult is this prefix plus the Win32 error code. On Unix it is the errno.</summary>
     private const int WindowsFacility = unchecked((int)0x80070000);
 
-    public static bool IsOfDisk(Exception e) => e is IOException or UnauthorizedAccessException;
+    public static bool IsDiskError(Exception e) => e is IOException or UnauthorizedAccessException;
 
-    public static DiskProblem Of(Exception e) => e is UnauthorizedAccessException ? DiskProblem.NotAllowed
+    public static DiskProblem Classify(Exception e) => e is UnauthorizedAccessException ? DiskProblem.NotAllowed
         : OperatingSystem.IsWindows() ? OnWindows(e.HResult) : OnUnix(e.HResult);
 
-    /// <summary>The system's sentence, without the path that .NET puts behind it.</summary>
-    public static string ReasonOf(Exception e)
+    /// <summary>Returns the system's error message without the path that .NET appends.</summary>
+    public static string GetReason(Exception e)
     {
         var path = e.Message.IndexOf(" : '", StringComparison.Ordinal);
         return (path < 0 ? e.Message : e.Message[..path]).TrimEnd('.', ' ');
+    }
+
+    /// <summary>Returns the free space of a folder's disk, or <see cref="long.MaxValue"/> if the system does not report it.</summary>
+    public static long GetFreeBytes(string folder)
+    {
+        try
+        {
+            return new DriveInfo(folder).AvailableFreeSpace;
+        }
+        catch (Exception e) when (e is ArgumentException || IsDiskError(e))
+        {
+            return long.MaxValue;
+        }
     }
 
     private static DiskProblem OnWindows(int result) => result switch
@@ -36,7 +49,7 @@ public static class DiskProblems
         _ => DiskProblem.Other,
     };
 
-    /// <summary>Linux and macOS agree on most numbers; where they do not, both are here: EAGAIN is 11 or 35, EDQUOT 122 or 69.</summary>
+    /// <summary>Two codes differ between Linux and macOS: EAGAIN is 11 or 35, and EDQUOT is 122 or 69.</summary>
     private static DiskProblem OnUnix(int error) => error switch
     {
         11 or 35 => DiskProblem.InUse,

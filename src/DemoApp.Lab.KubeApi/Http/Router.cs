@@ -52,7 +52,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
     private async Task AnswerResourceAsync(HttpContext http, CancellationToken ct)
     {
         var address = http.Request.Path.Value ?? "";
-        var watched = OldWatchPath.Without(address);
+        var watched = LegacyWatchPath.StripPrefix(address);
         if (ApiPath.Parse(watched ?? address, cluster.Types) is not { } path)
         {
             await http.WriteTextAsync(404, "404 page not found\n");
@@ -60,7 +60,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
         }
         if (watched is not null && HttpMethods.IsGet(http.Request.Method))
         {
-            await watcher.WatchAsync(http, OldWatchPath.Select(http.Request, path), ct);
+            await watcher.WatchAsync(http, LegacyWatchPath.ToCollectionWatch(http.Request, path), ct);
             return;
         }
         if (path is { Type.Kind: "Pod", Subresource: "exec" or "attach" or "log" or "portforward" })
@@ -83,7 +83,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
             return;
         }
         CheckSubresource(path);
-        Methods.Check(path, http.Request.Method);
+        AllowedMethods.Check(path, http.Request.Method);
         switch (http.Request.Method)
         {
             // HEAD asks for headers only: a watch of it would hold its connection and bring nothing.

@@ -114,7 +114,7 @@ internal static class BuiltInFields
         {
             try
             {
-                return time.Read(node.AsText()!);
+                return time.Normalize(node.AsText()!);
             }
             catch (FormatException e)
             {

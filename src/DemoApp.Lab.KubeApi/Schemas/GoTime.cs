@@ -3,50 +3,53 @@ using System.Globalization;
 namespace DemoApp.Lab.KubeApi.Schemas;
 
 /// <summary>
-/// Times as an API server reads them: with Go's <c>time.Parse</c>, whose mistakes it passes on. Stored in UTC, to the second or, in the
-/// few fields of type MicroTime, to the microsecond.
+/// Parses timestamps as Go's <c>time.Parse</c> does, with the same error messages, because kube-apiserver returns those. The result is in
+/// UTC: to the second, or to the microsecond for fields of type MicroTime.
 /// </summary>
 internal sealed class GoTime
 {
-    /// <summary>Any fraction of a second is taken, and dropped.</summary>
-    public static readonly GoTime Seconds = new("2006-01-02T15:04:05Z07:00", "yyyy-MM-dd'T'HH:mm:ss'Z'", "2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", "Z07:00");
+    /// <summary>Accepts any fraction of a second and drops it.</summary>
+    public static readonly GoTime Seconds = new(
+        "2006-01-02T15:04:05Z07:00", "yyyy-MM-dd'T'HH:mm:ss'Z'", "2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", "Z07:00");
 
-    /// <summary>The six digits of the fraction have to be there.</summary>
+    /// <summary>Requires exactly six fractional digits.</summary>
     public static readonly GoTime Microseconds = new(
-        "2006-01-02T15:04:05.000000Z07:00", "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", "2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", ".000000", "Z07:00");
+        "2006-01-02T15:04:05.000000Z07:00", "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'",
+        "2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", ".000000", "Z07:00");
 
     private readonly string layout;
-    private readonly string written;
+    private readonly string outputFormat;
     private readonly string[] elements;
 
-    private GoTime(string layout, string written, params string[] elements) => (this.layout, this.written, this.elements) = (layout, written, elements);
+    private GoTime(string layout, string outputFormat, params string[] elements) =>
+        (this.layout, this.outputFormat, this.elements) = (layout, outputFormat, elements);
 
-    /// <returns>The time as it is stored; one at the ends of the calendar as it came.</returns>
-    /// <exception cref="FormatException">Says what Go says.</exception>
-    public string Read(string text)
+    /// <returns>The timestamp as it is stored. One in year 0, 1 or 9999 is returned unchanged.</returns>
+    /// <exception cref="FormatException">Has Go's error message.</exception>
+    public string Normalize(string text)
     {
         var rest = text;
         var (year, month, day, hour, minute, second, ticks, zone) = (0, 0, 0, 0, 0, 0, 0L, (Hours: 0, Minutes: 0, IsWest: false));
         foreach (var element in elements)
         {
             var before = rest;
-            var fits = element switch
+            var matches = element switch
             {
-                "2006" => Number(ref rest, 4, 4, out year),
-                "01" => Number(ref rest, 2, 2, out month),
-                "02" => Number(ref rest, 2, 2, out day),
-                "15" => Number(ref rest, 1, 2, out hour),
-                "04" => Number(ref rest, 2, 2, out minute),
-                "05" => Number(ref rest, 2, 2, out second),
-                ".000000" => rest.Length > 6 && rest[0] is '.' or ',' && Fraction(ref rest, 6, out ticks),
-                "Z07:00" => Zone(ref rest, out zone),
-                _ => Skip(ref rest, element),
+                "2006" => TryReadNumber(ref rest, 4, 4, out year),
+                "01" => TryReadNumber(ref rest, 2, 2, out month),
+                "02" => TryReadNumber(ref rest, 2, 2, out day),
+                "15" => TryReadNumber(ref rest, 1, 2, out hour),
+                "04" => TryReadNumber(ref rest, 2, 2, out minute),
+                "05" => TryReadNumber(ref rest, 2, 2, out second),
+                ".000000" => rest.Length > 6 && rest[0] is '.' or ',' && TryReadFraction(ref rest, 6, out ticks),
+                "Z07:00" => TryReadZone(ref rest, out zone),
+                _ => TrySkip(ref rest, element),
             };
-            if (!fits)
+            if (!matches)
             {
                 throw new FormatException($"parsing time \"{text}\" as \"{layout}\": cannot parse \"{before}\" as \"{element}\"");
             }
-            var beyond = element switch
+            var outOfRange = element switch
             {
                 "01" when month is < 1 or > 12 => "month",
                 "15" when hour > 23 => "hour",
@@ -56,44 +59,44 @@ internal sealed class GoTime
                 "Z07:00" when zone.Minutes > 60 => "time zone offset minute",
                 _ => null,
             };
-            Check(text, beyond);
+            ThrowIfOutOfRange(text, outOfRange);
             if (element == "05" && this == Seconds && rest is ['.' or ',', >= '0' and <= '9', ..])
             {
-                Fraction(ref rest, rest.Skip(1).TakeWhile(char.IsAsciiDigit).Count(), out ticks);
+                TryReadFraction(ref rest, rest.Skip(1).TakeWhile(char.IsAsciiDigit).Count(), out ticks);
             }
         }
         if (rest.Length > 0)
         {
             throw new FormatException($"parsing time \"{text}\": extra text: \"{rest}\"");
         }
-        // The year 0 is one for Go, and a leap year.
-        Check(text, day < 1 || day > DateTime.DaysInMonth(year == 0 ? 4 : year, month) ? "day" : null);
+        // Go accepts year 0 and treats it as a leap year.
+        ThrowIfOutOfRange(text, day < 1 || day > DateTime.DaysInMonth(year == 0 ? 4 : year, month) ? "day" : null);
         if (year is 0 or 1 or 9999)
         {
             return text;
         }
         var local = new DateTime(year, month, day, hour, minute, second, DateTimeKind.Utc).AddTicks(ticks);
         var offset = new TimeSpan(zone.Hours, zone.Minutes, 0);
-        return (zone.IsWest ? local + offset : local - offset).ToString(written, CultureInfo.InvariantCulture);
+        return (zone.IsWest ? local + offset : local - offset).ToString(outputFormat, CultureInfo.InvariantCulture);
     }
 
-    private static void Check(string text, string? beyond)
+    private static void ThrowIfOutOfRange(string text, string? outOfRange)
     {
-        if (beyond is not null)
+        if (outOfRange is not null)
         {
-            throw new FormatException($"parsing time \"{text}\": {beyond} out of range");
+            throw new FormatException($"parsing time \"{text}\": {outOfRange} out of range");
         }
     }
 
-    private static bool Number(ref string rest, int least, int most, out int number)
+    private static bool TryReadNumber(ref string rest, int minDigits, int maxDigits, out int number)
     {
-        var digits = rest.Take(most).TakeWhile(char.IsAsciiDigit).Count();
-        number = digits < least ? 0 : int.Parse(rest.AsSpan(0, digits), CultureInfo.InvariantCulture);
-        rest = digits < least ? rest : rest[digits..];
-        return digits >= least;
+        var digits = rest.Take(maxDigits).TakeWhile(char.IsAsciiDigit).Count();
+        number = digits < minDigits ? 0 : int.Parse(rest.AsSpan(0, digits), CultureInfo.InvariantCulture);
+        rest = digits < minDigits ? rest : rest[digits..];
+        return digits >= minDigits;
     }
 
-    private static bool Fraction(ref string rest, int digits, out long ticks)
+    private static bool TryReadFraction(ref string rest, int digits, out long ticks)
     {
         var all = rest.AsSpan(1, digits);
         ticks = 0;
@@ -106,10 +109,10 @@ internal sealed class GoTime
         return true;
     }
 
-    private static bool Zone(ref string rest, out (int Hours, int Minutes, bool IsWest) zone)
+    private static bool TryReadZone(ref string rest, out (int Hours, int Minutes, bool IsWest) zone)
     {
         zone = default;
-        if (Skip(ref rest, "Z"))
+        if (TrySkip(ref rest, "Z"))
         {
             return true;
         }
@@ -118,7 +121,7 @@ internal sealed class GoTime
             return false;
         }
         var after = rest[1..];
-        if (!Number(ref after, 2, 2, out var hours) || !Skip(ref after, ":") || !Number(ref after, 2, 2, out var minutes))
+        if (!TryReadNumber(ref after, 2, 2, out var hours) || !TrySkip(ref after, ":") || !TryReadNumber(ref after, 2, 2, out var minutes))
         {
             return false;
         }
@@ -126,10 +129,10 @@ internal sealed class GoTime
         return true;
     }
 
-    private static bool Skip(ref string rest, string what)
+    private static bool TrySkip(ref string rest, string literal)
     {
-        var fits = rest.StartsWith(what, StringComparison.Ordinal);
-        rest = fits ? rest[what.Length..] : rest;
-        return fits;
+        var matches = rest.StartsWith(literal, StringComparison.Ordinal);
+        rest = matches ? rest[literal.Length..] : rest;
+        return matches;
     }
 }

@@ -60,3 +60,6 @@ internal readonly record struct Frame(FrameType Type, byte Flags, uint Stream, R
         return bytes;
     }
 }
+
+/// <summary>The other end sent what is no SPDY/3.1; the whole connection is over.</summary>
+internal sealed class SpdyException(string message) : IOException(message);

@@ -40,7 +40,7 @@ internal sealed class Collections
         }
     }
 
-    public bool Has(string uid) => owners.Has(uid);
+    public bool Has(string uid) => owners.Contains(uid);
 
     /// <summary>What names the uid as an owner, each with the id of its collection.</summary>
     public IReadOnlyList<(string Id, JsonObject Object)> OwnedBy(string uid) =>

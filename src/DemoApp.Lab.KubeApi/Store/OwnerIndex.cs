@@ -2,13 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace DemoApp.Lab.KubeApi.Store;
 
-/// <summary>Which objects there are, and what each of them owns: so that a deletion costs the same however many there are.</summary>
+/// <summary>Indexes objects by UID and by owner, so that a deletion need not scan the store for dependents.</summary>
 internal sealed class OwnerIndex
 {
     private readonly HashSet<string> uids = [];
     private readonly Dictionary<string, HashSet<(string Collection, string Key)>> owned = [];
 
-    public bool Has(string uid) => uids.Contains(uid);
+    public bool Contains(string uid) => uids.Contains(uid);
 
     public IEnumerable<(string Collection, string Key)> OwnedBy(string uid) =>
         owned.GetValueOrDefault(uid) ?? Enumerable.Empty<(string, string)>();
@@ -43,4 +43,13 @@ internal sealed class OwnerIndex
             }
         }
     }
+}
+
+/// <summary>The owner references of an object.</summary>
+internal static class Owners
+{
+    public static IEnumerable<JsonObject> Of(JsonObject obj) =>
+        ((obj["metadata"] as JsonObject)?["ownerReferences"] as JsonArray ?? []).OfType<JsonObject>();
+
+    public static IEnumerable<string> UidsOf(JsonObject obj) => Of(obj).Select(owner => owner["uid"].AsText()).OfType<string>();
 }

@@ -65,7 +65,7 @@ internal sealed partial class Housekeeper : IAsyncDisposable
     {
         try
         {
-            await OnceStored.DoAsync(() => Keep(change), cluster.Time, stop.Token);
+            await DiskErrorRetry.RunAsync(() => Keep(change), cluster.Time, stop.Token);
         }
         catch (ApiError error)
         {

@@ -132,7 +132,7 @@ internal sealed class Admission(ApiCluster cluster)
 
     private static void Validate(ResourceType type, JsonObject obj, JsonObject? before)
     {
-        var errors = MetadataRules.Mistakes(type, obj, before).ToList();
+        var errors = MetadataRules.Validate(type, obj, before).ToList();
         if (type.Schema is { } schema)
         {
             StructuralSchema.Default(obj, schema);

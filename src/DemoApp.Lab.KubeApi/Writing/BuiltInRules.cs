@@ -10,18 +10,18 @@ namespace DemoApp.Lab.KubeApi.Writing;
 internal static class BuiltInRules
 {
     public static IEnumerable<FieldError> Mistakes(ResourceType type, JsonObject obj, JsonObject? before) =>
-        before is null ? Within(type, obj, before) : Within(type, obj, before).Concat(FixedFields.Mistakes(type, obj, before));
+        before is null ? Within(type, obj, before) : Within(type, obj, before).Concat(ImmutableFields.Validate(type, obj, before));
 
     private static IEnumerable<FieldError> Within(ResourceType type, JsonObject obj, JsonObject? before) => type.Kind switch
     {
         // What was stored before is not looked at again.
         "Pod" or "Deployment" or "StatefulSet" or "ReplicaSet" or "DaemonSet" or "Job" or "CronJob"
             when before is not null && JsonNode.DeepEquals(obj["spec"], before["spec"]) => [],
-        "Pod" => PodRules.Mistakes(obj["spec"] as JsonObject, "spec"),
+        "Pod" => PodRules.Validate(obj["spec"] as JsonObject, "spec"),
         "Service" => Service(obj),
         "Secret" => Secret(obj),
-        "Deployment" or "StatefulSet" or "ReplicaSet" or "DaemonSet" => WorkloadRules.Mistakes(type, obj),
-        "Job" when type.Group == "batch" => WorkloadRules.Negative(obj["spec"], "parallelism", "completions", "backoffLimit")
+        "Deployment" or "StatefulSet" or "ReplicaSet" or "DaemonSet" => WorkloadRules.Validate(type, obj),
+        "Job" when type.Group == "batch" => WorkloadRules.ValidateNonNegative(obj["spec"], "parallelism", "completions", "backoffLimit")
             .Concat(Restarts(obj["spec"]?["template"], "spec.template")),
         "CronJob" when type.Group == "batch" => Restarts(obj["spec"]?["jobTemplate"]?["spec"]?["template"],
             "spec.jobTemplate.spec.template"),
@@ -105,7 +105,7 @@ internal static class BuiltInRules
     /// <summary>A job's pods come to an end: they may not be restarted for ever.</summary>
     private static IEnumerable<FieldError> Restarts(JsonNode? template, string path)
     {
-        foreach (var mistake in PodRules.Mistakes(template?["spec"] as JsonObject, $"{path}.spec"))
+        foreach (var mistake in PodRules.Validate(template?["spec"] as JsonObject, $"{path}.spec"))
         {
             yield return mistake;
         }

@@ -4,30 +4,30 @@ using DemoApp.Lab.KubeApi.Store;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
-/// <summary>The name of an object that says only how it begins, in <c>generateName</c>: a taken name is no reason to refuse it.</summary>
+/// <summary>Names an object from its <c>generateName</c> prefix, and retries with another suffix if the name is taken.</summary>
 internal static class GeneratedName
 {
-    /// <summary>As often as a genuine server (its store's createWithGenerateNameRetry).</summary>
-    public const int Tries = 8;
+    /// <summary>kube-apiserver makes the same number of attempts.</summary>
+    public const int MaxAttempts = 8;
 
-    /// <summary>With the five letters of the end, names stay within the 63 that a label may have.</summary>
-    private const int LongestBeginning = 58;
+    /// <summary>Prefix and five-character suffix must fit the 63 characters of a DNS label.</summary>
+    private const int MaxPrefixLength = 58;
 
-    public static bool IsWanted(JsonObject obj) => obj.Name().Length == 0 && obj.MetaText("generateName") is { Length: > 0 };
+    public static bool IsRequested(JsonObject obj) => obj.Name().Length == 0 && obj.MetaText("generateName") is { Length: > 0 };
 
-    public static string Of(string beginning, string end) =>
-        (beginning.Length > LongestBeginning ? beginning[..LongestBeginning] : beginning) + end;
+    public static string Join(string prefix, string suffix) =>
+        (prefix.Length > MaxPrefixLength ? prefix[..MaxPrefixLength] : prefix) + suffix;
 
-    /// <param name="obj">Left as it is: every try gets a copy with a name.</param>
+    /// <param name="obj">Is not changed: each attempt names a copy.</param>
     /// <param name="create">Throws <see cref="ApiError.AlreadyExists"/> where the name is taken.</param>
-    /// <param name="ends">What names end with; null: five letters and digits that spell nothing.</param>
-    /// <exception cref="ApiError">409 when every name was taken, or whatever else was wrong with the first.</exception>
-    public static JsonObject Create(ResourceType type, JsonObject obj, Func<JsonObject, JsonObject> create, Func<string>? ends = null)
+    /// <param name="nextSuffix">Supplies the suffixes. The default is five random consonants and digits.</param>
+    /// <exception cref="ApiError">409 if every name was taken, or any other error of <paramref name="create"/>.</exception>
+    public static JsonObject Create(ResourceType type, JsonObject obj, Func<JsonObject, JsonObject> create, Func<string>? nextSuffix = null)
     {
         for (var attempt = 1; ; attempt++)
         {
             var named = (JsonObject)obj.DeepClone();
-            var name = Of(obj.MetaText("generateName")!, (ends ?? RandomEnd)());
+            var name = Join(obj.MetaText("generateName")!, (nextSuffix ?? RandomSuffix)());
             named.Metadata()["name"] = name;
             try
             {
@@ -35,7 +35,7 @@ internal static class GeneratedName
             }
             catch (ApiError error) when (error.Reason == "AlreadyExists")
             {
-                if (attempt == Tries)
+                if (attempt == MaxAttempts)
                 {
                     throw ApiError.NoNameLeft(type, name);
                 }
@@ -43,5 +43,5 @@ internal static class GeneratedName
         }
     }
 
-    private static string RandomEnd() => RandomNumberGenerator.GetString("bcdfghjklmnpqrstvwxz2456789", 5);
+    private static string RandomSuffix() => RandomNumberGenerator.GetString("bcdfghjklmnpqrstvwxz2456789", 5);
 }

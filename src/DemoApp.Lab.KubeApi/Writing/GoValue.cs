@@ -3,29 +3,38 @@ using DemoApp.Lab.KubeApi.Store;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
-/// <summary>Values as a genuine server shows them in its messages: in the syntax of Go.</summary>
+/// <summary>Formats values in Go's syntax, as they appear in kube-apiserver's error messages.</summary>
 internal static class GoValue
 {
-    /// <summary>Any value, as Go's <c>%v</c> shows it.</summary>
-    public static string Of(JsonNode? node) => node switch
+    /// <summary>Formats any value like Go's <c>%v</c>.</summary>
+    public static string Format(JsonNode? node) => node switch
     {
         null => "<nil>",
-        JsonObject map => $"map[{string.Join(' ', map.OrderBy(field => field.Key, StringComparer.Ordinal).Select(field => $"{field.Key}:{Of(field.Value)}"))}]",
-        JsonArray list => $"[{string.Join(' ', list.Select(Of))}]",
+        JsonObject map => $"map[{string.Join(' ', Sorted(map).Select(field => $"{field.Key}:{Format(field.Value)}"))}]",
+        JsonArray list => $"[{string.Join(' ', list.Select(Format))}]",
         _ => node.AsText() ?? node.ToJsonString(),
     };
 
-    public static string Map(JsonObject? map) => map is not { Count: > 0 } ? "map[string]string(nil)"
-        : $"map[string]string{{{string.Join(", ", map.OrderBy(field => field.Key, StringComparer.Ordinal).Select(field => $"\"{field.Key}\":\"{field.Value.AsText()}\""))}}}";
+    public static string FormatMap(JsonObject? map) =>
+        Literal("map[string]string", Sorted(map ?? []).Select(field => $"\"{field.Key}\":\"{field.Value.AsText()}\""));
 
-    public static string Selector(JsonObject? selector)
+    public static string FormatSelector(JsonObject? selector)
     {
-        var rules = (selector?["matchExpressions"] as JsonArray ?? []).OfType<JsonObject>().Select(rule =>
-            $"v1.LabelSelectorRequirement{{Key:\"{rule.FieldText("key")}\", Operator:\"{rule.FieldText("operator")}\", Values:{Texts(rule["values"] as JsonArray)}}}").ToArray();
-        return $"v1.LabelSelector{{MatchLabels:{Map(selector?["matchLabels"] as JsonObject)}, MatchExpressions:[]v1.LabelSelectorRequirement"
-            + (rules.Length == 0 ? "(nil)}" : $"{{{string.Join(", ", rules)}}}}}");
+        var labels = FormatMap(selector?["matchLabels"] as JsonObject);
+        var requirements = (selector?["matchExpressions"] as JsonArray ?? []).OfType<JsonObject>().Select(FormatRequirement);
+        return $"v1.LabelSelector{{MatchLabels:{labels}, MatchExpressions:{Literal("[]v1.LabelSelectorRequirement", requirements)}}}";
     }
 
-    private static string Texts(JsonArray? texts) =>
-        texts is not { Count: > 0 } ? "[]string(nil)" : $"[]string{{{string.Join(", ", texts.Select(text => $"\"{text.AsText()}\""))}}}";
+    private static string FormatRequirement(JsonObject rule)
+    {
+        var values = Literal("[]string", (rule["values"] as JsonArray ?? []).Select(value => $"\"{value.AsText()}\""));
+        var (key, op) = (rule.FieldText("key"), rule.FieldText("operator"));
+        return $"v1.LabelSelectorRequirement{{Key:\"{key}\", Operator:\"{op}\", Values:{values}}}";
+    }
+
+    private static string Literal(string type, IEnumerable<string> items) =>
+        string.Join(", ", items) is { Length: > 0 } content ? $"{type}{{{content}}}" : $"{type}(nil)";
+
+    private static IEnumerable<KeyValuePair<string, JsonNode?>> Sorted(JsonObject map) =>
+        map.OrderBy(field => field.Key, StringComparer.Ordinal);
 }

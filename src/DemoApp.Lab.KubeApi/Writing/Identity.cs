@@ -124,9 +124,9 @@ internal static partial class Identity
         }
         // The beginning of a name may end with a dash, as no name may.
         var beginning = obj.MetaText("generateName") ?? "";
-        var mistakes = (beginning.Length == 0 ? [] : Names.Mistakes(type, beginning.EndsWith('-') ? $"{beginning[..^1]}a" : beginning))
+        var mistakes = (beginning.Length == 0 ? [] : NameRules.Validate(type, beginning.EndsWith('-') ? $"{beginning[..^1]}a" : beginning))
             .Select(why => FieldError.Invalid("metadata.generateName", $"\"{beginning}\"", why))
-            .Concat(Names.Mistakes(type, name).Select(why => FieldError.Invalid("metadata.name", $"\"{name}\"", why))).ToArray();
+            .Concat(NameRules.Validate(type, name).Select(why => FieldError.Invalid("metadata.name", $"\"{name}\"", why))).ToArray();
         if (mistakes.Length > 0)
         {
             throw ApiError.Invalid(type, name, mistakes);

@@ -72,7 +72,8 @@ internal sealed record PatchRequest(string MediaType, JsonNode Content)
     }
 
     /// <summary>What a refusal shows of the patch: the object that it made, or itself where fields are merged one by one.</summary>
-    public string Shown(JsonObject before) => MediaType == StrategicType ? GoValue.Of(Content) : Apply((JsonObject)before.DeepClone()).ToText();
+    public string Shown(JsonObject before) =>
+        MediaType == StrategicType ? GoValue.Format(Content) : Apply((JsonObject)before.DeepClone()).ToText();
 
     /// <summary>Such a patch is merged into the fields of the object, and what it says of version and kind is not read.</summary>
     private static JsonObject Merge(JsonObject target, JsonObject patch)

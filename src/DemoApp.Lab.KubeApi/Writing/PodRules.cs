@@ -3,24 +3,26 @@ using DemoApp.Lab.KubeApi.Store;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
-/// <summary>The mistakes in the specification of a pod, alone or as a template, that leave nothing to run.</summary>
+/// <summary>Validates the spec of a pod or pod template. It checks only what would keep the pod from running.</summary>
 internal static class PodRules
 {
-    public static IEnumerable<FieldError> Mistakes(JsonObject? spec, string path)
+    public static IEnumerable<FieldError> Validate(JsonObject? spec, string path)
     {
         var volumes = (spec?["volumes"] as JsonArray ?? []).Select(volume => volume?["name"].AsText()).ToHashSet();
         var containers = spec?["containers"] as JsonArray ?? [];
-        IEnumerable<FieldError> mistakes = containers.Count == 0 ? [FieldError.Required($"{path}.containers")] : Containers(containers, $"{path}.containers", volumes);
-        mistakes = mistakes.Concat(Containers(spec?["initContainers"] as JsonArray ?? [], $"{path}.initContainers", volumes));
+        IEnumerable<FieldError> errors = containers.Count == 0 ? [FieldError.Required($"{path}.containers")]
+            : ValidateContainers(containers, $"{path}.containers", volumes);
+        errors = errors.Concat(ValidateContainers(spec?["initContainers"] as JsonArray ?? [], $"{path}.initContainers", volumes));
         if (spec?["activeDeadlineSeconds"].AsLong() is { } limit and not (>= 1 and <= int.MaxValue))
         {
-            mistakes = mistakes.Append(FieldError.Invalid($"{path}.activeDeadlineSeconds", $"{limit}", $"must be between 1 and {int.MaxValue}, inclusive"));
+            errors = errors.Append(
+                FieldError.Invalid($"{path}.activeDeadlineSeconds", $"{limit}", $"must be between 1 and {int.MaxValue}, inclusive"));
         }
         return spec?["restartPolicy"].AsText() is { } policy and not ("Always" or "OnFailure" or "Never")
-            ? mistakes.Append(FieldError.NotSupported($"{path}.restartPolicy", $"\"{policy}\"", "Always", "OnFailure", "Never")) : mistakes;
+            ? errors.Append(FieldError.NotSupported($"{path}.restartPolicy", $"\"{policy}\"", "Always", "OnFailure", "Never")) : errors;
     }
 
-    private static IEnumerable<FieldError> Containers(JsonArray containers, string path, HashSet<string?> volumes)
+    private static IEnumerable<FieldError> ValidateContainers(JsonArray containers, string path, HashSet<string?> volumes)
     {
         var names = new HashSet<string>();
         for (var i = 0; i < containers.Count; i++)
@@ -31,9 +33,9 @@ internal static class PodRules
             {
                 yield return FieldError.Required($"{at}.name");
             }
-            foreach (var why in name.Length == 0 ? [] : Names.Label(name))
+            foreach (var reason in name.Length == 0 ? [] : NameRules.ValidateLabel(name))
             {
-                yield return FieldError.Invalid($"{at}.name", $"\"{name}\"", why);
+                yield return FieldError.Invalid($"{at}.name", $"\"{name}\"", reason);
             }
             if (!names.Add(name))
             {
@@ -43,14 +45,15 @@ internal static class PodRules
             {
                 yield return FieldError.Required($"{at}.image");
             }
-            foreach (var mistake in Ports(container["ports"] as JsonArray ?? [], $"{at}.ports").Concat(Mounts(container, at, volumes)))
+            foreach (var error in ValidatePorts(container["ports"] as JsonArray ?? [], $"{at}.ports")
+                .Concat(ValidateMounts(container, at, volumes)))
             {
-                yield return mistake;
+                yield return error;
             }
         }
     }
 
-    private static IEnumerable<FieldError> Ports(JsonArray ports, string path)
+    private static IEnumerable<FieldError> ValidatePorts(JsonArray ports, string path)
     {
         for (var i = 0; i < ports.Count; i++)
         {
@@ -63,7 +66,7 @@ internal static class PodRules
         }
     }
 
-    private static IEnumerable<FieldError> Mounts(JsonObject container, string path, HashSet<string?> volumes)
+    private static IEnumerable<FieldError> ValidateMounts(JsonObject container, string path, HashSet<string?> volumes)
     {
         var mounts = container["volumeMounts"] as JsonArray ?? [];
         for (var i = 0; i < mounts.Count; i++)

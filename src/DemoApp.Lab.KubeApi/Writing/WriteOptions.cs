@@ -44,7 +44,7 @@ internal sealed record WriteOptions(bool DryRun, string FieldValidation)
         {
             if (Body.MediaType(http.Request) == "application/yaml" && Duplicates.Count > 0)
             {
-                found = [YamlText.Refusal(Duplicates), .. found[Duplicates.Count..]];
+                found = [YamlText.FormatDuplicates(Duplicates), .. found[Duplicates.Count..]];
             }
             throw ApiError.CannotRead(type, $"strict decoding error: {string.Join(", ", found)}");
         }

@@ -45,7 +45,8 @@ internal sealed class Writer(ApiCluster cluster)
                 var patch = await PatchRequest.ReadAsync(http.Request, path.Type, options.Duplicates, ct);
                 if (patch.IsApply && options is { FieldValidation: "Strict", Duplicates.Count: > 0 })
                 {
-                    throw ApiError.BadRequest($"error strict decoding YAML: error converting YAML to JSON: {YamlText.Refusal(options.Duplicates)}");
+                    throw ApiError.BadRequest(
+                        $"error strict decoding YAML: error converting YAML to JSON: {YamlText.FormatDuplicates(options.Duplicates)}");
                 }
                 await (patch.IsApply
                     ? ApplyAsync(http, path, (JsonObject)patch.Content, options) : UpdateAsync(http, path, patch.Apply, options, patch));
@@ -87,7 +88,7 @@ internal sealed class Writer(ApiCluster cluster)
         JsonObject Stored(JsonObject asked) =>
             path.Type == BuiltInTypes.Services ? cluster.Store.Exclusively(() => Create(asked)) : Create(asked);
 
-        var created = GeneratedName.IsWanted(obj) ? GeneratedName.Create(path.Type, obj, Stored) : Stored(obj);
+        var created = GeneratedName.IsRequested(obj) ? GeneratedName.Create(path.Type, obj, Stored) : Stored(obj);
         if (path.Type.Ignored is { } sentence)
         {
             http.Warn(sentence);

@@ -5,21 +5,22 @@ using YamlDotNet.Core.Events;
 
 namespace DemoApp.Lab.KubeApi.Writing;
 
-/// <summary>Reads YAML as a genuine server does: as the JSON it stands for, and of a key given twice the last value counts.</summary>
+/// <summary>Converts YAML to JSON as kube-apiserver does. If a key occurs twice, the last value wins.</summary>
 internal static class YamlText
 {
-    /// <param name="duplicates">Gets <c>line 6: key "nodes" already set in map</c> for each key that is given again; null: nobody asks.</param>
-    /// <exception cref="YamlException">The text is no YAML, or more than <see cref="YamlLimits"/> allow.</exception>
+    /// <param name="duplicates">Receives <c>line 6: key "nodes" already set in map</c> for each duplicate key.</param>
+    /// <exception cref="YamlException">The text is not YAML, or exceeds <see cref="YamlLimits"/>.</exception>
     public static JsonNode? Parse(string text, ICollection<string>? duplicates = null)
     {
         YamlLimits.Check(text);
         var parser = new Parser(new StringReader(text));
         parser.Consume<StreamStart>();
-        return parser.TryConsume<DocumentStart>(out _) ? new Reading(parser, duplicates).Node() : null;
+        return parser.TryConsume<DocumentStart>(out _) ? new NodeReader(parser, duplicates).Node() : null;
     }
 
-    /// <summary>Duplicate keys as a refusal lists them.</summary>
-    public static string Refusal(IEnumerable<string> duplicates) => $"yaml: unmarshal errors:\n  {string.Join("\n  ", duplicates)}";
+    /// <summary>Formats duplicate keys as kube-apiserver's error message lists them.</summary>
+    public static string FormatDuplicates(IEnumerable<string> duplicates) =>
+        $"yaml: unmarshal errors:\n  {string.Join("\n  ", duplicates)}";
 
     private static JsonNode? Value(Scalar scalar) => scalar switch
     {
@@ -36,7 +37,7 @@ internal static class YamlText
         double.TryParse(text, CultureInfo.InvariantCulture, out number) && double.IsFinite(number)
             && text.Any(char.IsAsciiDigit) && !text.Contains(':', StringComparison.Ordinal);
 
-    private sealed class Reading(Parser parser, ICollection<string>? duplicates)
+    private sealed class NodeReader(Parser parser, ICollection<string>? duplicates)
     {
         private readonly Dictionary<AnchorName, JsonNode?> anchors = [];
 

@@ -23,7 +23,7 @@ internal static class ClusterImage
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         // Whole or not at all: what is there counts as the cluster.
-        File.WriteAllText(path + ".new", Encoding.UTF8.GetString(JournalFormat.FirstLine) + LabManifests.Text(
+        File.WriteAllText(path + ".new", Encoding.UTF8.GetString(JournalFormat.Header) + LabManifests.Text(
             "cluster.jsonl",
             [
                 ("REC", rec),

@@ -61,7 +61,7 @@ internal sealed class LabCluster : IAsyncDisposable
     public async Task<string> PrepareAsync(CancellationToken ct)
     {
         var invitation = "";
-        await OnceThereIsRoom.DoAsync(
+        await DiskFullRetry.RunAsync(
             async () =>
             {
                 remotes = await new LabObjects(api.Client, KubeconfigFile.Namespace, name, time, api.Node, federation).ApplyAsync(ct);
@@ -77,9 +77,10 @@ internal sealed class LabCluster : IAsyncDisposable
     public async Task StartAsync(IReadOnlyDictionary<string, string> others, CancellationToken ct)
     {
         var known = new LabRemoteClusters(api.Client, KubeconfigFile.Namespace, others, remotes);
-        var shared = new LabActiveActive(api.Client, KubeconfigFile.Namespace, name, others.Keys);
-        await OnceThereIsRoom.DoAsync(
-            () => Task.WhenAll(federation == LabFederation.Calico ? known.ApplyAsync(ct) : Task.CompletedTask, shared.ApplyAsync(ct)), time, ct);
+        var shared = new ReaadbInstaller(api.Client, KubeconfigFile.Namespace, name, others.Keys);
+        await DiskFullRetry.RunAsync(
+            () => Task.WhenAll(federation == LabFederation.Calico ? known.ApplyAsync(ct) : Task.CompletedTask, shared.ApplyAsync(ct)),
+            time, ct);
         var context = new ClusterContext(
             api.Client, KubeconfigFile.Namespace, name, time, new Pace(pace),
             new EventRecorder(api.Client, time, loggers.CreateLogger<EventRecorder>()), logs, loggers)

@@ -43,7 +43,7 @@ internal sealed class LabControllers : IAsyncDisposable
         hasCalico = federation == LabFederation.Calico;
         var host = machinery.Database;
         informers = new(context.Client, context.Namespace, context.Time, context.Loggers, everywhere: api is OwnApi, remotes, hasCalico);
-        mesh = LabProducts.MeshOf(federation, context, informers, others);
+        mesh = FederationProducts.CreateMesh(federation, context, informers, others);
         database = new(context, informers, host);
         node = new(context, informers, host, machinery.Pods);
         var files = new FilePrograms(new ContainerFiles(context.Logs, host));

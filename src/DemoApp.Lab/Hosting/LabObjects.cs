@@ -35,7 +35,7 @@ internal sealed class LabObjects(
         await Task.WhenAll(
             DefineAsync($"{LabNames.RecPlural}.{LabNames.RecGroup}", "rec-crd.yaml", ct),
             DefineAsync($"{DatabaseResource.Plural}.{LabNames.RecGroup}", "redb-crd.yaml", ct),
-            DefineAsync($"{LabActiveActive.Plural}.{LabNames.RecGroup}", "reaadb-crd.yaml", ct),
+            DefineAsync($"{ReaadbInstaller.Plural}.{LabNames.RecGroup}", "reaadb-crd.yaml", ct),
             DefineAsync($"{ChaosResource.NetworkPlural}.{ChaosResource.Group}", "network-chaos-crd.yaml", ct),
             DefineAsync($"{ChaosResource.PodPlural}.{ChaosResource.Group}", "pod-chaos-crd.yaml", ct),
             CreateAsync("apis/rbac.authorization.k8s.io/v1/clusterroles", "rec-view-role.yaml", ct),
@@ -65,8 +65,8 @@ internal sealed class LabObjects(
     {
         if (federation != LabFederation.Calico)
         {
-            await Task.WhenAll(LabProducts.NotOf(federation).Select(name => ForgetAsync(name, ct)));
-            await Task.WhenAll(LabProducts.DefinitionsOf(federation).Select(one => DefineAsync(one.Name, one.File, ct)));
+            await Task.WhenAll(FederationProducts.GetOtherDefinitions(federation).Select(name => ForgetAsync(name, ct)));
+            await Task.WhenAll(FederationProducts.GetDefinitions(federation).Select(one => DefineAsync(one.Name, one.File, ct)));
             return RemoteClusterApi.Public;
         }
         var (remotes, isServed) = await RemoteClusterApis.FindAsync(client, ct);

@@ -48,3 +48,22 @@ public sealed class LabOptions
     /// <summary>What plays the clusters' federated services.</summary>
     public LabFederation Federation { get; set; } = LabFederation.Calico;
 }
+
+/// <summary>The product that federates services between the lab's clusters (<c>Lab:Federation</c>).</summary>
+public enum LabFederation
+{
+    /// <summary>Calico Enterprise: federated services.</summary>
+    Calico,
+
+    /// <summary>The Multi-Cluster Services API.</summary>
+    Mcs,
+
+    /// <summary>Cilium Cluster Mesh.</summary>
+    Cilium,
+
+    /// <summary>Linkerd's multicluster extension.</summary>
+    Linkerd,
+
+    /// <summary>Services are not federated.</summary>
+    None,
+}

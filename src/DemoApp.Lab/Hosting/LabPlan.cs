@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using DemoApp.Lab.Files;
 using DemoApp.Lab.Hosting.Data;
 
@@ -25,10 +26,10 @@ internal sealed record LabPlan(
             var ports = LabPorts.Choose(options);
             return options.Kubeconfig is { } given ? OverGiven(options, directory, ports, given) : OverOwn(options, directory, ports, now);
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e))
+        catch (Exception e) when (DiskProblems.IsDiskError(e))
         {
             directory.Dispose();
-            throw DirectoryProblem.Of(options.DataDirectory, e);
+            throw DirectoryProblem.ToException(options.DataDirectory, e);
         }
         catch
         {
@@ -54,7 +55,8 @@ internal sealed record LabPlan(
             Address($"demo-cluster{ClusterLetters[n]}", new Uri($"https://{port.Kubernetes!.LocalEndPoint}"), port)).ToArray();
         LabDirectory.WriteSecret(directory.Kubeconfig, KubeconfigFile.Compose(authority, clusters));
         return new(
-            options, directory, [.. ports.Select(port => new LabApiPlan.Own(authority, port.Kubernetes!))], new(directory.Kubeconfig, clusters));
+            options, directory, [.. ports.Select(port => new LabApiPlan.Own(authority, port.Kubernetes!))],
+            new(directory.Kubeconfig, clusters));
     }
 
     /// <summary>The application is handed the very file: its credentials may be files and programs beside it.</summary>
@@ -74,4 +76,14 @@ internal sealed record LabPlan(
         api,
         new(IPAddress.Loopback, ports.Testdb),
         new(IPAddress.Loopback, ports.TestdbFederated));
+}
+
+/// <summary>Whose API server a cluster has.</summary>
+internal abstract record LabApiPlan
+{
+    /// <summary>The lab's own, at a port that is open already.</summary>
+    internal sealed record Own(LabAuthority Authority, Socket Listener) : LabApiPlan;
+
+    /// <summary>One that is there already.</summary>
+    internal sealed record Given(GivenContext Context) : LabApiPlan;
 }

@@ -200,3 +200,6 @@ internal sealed partial class ServiceAddress : IAsyncDisposable
         public static partial void AcceptFailed(ILogger logger, IPEndPoint address, SocketError error);
     }
 }
+
+/// <summary>Where a service's connection may lead, and the faults on the way there.</summary>
+internal sealed record Backend(IPEndPoint EndPoint, TrafficShape Traffic);

@@ -76,13 +76,13 @@ public sealed class DamagedJournalTests : IDisposable
     {
         Write();
         File.WriteAllLines(Path, File.ReadAllLines(Path)[1..]);
-        Assert.Null(JournalFormat.Of(Path));
+        Assert.Null(JournalFormat.ReadVersion(Path));
 
         using (var again = Open())
         {
             Assert.Equal(3, again.List(Maps, "").Items.Count);
         }
-        Assert.Equal(1, JournalFormat.Of(Path));
+        Assert.Equal(1, JournalFormat.ReadVersion(Path));
         Assert.Empty(Copies);
         Assert.Empty(log.With(""));
     }

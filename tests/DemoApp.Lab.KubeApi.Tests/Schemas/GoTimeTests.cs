@@ -18,13 +18,15 @@ public sealed class GoTimeTests
     [InlineData("2024-02-29T03:04:05Z", "2024-02-29T03:04:05Z")]
     [InlineData("0000-02-29T03:04:05Z", "0000-02-29T03:04:05Z")]
     [InlineData("9999-12-31T23:00:00-05:00", "9999-12-31T23:00:00-05:00")]
-    public void Seconds_ValidTime_IsStoredInUtcWithoutItsFraction(string text, string stored) => Assert.Equal(stored, GoTime.Seconds.Read(text));
+    public void Seconds_ValidTime_IsStoredInUtcWithoutItsFraction(string text, string stored) =>
+        Assert.Equal(stored, GoTime.Seconds.Normalize(text));
 
     [Theory]
     [InlineData(Day + ".123456Z", Day + ".123456Z")]
     [InlineData(Day + ",123456Z", Day + ".123456Z")]
     [InlineData(Day + ".123456+01:30", "2026-01-02T01:34:05.123456Z")]
-    public void Microseconds_ValidTime_KeepsSixDigits(string text, string stored) => Assert.Equal(stored, GoTime.Microseconds.Read(text));
+    public void Microseconds_ValidTime_KeepsSixDigits(string text, string stored) =>
+        Assert.Equal(stored, GoTime.Microseconds.Normalize(text));
 
     [Theory]
     [InlineData("yesterday", "yesterday", "2006")]
@@ -58,5 +60,6 @@ public sealed class GoTimeTests
     [InlineData(Day + "Zx", "extra text: \"x\"")]
     public void Seconds_TimeThatIsNone_IsNamed(string text, string why) => Refuses(GoTime.Seconds, text, $"parsing time \"{text}\": {why}");
 
-    private static void Refuses(GoTime time, string text, string why) => Assert.Equal(why, Assert.Throws<FormatException>(() => time.Read(text)).Message);
+    private static void Refuses(GoTime time, string text, string why) =>
+        Assert.Equal(why, Assert.Throws<FormatException>(() => time.Normalize(text)).Message);
 }

@@ -41,7 +41,7 @@ public sealed class GeneratedNameTests
 
     [Fact]
     public void Of_LongBeginning_IsCutToTheLengthOfALabel() =>
-        Assert.Equal(new string('x', 58) + "abcde", GeneratedName.Of(new string('x', 80), "abcde"));
+        Assert.Equal(new string('x', 58) + "abcde", GeneratedName.Join(new string('x', 80), "abcde"));
 
     private static JsonObject Wanted(string beginning) => new() { ["metadata"] = new JsonObject { ["generateName"] = beginning } };
 

@@ -37,3 +37,7 @@ internal sealed class Authorizer(ObjectStore store)
     /// <param name="Changed">The version of the latest change of a role or binding.</param>
     private sealed record Snapshot(long Seen, long Changed, Policy Policy);
 }
+
+/// <summary>What the authorizer says.</summary>
+/// <param name="Reason">Which binding allowed it, or what made bindings fail; empty when there is nothing to say.</param>
+internal readonly record struct Decision(bool Allowed, string Reason);

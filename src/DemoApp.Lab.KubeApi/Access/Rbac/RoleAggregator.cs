@@ -53,7 +53,7 @@ internal sealed partial class RoleAggregator(ObjectStore store, TimeProvider tim
             }
             try
             {
-                await OnceStored.DoAsync(Aggregate, time, stop.Token);
+                await DiskErrorRetry.RunAsync(Aggregate, time, stop.Token);
             }
             catch (ApiError error)
             {

@@ -29,7 +29,7 @@ internal sealed partial class Journal : IDisposable
     private Journal(string path, JournalContent content, JournalDisk disk)
     {
         (this.path, this.disk, file) = (path, disk, new(path, content.End));
-        (lines, rewriteAt) = (content.Lines, RewriteAfter(content.Kept.Count));
+        (lines, rewriteAt) = (content.Lines, RewriteAfter(content.LiveLines.Count));
     }
 
     /// <summary>Opens a file for more, and makes it if there is none. Damaged lines are left out, and kept in a copy.</summary>
@@ -38,11 +38,11 @@ internal sealed partial class Journal : IDisposable
     public static Journal Open(string path, TimeProvider time, ILogger logger, out IReadOnlyList<JournalEntry> entries)
     {
         var content = JournalContent.Open(path);
-        entries = JournalEntry.Read(path, content.Kept);
+        entries = JournalEntry.Read(path, content.LiveLines);
         var journal = new Journal(path, content, new(path, time, logger));
         if (content.Damaged > 0)
         {
-            if (DamagedFile.Keep(path, time.GetUtcNow()) is not { } copy)
+            if (DamagedFile.Backup(path, time.GetUtcNow()) is not { } copy)
             {
                 journal.rewriteAt = int.MaxValue;
                 Log.DamagedAndLeft(logger, path, content.Damaged, content.Lines);
@@ -50,7 +50,7 @@ internal sealed partial class Journal : IDisposable
             }
             Log.Damaged(logger, path, content.Damaged, content.Lines, copy);
         }
-        if (content.Damaged > 0 || !content.IsMarked || content.Lines > 2 * entries.Count)
+        if (content.Damaged > 0 || !content.HasFormatHeader || content.Lines > 2 * entries.Count)
         {
             journal.Rewrite();
         }
@@ -69,7 +69,7 @@ internal sealed partial class Journal : IDisposable
             {
                 file.Append(line);
             }
-            catch (Exception e) when (DiskProblems.IsOfDisk(e))
+            catch (Exception e) when (DiskProblems.IsDiskError(e))
             {
                 throw disk.Refused(e);
             }
@@ -105,13 +105,13 @@ internal sealed partial class Journal : IDisposable
         }
         try
         {
-            var kept = JournalContent.Read(path, end, stop.Token).Kept;
-            if (DiskRoom.Left(Path.GetDirectoryName(path)!) < Spare + kept.Sum(line => (long)line.Length))
+            var kept = JournalContent.Read(path, end, stop.Token).LiveLines;
+            if (DiskProblems.GetFreeBytes(Path.GetDirectoryName(path)!) < Spare + kept.Sum(line => (long)line.Length))
             {
                 return;
             }
             using var copy = new JournalCopy(path);
-            copy.Add(JournalFormat.FirstLine);
+            copy.Add(JournalFormat.Header);
             foreach (var line in kept)
             {
                 stop.Token.ThrowIfCancellationRequested();
@@ -126,7 +126,7 @@ internal sealed partial class Journal : IDisposable
                 (lines, rewriteAt) = (kept.Count + lines - counted, RewriteAfter(kept.Count));
             }
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e) || stop.IsCancellationRequested)
+        catch (Exception e) when (DiskProblems.IsDiskError(e) || stop.IsCancellationRequested)
         {
             // The old one is whole.
         }

@@ -1,43 +1,43 @@
 namespace DemoApp.Lab.KubeApi.Store.Journals;
 
-/// <summary>Which lines of a journal still matter: the latest of each object.</summary>
+/// <summary>Scans a journal and finds the latest line of each object.</summary>
 internal sealed class JournalContent
 {
     private readonly Dictionary<(string, string), JournalLine> latest = [];
     private JournalLine? last;
 
-    /// <summary>Whole lines, damaged ones among them.</summary>
+    /// <summary>The number of complete lines, including damaged ones.</summary>
     public int Lines { get; private set; }
 
     public int Damaged { get; private set; }
 
-    /// <summary>Whether the first line names the format.</summary>
-    public bool IsMarked { get; private set; }
+    public bool HasFormatHeader { get; private set; }
 
-    /// <summary>Where the last whole line ends. What follows was cut off while it was written, and nobody was told of it.</summary>
+    /// <summary>The offset after the last complete line. Anything beyond it is a torn write that was never acknowledged.</summary>
     public long End { get; private set; }
 
-    /// <summary>Whether only its end is missing from what follows: an editor left it out.</summary>
-    public bool LacksLineEnd { get; private set; }
+    /// <summary>Whether the text after <see cref="End"/> is a valid line without a newline, as an editor may leave it.</summary>
+    public bool LacksFinalNewline { get; private set; }
 
     /// <summary>
-    /// In the file's order. Of deletions only the very last change: its version must not be given again.
+    /// The lines that a compaction keeps, in file order. A deletion is kept only if it is the last change, so that its resource version is
+    /// not issued again.
     /// </summary>
-    public IReadOnlyList<JournalLine> Kept =>
+    public IReadOnlyList<JournalLine> LiveLines =>
         [.. latest.Values.OrderBy(line => line.Start), .. last is { IsDeletion: true } deletion ? [deletion] : Array.Empty<JournalLine>()];
 
-    /// <summary>Reads a journal from its begin to its end, and makes it if there is none.</summary>
+    /// <summary>Scans a whole journal, and creates it if it does not exist.</summary>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
     public static JournalContent Open(string path)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        // Of a rewrite that was interrupted.
+        // An interrupted compaction may have left this file.
         File.Delete(path + ".new");
         if (!File.Exists(path))
         {
-            File.WriteAllBytes(path, JournalFormat.FirstLine);
+            File.WriteAllBytes(path, JournalFormat.Header);
         }
-        if (Read(path) is { LacksLineEnd: false } content)
+        if (Read(path) is { LacksFinalNewline: false } content)
         {
             return content;
         }
@@ -46,8 +46,8 @@ internal sealed class JournalContent
     }
 
     /// <param name="path">The journal.</param>
-    /// <param name="until">Where to stop, at the end of a line.</param>
-    /// <param name="ct">Gives up between two lines.</param>
+    /// <param name="until">The offset at which to stop; it must be the end of a line.</param>
+    /// <param name="ct">Cancels the scan.</param>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static JournalContent Read(string path, long until = long.MaxValue, CancellationToken ct = default)
     {
@@ -58,7 +58,7 @@ internal sealed class JournalContent
         {
             ct.ThrowIfCancellationRequested();
             filled += read;
-            var used = content.Take(buffer.AsSpan(0, filled), until);
+            var used = content.ConsumeLines(buffer.AsSpan(0, filled), until);
             buffer.AsSpan(used, filled - used).CopyTo(buffer);
             filled -= used;
             if (filled == buffer.Length)
@@ -66,12 +66,12 @@ internal sealed class JournalContent
                 Array.Resize(ref buffer, buffer.Length * 2);
             }
         }
-        content.LacksLineEnd = JournalLine.Read(buffer.AsSpan(0, filled), content.End) is not null;
+        content.LacksFinalNewline = JournalLine.Read(buffer.AsSpan(0, filled), content.End) is not null;
         return content;
     }
 
-    /// <returns>How much of the text was whole lines.</returns>
-    private int Take(ReadOnlySpan<byte> text, long until)
+    /// <returns>The number of bytes consumed.</returns>
+    private int ConsumeLines(ReadOnlySpan<byte> text, long until)
     {
         var used = 0;
         while (End < until && text[used..].IndexOf((byte)'\n') is >= 0 and var length)
@@ -96,7 +96,7 @@ internal sealed class JournalContent
         }
         if (line is { Collection: "", Key: "" })
         {
-            IsMarked = true;
+            HasFormatHeader = true;
             return;
         }
         last = line;

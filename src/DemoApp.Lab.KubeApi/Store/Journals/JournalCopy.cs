@@ -2,27 +2,27 @@ using Microsoft.Win32.SafeHandles;
 
 namespace DemoApp.Lab.KubeApi.Store.Journals;
 
-/// <summary>A journal that is written anew beside the old one, line by line as they stand there, and then takes its place.</summary>
+/// <summary>Writes a compacted journal to a temporary file, which then replaces the original.</summary>
 internal sealed class JournalCopy : IDisposable
 {
     private readonly string path;
-    private readonly string beside;
-    private readonly SafeFileHandle from;
-    private readonly SafeFileHandle to;
+    private readonly string tempPath;
+    private readonly SafeFileHandle source;
+    private readonly SafeFileHandle target;
     private readonly byte[] buffer = new byte[1 << 16];
 
-    /// <exception cref="IOException">There is no room for it.</exception>
+    /// <exception cref="IOException">The temporary file cannot be created.</exception>
     public JournalCopy(string path)
     {
-        (this.path, beside) = (path, path + ".new");
-        from = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        (this.path, tempPath) = (path, path + ".new");
+        source = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
         try
         {
-            to = File.OpenHandle(beside, FileMode.Create, FileAccess.Write, FileShare.Read);
+            target = File.OpenHandle(tempPath, FileMode.Create, FileAccess.Write, FileShare.Read);
         }
         catch
         {
-            from.Dispose();
+            source.Dispose();
             throw;
         }
     }
@@ -31,16 +31,16 @@ internal sealed class JournalCopy : IDisposable
 
     public void Add(ReadOnlySpan<byte> text)
     {
-        RandomAccess.Write(to, text, Length);
+        RandomAccess.Write(target, text, Length);
         Length += text.Length;
     }
 
-    /// <summary>Adds a part of the old journal.</summary>
+    /// <summary>Copies a range of bytes from the original.</summary>
     public void Add(long start, long length)
     {
         while (length > 0)
         {
-            var read = RandomAccess.Read(from, buffer.AsSpan(0, (int)Math.Min(length, buffer.Length)), start);
+            var read = RandomAccess.Read(source, buffer.AsSpan(0, (int)Math.Min(length, buffer.Length)), start);
             if (read == 0)
             {
                 throw new EndOfStreamException($"{path} is shorter than it was.");
@@ -50,21 +50,21 @@ internal sealed class JournalCopy : IDisposable
         }
     }
 
-    /// <summary>So that a power cut after <see cref="Replace"/> does not leave an empty file.</summary>
-    public void FlushToDisk() => RandomAccess.FlushToDisk(to);
+    /// <summary>Call this before <see cref="Replace"/>, or a power cut may leave an empty journal.</summary>
+    public void FlushToDisk() => RandomAccess.FlushToDisk(target);
 
-    /// <summary>Takes the old journal's place. Nobody may have that one open.</summary>
+    /// <summary>Replaces the original, which must not be open.</summary>
     public void Replace()
     {
-        from.Dispose();
-        to.Dispose();
-        File.Move(beside, path, overwrite: true);
+        source.Dispose();
+        target.Dispose();
+        File.Move(tempPath, path, overwrite: true);
     }
 
     public void Dispose()
     {
-        from.Dispose();
-        to.Dispose();
-        File.Delete(beside);
+        source.Dispose();
+        target.Dispose();
+        File.Delete(tempPath);
     }
 }

@@ -32,10 +32,10 @@ internal sealed partial class JournalDisk(string path, TimeProvider time, ILogge
     /// <summary>The answer to a change that was not written.</summary>
     public ApiError Refused(Exception e)
     {
-        var isFull = DiskProblems.Of(e) == DiskProblem.Full;
-        refusal = isFull ? ApiError.DiskFull(folder) : ApiError.NotStored(folder, DiskProblems.ReasonOf(e));
+        var isFull = DiskProblems.Classify(e) == DiskProblem.Full;
+        refusal = isFull ? ApiError.DiskFull(folder) : ApiError.NotStored(folder, DiskProblems.GetReason(e));
         looked = time.GetTimestamp();
-        Log.TakesNone(logger, isFull ? "disk full" : DiskProblems.ReasonOf(e), folder);
+        Log.TakesNone(logger, isFull ? "disk full" : DiskProblems.GetReason(e), folder);
         return refusal;
     }
 
@@ -52,7 +52,7 @@ internal sealed partial class JournalDisk(string path, TimeProvider time, ILogge
             file.Write(new byte[Little]);
             return true;
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e))
+        catch (Exception e) when (DiskProblems.IsDiskError(e))
         {
             return false;
         }

@@ -21,7 +21,7 @@ internal sealed record JournalEntry(long Version, string Collection, string Key,
     {
         var text = new byte[line.Length];
         RandomAccess.Read(file, text, line.Start);
-        return JsonNode.Parse(text, documentOptions: new() { MaxDepth = JournalLine.MostDepth })!["o"]!.DeepClone().AsObject();
+        return JsonNode.Parse(text, documentOptions: new() { MaxDepth = JournalLine.MaxDepth })!["o"]!.DeepClone().AsObject();
     }
 
     /// <summary>The entry as a line of the file, its end included.</summary>

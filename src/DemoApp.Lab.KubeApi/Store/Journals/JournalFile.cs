@@ -3,22 +3,22 @@ using Microsoft.Win32.SafeHandles;
 
 namespace DemoApp.Lab.KubeApi.Store.Journals;
 
-/// <summary>The end of a journal, where lines are added: each is there whole or not at all.</summary>
-/// <param name="length">Where the last whole line ends.</param>
+/// <summary>Appends lines to a journal. A line is either written completely or truncated away.</summary>
+/// <param name="length">The offset after the last complete line.</param>
 internal sealed class JournalFile(string path, long length) : IDisposable
 {
     private SafeFileHandle? handle;
 
-    /// <summary>Of a line that was cut off by a crash or a full disk. It would spoil the next one.</summary>
-    private bool hasRemains = new FileInfo(path).Length > length;
+    /// <summary>A crash or a full disk left a partial line at the end, which would corrupt the next one.</summary>
+    private bool hasTornWrite = new FileInfo(path).Length > length;
 
     public long Length => length;
 
-    /// <exception cref="IOException">The disk does not take it.</exception>
+    /// <exception cref="IOException">The write failed.</exception>
     public void Append(ReadOnlySpan<byte> line)
     {
         handle ??= File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
-        CutRemains();
+        TruncateTornWrite();
         try
         {
             RandomAccess.Write(handle, line, length);
@@ -26,19 +26,19 @@ internal sealed class JournalFile(string path, long length) : IDisposable
         }
         catch
         {
-            hasRemains = true;
-            TryCutRemains();
+            hasTornWrite = true;
+            TryTruncateTornWrite();
             throw;
         }
     }
 
-    /// <summary>The copy has all that is here, and is gone on with.</summary>
+    /// <summary>Continues with a compacted copy, which must contain every change so far.</summary>
     public void ReplaceBy(JournalCopy copy)
     {
-        // Where it fails, the old one is opened again.
+        // If replacing fails, the next Append reopens the original.
         Dispose();
         copy.Replace();
-        (length, hasRemains) = (copy.Length, false);
+        (length, hasTornWrite) = (copy.Length, false);
     }
 
     public void Dispose()
@@ -47,24 +47,24 @@ internal sealed class JournalFile(string path, long length) : IDisposable
         handle = null;
     }
 
-    private void CutRemains()
+    private void TruncateTornWrite()
     {
-        if (hasRemains)
+        if (hasTornWrite)
         {
             RandomAccess.SetLength(handle!, length);
-            hasRemains = false;
+            hasTornWrite = false;
         }
     }
 
-    private void TryCutRemains()
+    private void TryTruncateTornWrite()
     {
         try
         {
-            CutRemains();
+            TruncateTornWrite();
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e))
+        catch (Exception e) when (DiskProblems.IsDiskError(e))
         {
-            // Then before the next line.
+            // The next Append tries again.
         }
     }
 }

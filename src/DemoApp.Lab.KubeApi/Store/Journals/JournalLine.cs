@@ -3,25 +3,25 @@ using System.Text.Unicode;
 
 namespace DemoApp.Lab.KubeApi.Store.Journals;
 
-/// <summary>What a line of a journal is about, and where it is.</summary>
-/// <param name="Start">Position in the file.</param>
-/// <param name="Length">In bytes, the line's end included.</param>
+/// <summary>Identifies the object that a journal line changes, and locates the line in the file.</summary>
+/// <param name="Start">The offset in the file.</param>
+/// <param name="Length">The length in bytes, including the newline.</param>
 internal readonly record struct JournalLine(long Version, string Collection, string Key, bool IsDeletion, long Start, int Length)
 {
-    /// <summary>As deep as anything the API takes, and the line around it.</summary>
-    public const int MostDepth = 1000;
+    /// <summary>Exceeds the deepest object that the API accepts, plus the line that wraps it.</summary>
+    public const int MaxDepth = 1000;
 
-    /// <returns>Null: the line is damaged.</returns>
+    /// <returns>Null if the line is damaged.</returns>
     public static JournalLine? Read(ReadOnlySpan<byte> text, long start)
     {
         if (!Utf8.IsValid(text))
         {
             return null;
         }
-        var (version, collection, key, hasObject, isMarked) = (default(long?), default(string), default(string), false, false);
+        var (version, collection, key, hasObject, isHeader) = (default(long?), default(string), default(string), false, false);
         try
         {
-            var json = new Utf8JsonReader(text, new JsonReaderOptions { MaxDepth = MostDepth });
+            var json = new Utf8JsonReader(text, new JsonReaderOptions { MaxDepth = MaxDepth });
             if (!json.Read() || json.TokenType != JsonTokenType.StartObject)
             {
                 return null;
@@ -46,21 +46,21 @@ internal readonly record struct JournalLine(long Version, string Collection, str
                         json.Skip();
                         break;
                     case "format":
-                        isMarked = true;
+                        isHeader = true;
                         break;
                     default:
                         // A damaged "o" would read as a deletion.
                         return null;
                 }
             }
-            // Whatever follows the object is damage too, and throws.
+            // This throws if anything follows the object.
             json.Read();
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
         {
             return null;
         }
-        return version is { } v && collection is not null && key is not null && !(isMarked && hasObject)
+        return version is { } v && collection is not null && key is not null && !(isHeader && hasObject)
             ? new(v, collection, key, !hasObject, start, text.Length + 1) : null;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
     private readonly SemaphoreSlim stepping = new(1, 1);
     private readonly DatabaseMemory memory = new(cluster);
     private readonly DatabaseServices services = new(cluster, informers);
-    private readonly DatabaseResources resources = new(cluster, informers, host);
+    private readonly RedbReconciler resources = new(cluster, informers, host);
     private readonly DatabaseHands hands = new(cluster, informers, host);
     private volatile DatabaseState state = DatabaseState.First;
     private DatabaseState remembered = DatabaseState.First;
@@ -113,7 +113,7 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
 
         await Task.WhenAll(
             state.Phase is DatabasePhase.Pending ? Task.CompletedTask : services.KeepAsync(rec, cancellationToken),
-            resources.KeepAsync(rec, state.Phase, why => hands.WarnAsync("InvalidSpec", why, cancellationToken), cancellationToken),
+            resources.ReconcileAsync(rec, state.Phase, why => hands.WarnAsync("InvalidSpec", why, cancellationToken), cancellationToken),
             LabelAsync(nodes, cancellationToken));
         takenOver.TrySetResult();
         if (host.DiskProblem is var problem && problem != diskProblem)

@@ -4,7 +4,7 @@ using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Databases;
 
-/// <summary>The custom resource of a database (REDB) as far as the services rigger reads it.</summary>
+/// <summary>The fields of a RedisEnterpriseDatabase (REDB) that the lab reads.</summary>
 internal sealed class DatabaseResource : IKubernetesObject<V1ObjectMeta>
 {
     public const string Version = "v1alpha1";
@@ -21,13 +21,13 @@ internal sealed class DatabaseResource : IKubernetesObject<V1ObjectMeta>
     public V1ObjectMeta Metadata { get; set; } = new();
 
     [JsonPropertyName("spec")]
-    public DatabaseSpecification? Spec { get; set; }
+    public DatabaseSpec? Spec { get; set; }
 
     [JsonPropertyName("status")]
     public DatabaseStatus? Status { get; set; }
 }
 
-internal sealed class DatabaseSpecification
+internal sealed class DatabaseSpec
 {
     [JsonPropertyName("memorySize")]
     public string? MemorySize { get; set; }

@@ -6,15 +6,15 @@ using k8s.Models;
 namespace DemoApp.Lab.Controllers.Meshes;
 
 /// <summary>
-/// Cilium Cluster Mesh: a service that is global, by its annotation, has the pods behind the global services of the same name in all
-/// clusters. Kubernetes sees those of its own cluster only.
+/// Simulates Cilium Cluster Mesh. A service annotated as global also routes to the pods of the global services with the same name in other
+/// clusters. Its Kubernetes endpoints still list only local pods.
 /// </summary>
-internal sealed class CiliumMesh(Informers informers, OtherClusters others) : IServiceMesh
+internal sealed class CiliumMesh(Informers informers, PeerClusters others) : IServiceMesh
 {
-    public const string Global = "service.cilium.io/global";
+    public const string GlobalAnnotation = "service.cilium.io/global";
 
-    /// <summary>"false" on a global service: it uses the others' pods and does not lend its own.</summary>
-    public const string Shared = "service.cilium.io/shared";
+    /// <summary>With "false", a global service uses the pods of other clusters but does not share its own.</summary>
+    public const string SharedAnnotation = "service.cilium.io/shared";
 
     public event Action? Changed
     {
@@ -24,12 +24,14 @@ internal sealed class CiliumMesh(Informers informers, OtherClusters others) : IS
 
     public Task RunAsync(CancellationToken cancellationToken) => others.RunAsync(cancellationToken);
 
-    public IEnumerable<ServiceRoute> Spread(IReadOnlyList<ServiceRoute> own) => own.Select(
-        route => IsGlobal(informers.Services.Find(route.Service)) ? route.With(others.Seen.SelectMany(other => Lent(other.View, route))) : route);
+    public IEnumerable<ServiceRoute> ExtendRoutes(IReadOnlyList<ServiceRoute> own) => own.Select(
+        route => IsGlobal(informers.Services.Find(route.Service))
+            ? route.WithBackends(others.Views.SelectMany(other => SharedBackends(other.View, route))) : route);
 
-    private static IEnumerable<(string Ip, int Port)> Lent(ClusterView other, ServiceRoute route) =>
-        other.Services.GetValueOrDefault(route.Service) is { } service && IsGlobal(service) && service.Metadata.Annotations.ValueOf(Shared) != "false"
-            ? ReadyAddresses.Of(other, route.Service, route.PortName) : [];
+    private static IEnumerable<(string Ip, int Port)> SharedBackends(ClusterView other, ServiceRoute route) =>
+        other.Services.GetValueOrDefault(route.Service) is { } service && IsGlobal(service)
+            && service.Metadata.Annotations.ValueOf(SharedAnnotation) != "false"
+            ? ReadyAddresses.Find(other, route.Service, route.PortName) : [];
 
-    private static bool IsGlobal(V1Service? service) => service?.Metadata.Annotations.ValueOf(Global) == "true";
+    private static bool IsGlobal(V1Service? service) => service?.Metadata.Annotations.ValueOf(GlobalAnnotation) == "true";
 }

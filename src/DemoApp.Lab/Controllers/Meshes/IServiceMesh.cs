@@ -1,14 +1,14 @@
 namespace DemoApp.Lab.Controllers.Meshes;
 
-/// <summary>Leads clients of a service to databases of other clusters, past what the cluster's own EndpointSlices say.</summary>
+/// <summary>Routes the clients of a service to pods in other clusters, beyond the local EndpointSlices.</summary>
 internal interface IServiceMesh
 {
-    /// <summary>What <see cref="Spread"/> answers may be different now.</summary>
+    /// <summary>Raised when the result of <see cref="ExtendRoutes"/> may have changed.</summary>
     event Action? Changed;
 
     Task RunAsync(CancellationToken cancellationToken);
 
-    /// <param name="own">Where the cluster by itself sends connections.</param>
-    /// <returns>Where they go with the mesh.</returns>
-    IEnumerable<ServiceRoute> Spread(IReadOnlyList<ServiceRoute> own);
+    /// <param name="own">The routes without the mesh.</param>
+    /// <returns>The routes with the mesh.</returns>
+    IEnumerable<ServiceRoute> ExtendRoutes(IReadOnlyList<ServiceRoute> own);
 }

@@ -4,20 +4,17 @@ using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Meshes;
 
-/// <summary>Where the ready pods behind a service of one cluster are reached. Pure.</summary>
+/// <summary>Finds the addresses of the ready pods behind a service in one cluster.</summary>
 internal static class ReadyAddresses
 {
-    /// <param name="view">The cluster.</param>
-    /// <param name="service">Name of the service.</param>
-    /// <param name="port">Name of its port: the number may differ between clusters.</param>
-    public static IEnumerable<(string Ip, int Port)> Of(ClusterView view, string service, string? port) =>
+    /// <param name="port">The port's name, because its number may differ between clusters.</param>
+    public static IEnumerable<(string Ip, int Port)> Find(ClusterView view, string service, string? port) =>
         from subset in view.Endpoints.GetValueOrDefault(service)?.Subsets ?? []
-        from end in subset.Ports ?? []
-        where (end.Name ?? "") == (port ?? "") && BackingPods.Protocol(end.Protocol) == "TCP"
+        from endpointPort in subset.Ports ?? []
+        where (endpointPort.Name ?? "") == (port ?? "") && BackingPods.Protocol(endpointPort.Protocol) == "TCP"
         from address in subset.Addresses ?? []
-        select (address.Ip, end.Port);
+        select (address.Ip, endpointPort.Port);
 
-    /// <summary>The same connections, spread over further addresses as well.</summary>
-    public static ServiceRoute With(this ServiceRoute route, IEnumerable<(string Ip, int Port)> further) =>
-        route with { Backends = [.. route.Backends.Concat(further).Distinct()] };
+    public static ServiceRoute WithBackends(this ServiceRoute route, IEnumerable<(string Ip, int Port)> backends) =>
+        route with { Backends = [.. route.Backends.Concat(backends).Distinct()] };
 }

@@ -26,7 +26,7 @@ internal sealed class ServiceProxyController(ClusterContext cluster, Informers i
     {
         var slices = informers.EndpointSlices.Current.Values.ToArray();
         ServiceRoute[] routes = [.. informers.Services.Current.Values.SelectMany(service => ServiceRoutes.Of(service, slices))];
-        proxy.Program([.. mesh?.Spread(routes) ?? routes]);
+        proxy.Program([.. mesh?.ExtendRoutes(routes) ?? routes]);
         return Task.CompletedTask;
     }
 }

@@ -81,3 +81,6 @@ internal sealed class ScriptRunner(ContainerPrograms programs)
         _ => context.Variables.GetValueOrDefault(part.Text, ""),
     }));
 }
+
+/// <summary>How a line of the shell ended, and whether it leaves the shell.</summary>
+internal readonly record struct ShellEnd(int Exit, bool Leaves = false);

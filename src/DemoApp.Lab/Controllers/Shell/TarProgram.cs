@@ -3,7 +3,7 @@ using System.Text;
 
 namespace DemoApp.Lab.Controllers.Shell;
 
-/// <summary>As much of tar as <c>kubectl cp</c> needs to fetch files: <c>tar cf - PATH…</c>.</summary>
+/// <summary>Implements the one form of tar that <c>kubectl cp</c> runs to copy from a pod: <c>tar cf - PATH…</c>.</summary>
 internal sealed class TarProgram(ContainerFiles files)
 {
     public const string Name = "tar";
@@ -36,7 +36,7 @@ internal sealed class TarProgram(ContainerFiles files)
             }
         }
 
-        // All that is in it is text, so the whole is.
+        // The archive holds only text files, so it is valid UTF-8 itself.
         await context.PrintAsync(Encoding.UTF8.GetString(archive.GetBuffer(), 0, (int)archive.Length));
         return exit;
     }
@@ -48,8 +48,8 @@ internal sealed class TarProgram(ContainerFiles files)
             return false;
         }
 
-        await writer.WriteEntryAsync(
-            new UstarTarEntry(TarEntryType.RegularFile, file.TrimStart('/')) { DataStream = new MemoryStream(Encoding.UTF8.GetBytes(text)) }, ct);
+        var content = new MemoryStream(Encoding.UTF8.GetBytes(text));
+        await writer.WriteEntryAsync(new UstarTarEntry(TarEntryType.RegularFile, file.TrimStart('/')) { DataStream = content }, ct);
         return true;
     }
 }

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using k8s;
 using k8s.Models;
 
@@ -41,3 +43,8 @@ internal sealed class ResourceSource<T>(ApiReads reads, string collection, strin
         }
     }
 }
+
+/// <summary>One line of a watch.</summary>
+internal sealed record WatchChange(
+    [property: JsonPropertyName("type")] WatchEventType Type,
+    [property: JsonPropertyName("object")] JsonElement Object);

@@ -8,58 +8,58 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Hosting.Apis;
 
 /// <summary>
-/// Does the work of one of a cluster's own programs while that program is away, which its lease in kube-system tells; it never takes
-/// the lease, so that the program can come back at any time.
+/// Does the work of a control plane component while its Lease in kube-system shows that it is not running. It never takes the Lease, so the
+/// component can return at any time.
 /// </summary>
-internal sealed partial class ControlPlaneFallback(IKubernetes client, string program, TimeProvider time, ILoggerFactory loggers)
+internal sealed partial class ControlPlaneFallback(IKubernetes client, string component, TimeProvider time, ILoggerFactory loggers)
 {
-    private const string System = "kube-system";
-    private const string Manager = "kube-controller-manager";
+    private const string SystemNamespace = "kube-system";
+    private const string ControllerManager = "kube-controller-manager";
 
-    /// <summary>Every namespace gets one from a controller manager, whether that holds a lease or, being alone, needs none.</summary>
-    private const string Trace = "kube-root-ca.crt";
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(5);
+    /// <summary>A controller manager creates this ConfigMap in every namespace, even if it runs without leader election.</summary>
+    private const string RootCaConfigMap = "kube-root-ca.crt";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private readonly ILogger logger = loggers.CreateLogger<ControlPlaneFallback>();
     private LeaseSighting? sighting;
 
-    /// <summary>Runs until cancelled; the work is cancelled and begun again as the program comes and goes.</summary>
+    /// <summary>Runs until cancelled. It starts the work when the component goes away and cancels it when the component returns.</summary>
     public async Task RunAsync(Func<CancellationToken, Task> work, CancellationToken ct)
     {
-        CancellationTokenSource? shift = null;
+        CancellationTokenSource? stopWork = null;
         var working = Task.CompletedTask;
         while (!ct.IsCancellationRequested)
         {
-            switch (await LookAsync(ct))
+            switch (await PollAsync(ct))
             {
-                case Presence.Away when shift is null:
-                    Log.Begins(logger, program);
-                    shift = CancellationTokenSource.CreateLinkedTokenSource(ct);
-                    working = work(shift.Token);
+                case Presence.Away when stopWork is null:
+                    Log.TakingOver(logger, component);
+                    stopWork = CancellationTokenSource.CreateLinkedTokenSource(ct);
+                    working = work(stopWork.Token);
                     break;
-                case Presence.There when shift is not null:
-                    Log.Ends(logger, program);
-                    await shift.CancelAsync();
+                case Presence.There when stopWork is not null:
+                    Log.HandingBack(logger, component);
+                    await stopWork.CancelAsync();
                     await working.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                    shift.Dispose();
-                    shift = null;
+                    stopWork.Dispose();
+                    stopWork = null;
                     break;
             }
 
-            await Task.Delay(Look, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(PollInterval, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         await working.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        shift?.Dispose();
+        stopWork?.Dispose();
     }
 
-    /// <summary>A server that does not answer tells nothing: all stays as it is.</summary>
-    private async Task<Presence> LookAsync(CancellationToken ct)
+    /// <summary>Returns Unclear if the server does not answer, so that nothing changes.</summary>
+    private async Task<Presence> PollAsync(CancellationToken ct)
     {
         try
         {
-            // Where the controller manager holds a lease, a scheduler would hold one too: the trace tells only of clusters without any.
-            return await LeaseAsync(program, ct) is { } lease ? See(lease)
-                : await LeaseAsync(Manager, ct) is null && await HasTraceAsync(ct) ? Presence.There : Presence.Away;
+            // If the controller manager has a Lease, a scheduler would have one too. The ConfigMap counts only where neither has.
+            return await ReadLeaseAsync(component, ct) is { } lease ? Observe(lease)
+                : await ReadLeaseAsync(ControllerManager, ct) is null && await HasRootCaAsync(ct) ? Presence.There : Presence.Away;
         }
         catch (Exception e) when (e is HttpRequestException or HttpOperationException or IOException or OperationCanceledException)
         {
@@ -67,18 +67,18 @@ internal sealed partial class ControlPlaneFallback(IKubernetes client, string pr
         }
     }
 
-    private Presence See(V1LeaseSpec lease)
+    private Presence Observe(V1LeaseSpec lease)
     {
         var now = time.GetUtcNow();
         sighting = sighting?.Next(lease, now) ?? LeaseSighting.First(lease, now);
         return sighting.Presence;
     }
 
-    private async Task<V1LeaseSpec?> LeaseAsync(string name, CancellationToken ct)
+    private async Task<V1LeaseSpec?> ReadLeaseAsync(string name, CancellationToken ct)
     {
         try
         {
-            return (await client.CoordinationV1.ReadNamespacedLeaseAsync(name, System, cancellationToken: ct)).Spec;
+            return (await client.CoordinationV1.ReadNamespacedLeaseAsync(name, SystemNamespace, cancellationToken: ct)).Spec;
         }
         catch (HttpOperationException e) when (e.Is(HttpStatusCode.NotFound))
         {
@@ -86,11 +86,11 @@ internal sealed partial class ControlPlaneFallback(IKubernetes client, string pr
         }
     }
 
-    private async Task<bool> HasTraceAsync(CancellationToken ct)
+    private async Task<bool> HasRootCaAsync(CancellationToken ct)
     {
         try
         {
-            await client.CoreV1.ReadNamespacedConfigMapAsync(Trace, System, cancellationToken: ct);
+            await client.CoreV1.ReadNamespacedConfigMapAsync(RootCaConfigMap, SystemNamespace, cancellationToken: ct);
             return true;
         }
         catch (HttpOperationException e) when (e.Is(HttpStatusCode.NotFound))
@@ -102,9 +102,9 @@ internal sealed partial class ControlPlaneFallback(IKubernetes client, string pr
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Lab: no {Program} is running here; the lab does its work")]
-        public static partial void Begins(ILogger logger, string program);
+        public static partial void TakingOver(ILogger logger, string program);
 
         [LoggerMessage(Level = LogLevel.Information, Message = "Lab: {Program} is running; the lab leaves its work to it")]
-        public static partial void Ends(ILogger logger, string program);
+        public static partial void HandingBack(ILogger logger, string program);
     }
 }

@@ -50,7 +50,7 @@ internal sealed partial class GivenApi : IClusterApi
         {
             await new ManifestSender(Client).CreateAsync(
                 "api/v1/namespaces", LabManifests.Text("namespace.yaml", ("NAMESPACE", KubeconfigFile.Namespace)), ct);
-            await claim.TakeAsync(ct);
+            await claim.AcquireAsync(ct);
             return true;
         },
         ct);

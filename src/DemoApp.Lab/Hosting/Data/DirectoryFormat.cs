@@ -5,16 +5,16 @@ using DemoApp.Lab.KubeApi.Store.Journals;
 namespace DemoApp.Lab.Hosting.Data;
 
 /// <summary>
-/// The version of what lies in the data directory. The file <c>format</c> says it for all files that cannot say it themselves; a directory
-/// without one is of version 1, as release 22e7004 wrote it.
+/// Checks and records the format version of the data directory. The file <c>format</c> applies to all files without a version of their own.
+/// A directory without that file, as release 22e7004 wrote it, has version 1.
 /// </summary>
 internal static class DirectoryFormat
 {
     public const int Newest = 1;
-    private const string Marker = "format";
+    private const string VersionFile = "format";
 
-    /// <summary>Only reads: what a newer release wrote stays as it is.</summary>
-    /// <param name="directory">The setting.</param>
+    /// <summary>Only reads, so that the data of a newer release stays unchanged.</summary>
+    /// <param name="directory">The value of Lab:DataDirectory.</param>
     /// <exception cref="LabConfigurationException">A newer release wrote a file.</exception>
     /// <exception cref="IOException">A file cannot be read.</exception>
     public static void Check(string directory)
@@ -25,12 +25,12 @@ internal static class DirectoryFormat
             return;
         }
 
-        var marker = Path.Combine(root, Marker);
-        Check(directory, marker, Read(marker), Newest);
+        var versionFile = Path.Combine(root, VersionFile);
+        Check(directory, versionFile, Read(versionFile), Newest);
         foreach (var cluster in LabDirectory.ClustersIn(root))
         {
             var journal = LabDirectory.StateIn(cluster);
-            Check(directory, journal, JournalFormat.Of(journal), JournalFormat.Newest);
+            Check(directory, journal, JournalFormat.ReadVersion(journal), JournalFormat.Newest);
             foreach (var file in VolumeFormat.EnumerateFiles(cluster))
             {
                 Check(directory, file, VolumeFormat.ReadVersion(file), VolumeFormat.CurrentVersion);
@@ -38,18 +38,18 @@ internal static class DirectoryFormat
         }
     }
 
-    /// <summary>Says the version from now on.</summary>
-    public static void Mark(string root)
+    public static void WriteVersion(string root)
     {
-        var marker = Path.Combine(root, Marker);
-        if (Read(marker) != Newest)
+        var versionFile = Path.Combine(root, VersionFile);
+        if (Read(versionFile) != Newest)
         {
-            LabDirectory.WriteSecret(marker, string.Create(CultureInfo.InvariantCulture, $"{Newest}\n"));
+            LabDirectory.WriteSecret(versionFile, string.Create(CultureInfo.InvariantCulture, $"{Newest}\n"));
         }
     }
 
-    private static int? Read(string marker) =>
-        File.Exists(marker) && int.TryParse(File.ReadAllText(marker), NumberStyles.Integer, CultureInfo.InvariantCulture, out var version)
+    private static int? Read(string versionFile) =>
+        File.Exists(versionFile)
+            && int.TryParse(File.ReadAllText(versionFile), NumberStyles.Integer, CultureInfo.InvariantCulture, out var version)
             ? version : null;
 
     private static void Check(string directory, string file, int? format, int newest)
@@ -57,8 +57,9 @@ internal static class DirectoryFormat
         if (format > newest)
         {
             throw new LabConfigurationException(
-                $"Lab:DataDirectory {directory} was written by a newer DemoApp: {file} has format {format}, and this one reads up to {newest}. "
-                + "Nothing was changed. Start the newer DemoApp, or set Lab:DataDirectory to another folder.");
+                $"Lab:DataDirectory {directory} was written by a newer DemoApp: {file} has format {format}, "
+                + $"and this one reads up to {newest}. Nothing was changed. "
+                + "Start the newer DemoApp, or set Lab:DataDirectory to another folder.");
         }
     }
 }

@@ -4,16 +4,16 @@ using DemoApp.Lab.Files;
 
 namespace DemoApp.Lab.Hosting.Data;
 
-/// <summary>Keeps other programs out of the data directory, for as long as this one lives.</summary>
+/// <summary>Locks the data directory against other processes until it is disposed or this process ends.</summary>
 internal sealed class DirectoryLock : IDisposable
 {
     private readonly FileStream file;
 
     private DirectoryLock(FileStream file) => this.file = file;
 
-    /// <param name="directory">As it is set.</param>
-    /// <exception cref="LabConfigurationException">Another program has it, or it cannot be written.</exception>
-    public static DirectoryLock Take(string directory)
+    /// <param name="directory">The value of Lab:DataDirectory.</param>
+    /// <exception cref="LabConfigurationException">Another process holds the lock, or the directory is not writable.</exception>
+    public static DirectoryLock Acquire(string directory)
     {
         var path = Path.Combine(Path.GetFullPath(directory), "lock");
         try
@@ -32,9 +32,9 @@ internal sealed class DirectoryLock : IDisposable
                 throw;
             }
         }
-        catch (Exception e) when (DiskProblems.IsOfDisk(e) || e is NotSupportedException)
+        catch (Exception e) when (DiskProblems.IsDiskError(e) || e is NotSupportedException)
         {
-            throw DirectoryProblem.Of(directory, e);
+            throw DirectoryProblem.ToException(directory, e);
         }
     }
 

@@ -40,8 +40,8 @@ internal sealed record LabAuthority(
     }
 
     private static LabAuthority Whole(PkiFiles files, X509Certificate2 authority, X509Certificate2 server) => new(
-        authority.ExportCertificatePem(), ForServing(server), files.ReadOrMake("token", AsToken, NewToken),
-        files.ReadOrMake("viewer-token", AsToken, NewToken), files.ReadOrMake("sa.key", AsKey, NewKey));
+        authority.ExportCertificatePem(), ForServing(server), files.ReadOrCreate("token", AsToken, NewToken),
+        files.ReadOrCreate("viewer-token", AsToken, NewToken), files.ReadOrCreate("sa.key", AsKey, NewKey));
 
     private static X509Certificate2? ReadAuthority(PkiFiles files, DateTimeOffset now)
     {

@@ -1,10 +1,11 @@
+using System.Formats.Asn1;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
 namespace DemoApp.Lab.Hosting.Data;
 
-/// <summary>Makes the lab's certificates, and tells whether one is as it was made.</summary>
+/// <summary>Creates the lab's certificates and verifies stored ones.</summary>
 internal static class LabCertificates
 {
     public static X509Certificate2 CreateAuthority(DateTimeOffset now)
@@ -17,7 +18,7 @@ internal static class LabCertificates
         return request.CreateSelfSigned(now.AddDays(-1), now.AddYears(10));
     }
 
-    /// <param name="authority">With its key.</param>
+    /// <param name="authority">Must have its private key.</param>
     public static X509Certificate2 CreateServer(X509Certificate2 authority, DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -32,7 +33,28 @@ internal static class LabCertificates
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
                 authority, includeKeyIdentifier: true, includeIssuerAndSerial: false));
-        using var made = request.Create(authority, now.AddDays(-1), now.AddYears(2), RandomNumberGenerator.GetBytes(16));
-        return made.CopyWithPrivateKey(key);
+        using var certificate = request.Create(authority, now.AddDays(-1), now.AddYears(2), RandomNumberGenerator.GetBytes(16));
+        return certificate.CopyWithPrivateKey(key);
+    }
+
+    /// <summary>
+    /// Verifies the signature, because a damaged certificate may still parse and then be rejected by every client. X509Chain would also
+    /// load the machine's root certificates, which takes far longer.
+    /// </summary>
+    public static bool IsSignedBy(this X509Certificate2 certificate, X509Certificate2 authority)
+    {
+        try
+        {
+            var parts = new AsnReader(certificate.RawDataMemory, AsnEncodingRules.DER).ReadSequence();
+            var signed = parts.ReadEncodedValue();
+            parts.ReadSequence();
+            var signature = parts.ReadBitString(out _);
+            using var key = authority.GetECDsaPublicKey();
+            return key?.VerifyData(signed.Span, signature, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence) == true;
+        }
+        catch (Exception e) when (e is AsnContentException or CryptographicException)
+        {
+            return false;
+        }
     }
 }

@@ -35,22 +35,22 @@ internal sealed class LabDirectory : IDisposable
         try
         {
             DirectoryFormat.Check(options.DataDirectory);
-            guard = DirectoryLock.Take(options.DataDirectory);
+            guard = DirectoryLock.Acquire(options.DataDirectory);
             var directory = new LabDirectory(Path.GetFullPath(options.DataDirectory), guard);
             if (options.Reset)
             {
                 directory.Empty();
             }
 
-            DirectoryFormat.Mark(directory.Root);
+            DirectoryFormat.WriteVersion(directory.Root);
             return directory;
         }
         catch (Exception e)
         {
             guard?.Dispose();
-            if (DiskProblems.IsOfDisk(e))
+            if (DiskProblems.IsDiskError(e))
             {
-                throw DirectoryProblem.Of(options.DataDirectory, e);
+                throw DirectoryProblem.ToException(options.DataDirectory, e);
             }
 
             throw;
@@ -73,7 +73,7 @@ internal sealed class LabDirectory : IDisposable
     /// <exception cref="IOException">There is no room for the copy.</exception>
     public void SetAside(string path, DateTimeOffset now)
     {
-        var copy = DamagedFile.Keep(path, now) ?? throw new IOException($"{path} is damaged and cannot be copied.");
+        var copy = DamagedFile.Backup(path, now) ?? throw new IOException($"{path} is damaged and cannot be copied.");
         damage.Add($"{path} was damaged and has been recreated. The damaged file was saved as {copy}");
     }
 

@@ -2,11 +2,11 @@ using System.Security.Cryptography;
 
 namespace DemoApp.Lab.Hosting.Data;
 
-/// <summary>The files of pki/. A damaged one is set aside and counts as missing.</summary>
+/// <summary>Reads and writes the files in pki/. A damaged file is backed up and treated as missing.</summary>
 internal sealed class PkiFiles(LabDirectory directory, DateTimeOffset now)
 {
-    /// <param name="parse">Null, or an exception of cryptography: the file is damaged.</param>
-    /// <exception cref="IOException">It cannot be read.</exception>
+    /// <param name="parse">Returns null or throws a CryptographicException if the file is damaged.</param>
+    /// <exception cref="IOException">The file cannot be read.</exception>
     public T? Read<T>(string file, Func<string, T?> parse)
         where T : class
     {
@@ -16,7 +16,7 @@ internal sealed class PkiFiles(LabDirectory directory, DateTimeOffset now)
             return null;
         }
 
-        var read = Try(File.ReadAllText(path).Trim(), parse);
+        var read = TryParse(File.ReadAllText(path).Trim(), parse);
         if (read is null)
         {
             directory.SetAside(path, now);
@@ -25,8 +25,8 @@ internal sealed class PkiFiles(LabDirectory directory, DateTimeOffset now)
         return read;
     }
 
-    public string ReadOrMake(string file, Func<string, string?> parse, Func<string> make) =>
-        Read(file, parse) ?? Write(file, make());
+    public string ReadOrCreate(string file, Func<string, string?> parse, Func<string> create) =>
+        Read(file, parse) ?? Write(file, create());
 
     public string Write(string file, string text)
     {
@@ -34,7 +34,7 @@ internal sealed class PkiFiles(LabDirectory directory, DateTimeOffset now)
         return text;
     }
 
-    private static T? Try<T>(string text, Func<string, T?> parse)
+    private static T? TryParse<T>(string text, Func<string, T?> parse)
         where T : class
     {
         try

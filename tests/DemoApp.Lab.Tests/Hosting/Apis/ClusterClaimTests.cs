@@ -38,9 +38,9 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     {
         var (anns, bens) = (Clock(), Clock());
         await using var first = Claim(Ann, anns);
-        await first.TakeAsync(Ct);
+        await first.AcquireAsync(Ct);
         await using var second = Claim(Ben, bens);
-        var refused = await Assert.ThrowsAsync<IOException>(() => PassAsync(second.TakeAsync(Ct), bens, anns));
+        var refused = await Assert.ThrowsAsync<IOException>(() => PassAsync(second.AcquireAsync(Ct), bens, anns));
         Assert.Equal(
             $"cluster kind-a is in use by another lab: {Ann} (machine and data directory). Stop that one, or set Lab:Kubeconfig to other clusters.",
             refused.Message);
@@ -52,11 +52,11 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     {
         await using (var first = Claim(Ann, Clock()))
         {
-            await first.TakeAsync(Ct);
+            await first.AcquireAsync(Ct);
         }
 
         await using var second = Claim(Ben, Clock());
-        await second.TakeAsync(Ct);
+        await second.AcquireAsync(Ct);
         Assert.Equal(Ben, (await LeaseAsync()).Spec.HolderIdentity);
     }
 
@@ -65,9 +65,9 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     {
         var (anns, bens) = (Clock(), Clock());
         await using var first = Claim(Ann, anns);
-        await first.TakeAsync(Ct);
+        await first.AcquireAsync(Ct);
         await using var second = Claim(Ben, bens);
-        await PassAsync(second.TakeAsync(Ct), bens);
+        await PassAsync(second.AcquireAsync(Ct), bens);
         Assert.Equal(Ben, (await LeaseAsync()).Spec.HolderIdentity);
         Assert.Single(log.With($"cluster kind-a was in use by another lab, {Ann}. Waiting up to 15 s"));
 
@@ -81,7 +81,7 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     {
         var clock = Clock();
         await using var claim = Claim(Ann, clock);
-        await claim.TakeAsync(Ct);
+        await claim.AcquireAsync(Ct);
         await client.CoordinationV1.PatchNamespacedLeaseAsync(
             new V1Patch("""{"metadata":{"labels":{"a":"b"}}}""", V1Patch.PatchType.MergePatch), ClaimLease.Name, "redis", cancellationToken: Ct);
         var renewed = (await LeaseAsync()).Spec.RenewTime;

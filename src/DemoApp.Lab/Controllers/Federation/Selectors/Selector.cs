@@ -49,3 +49,6 @@ internal abstract record Selector
         public override bool Matches(IReadOnlyDictionary<string, string> labels) => Of.Any(s => s.Matches(labels));
     }
 }
+
+/// <summary>A selector that cannot be read; the message says what was found and where.</summary>
+internal sealed class SelectorException(string message) : Exception(message);

@@ -8,7 +8,7 @@ using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Meshes.ClusterSets;
 
-/// <summary>Writes what an implementation of the Multi-Cluster Services API writes in one cluster.</summary>
+/// <summary>Writes the ServiceImports and EndpointSlices of the Multi-Cluster Services API in one cluster.</summary>
 internal sealed class ImportWriter(ClusterContext cluster)
 {
     private const string ServiceLabel = "multicluster.kubernetes.io/service-name";
@@ -16,59 +16,66 @@ internal sealed class ImportWriter(ClusterContext cluster)
     private const string Manager = "cluster-set.demoapp-lab";
     private readonly string ns = cluster.Namespace;
 
-    /// <summary>Says in the status of an export whether there is something to export.</summary>
-    public async Task TellAsync(ServiceExportResource export, V1Service? service, CancellationToken cancellationToken)
+    /// <summary>Sets the condition Valid of an export.</summary>
+    public async Task UpdateStatusAsync(ServiceExportResource export, V1Service? service, CancellationToken cancellationToken)
     {
-        var (status, reason) = service is null ? ("False", "NoService") : service.Spec.Type == "ExternalName" ? ("False", "InvalidServiceType") : ("True", "Valid");
+        var (status, reason) = service is null ? ("False", "NoService")
+            : service.Spec.Type == "ExternalName" ? ("False", "InvalidServiceType") : ("True", "Valid");
         if (export.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "Valid")?.Reason == reason)
         {
             return;
         }
+        var now = cluster.Time.GetUtcNow().UtcDateTime;
         V1Condition[] conditions =
         [
-            new() { Type = "Valid", Status = status, Reason = reason, Message = "", LastTransitionTime = cluster.Time.GetUtcNow().UtcDateTime },
+            new() { Type = "Valid", Status = status, Reason = reason, Message = "", LastTransitionTime = now },
         ];
         await cluster.Client.CustomObjects.PatchNamespacedCustomObjectStatusAsync(
             Patches.Merge(new { status = new { conditions } }), ServiceExportResource.Group, ServiceExportResource.Version, ns,
             ServiceExportResource.Plural, export.Metadata.Name, cancellationToken: cancellationToken).Unless(HttpStatusCode.NotFound);
     }
 
-    /// <summary>The import of a service, and an EndpointSlice for each cluster that exports it.</summary>
+    /// <summary>Creates the import of a service, and an EndpointSlice for each cluster that exports it.</summary>
     public async Task WriteAsync(
         string name, (string Name, ClusterView View)[] members, IEnumerable<V1EndpointSlice> slices, CancellationToken cancellationToken)
     {
         if (members.Length > 0)
         {
-            var ports = members[0].View.Services[name].Spec.Ports ?? [];
+            var ports = (members[0].View.Services[name].Spec.Ports ?? [])
+                .Select(port => new ServiceImportPort { Name = port.Name, Port = port.Port, Protocol = port.Protocol ?? "TCP" });
             var import = new ServiceImportResource
             {
                 Metadata = new() { Name = name, NamespaceProperty = ns },
-                Spec = new() { Ports = [.. ports.Select(port => new ServiceImportPort { Name = port.Name, Port = port.Port, Protocol = port.Protocol ?? "TCP" })] },
+                Spec = new() { Ports = [.. ports] },
             };
             await cluster.Client.CustomObjects.CreateNamespacedCustomObjectAsync(
                 import, ServiceExportResource.Group, ServiceExportResource.Version, ns, ServiceImportResource.Plural,
                 cancellationToken: cancellationToken).Unless(HttpStatusCode.Conflict);
         }
 
-        var own = slices.Where(slice => slice.Metadata.Labels.ValueOf(SliceNames.ManagedBy) == Manager && slice.Metadata.Labels.ValueOf(ServiceLabel) == name)
+        var own = slices.Where(slice => slice.Metadata.Labels.ValueOf(SliceNames.ManagedBy) == Manager)
+            .Where(slice => slice.Metadata.Labels.ValueOf(ServiceLabel) == name)
             .ToLookup(slice => slice.Metadata.Labels.ValueOf(ClusterLabel));
-        foreach (var gone in own.Where(of => members.All(member => member.Name != of.Key)).SelectMany(of => of))
+        foreach (var gone in own.Where(source => members.All(member => member.Name != source.Key)).SelectMany(source => source))
         {
             await DeleteAsync(gone, cancellationToken);
         }
         foreach (var (source, view) in members)
         {
-            var contents = SliceContent.Group((view.Endpoints.GetValueOrDefault(name)?.Subsets ?? []).SelectMany(MirroredSlices.EndpointsOf));
-            await ApplyAsync(SlicePlan.For(Owner(name, source), contents, own[source]), cancellationToken);
+            var contents =
+                SliceContent.Group((view.Endpoints.GetValueOrDefault(name)?.Subsets ?? []).SelectMany(MirroredSlices.EndpointsOf));
+            await ApplyAsync(SlicePlan.For(SliceMetadata(name, source), contents, own[source]), cancellationToken);
         }
     }
 
     /// <summary>Deletes the imports of services that nobody exports any more, with their slices.</summary>
-    public async Task CleanAsync(IReadOnlySet<string> exported, CancellationToken cancellationToken)
+    public async Task DeleteUnexportedAsync(IReadOnlySet<string> exported, CancellationToken cancellationToken)
     {
         var list = (JsonElement)await cluster.Client.CustomObjects.ListNamespacedCustomObjectAsync(
-            ServiceExportResource.Group, ServiceExportResource.Version, ns, ServiceImportResource.Plural, cancellationToken: cancellationToken);
-        foreach (var name in list.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("metadata").GetProperty("name").GetString()!).Except(exported))
+            ServiceExportResource.Group, ServiceExportResource.Version, ns, ServiceImportResource.Plural,
+            cancellationToken: cancellationToken);
+        foreach (var name in list.GetProperty("items").EnumerateArray()
+            .Select(item => item.GetProperty("metadata").GetProperty("name").GetString()!).Except(exported))
         {
             var slices = await cluster.Client.DiscoveryV1.ListNamespacedEndpointSliceAsync(
                 ns, labelSelector: $"{ServiceLabel}={name},{SliceNames.ManagedBy}={Manager}", cancellationToken: cancellationToken);
@@ -82,7 +89,7 @@ internal sealed class ImportWriter(ClusterContext cluster)
         }
     }
 
-    private V1ObjectMeta Owner(string name, string source) => new()
+    private V1ObjectMeta SliceMetadata(string name, string source) => new()
     {
         GenerateName = $"{name}-{source}-",
         NamespaceProperty = ns,
@@ -97,7 +104,8 @@ internal sealed class ImportWriter(ClusterContext cluster)
         }
         foreach (var slice in plan.Update)
         {
-            await cluster.Client.DiscoveryV1.ReplaceNamespacedEndpointSliceAsync(slice, slice.Metadata.Name, ns, cancellationToken: cancellationToken)
+            await cluster.Client.DiscoveryV1.ReplaceNamespacedEndpointSliceAsync(
+                slice, slice.Metadata.Name, ns, cancellationToken: cancellationToken)
                 .Unless(HttpStatusCode.Conflict);
         }
         foreach (var slice in plan.Delete)

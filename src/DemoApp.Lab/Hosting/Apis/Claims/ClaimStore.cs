@@ -36,7 +36,8 @@ internal sealed class ClaimStore(Kubernetes client, string holder, TimeProvider 
             Metadata = there?.Metadata ?? new() { Name = ClaimLease.Name, NamespaceProperty = Namespace },
             Spec = new()
             {
-                HolderIdentity = holder, LeaseDurationSeconds = ClaimLease.Seconds, AcquireTime = acquired, RenewTime = time.Microseconds(),
+                HolderIdentity = holder, LeaseDurationSeconds = ClaimLease.DurationSeconds, AcquireTime = acquired,
+                RenewTime = time.Microseconds(),
             },
         };
         try

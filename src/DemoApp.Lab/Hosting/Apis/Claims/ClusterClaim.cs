@@ -4,45 +4,38 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Hosting.Apis.Claims;
 
-/// <summary>
-/// Keeps a second lab out of a cluster that is not the lab's own: two would answer for one node and one rec. A Lease in the cluster says
-/// who is at work there, as long as it is.
-/// </summary>
-/// <param name="store">Of the cluster's Lease.</param>
-/// <param name="cluster">Its name.</param>
-/// <param name="time">For waits and renewals.</param>
-/// <param name="logger">Hears of a wait for another lab.</param>
+/// <summary>Holds a Lease in a given cluster to keep a second lab out, because both would manage the same node and rec.</summary>
 internal sealed partial class ClusterClaim(ClaimStore store, string cluster, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private readonly CancellationTokenSource stop = new();
     private readonly DateTime acquired = time.Microseconds();
     private V1Lease? own;
-    private V1LeaseSpec? taken;
+    private V1LeaseSpec? acquiredSpec;
     private Task renewing = Task.CompletedTask;
 
-    /// <summary>Fails with an <see cref="IOException"/> once another lab has the cluster. Ends with the claim.</summary>
+    /// <summary>Fails with an <see cref="IOException"/> if another lab takes the Lease over, and is cancelled by disposal.</summary>
     public Task Held => renewing;
 
-    /// <exception cref="IOException">Another lab is at work in the cluster.</exception>
-    public async Task TakeAsync(CancellationToken ct)
+    /// <exception cref="IOException">Another lab holds the Lease.</exception>
+    public async Task AcquireAsync(CancellationToken ct)
     {
         while (own is null)
         {
-            var there = await store.ReadAsync(ct);
-            if (there is not null && ClaimLease.IsHeld(there))
+            var existing = await store.ReadAsync(ct);
+            if (existing is not null && ClaimLease.IsHeld(existing))
             {
-                await OutliveAsync(there, ct);
+                await WaitForExpiryAsync(existing, ct);
             }
 
-            own = await store.TryWriteAsync(there, acquired, ct);
+            own = await store.TryWriteAsync(existing, acquired, ct);
         }
 
-        taken = own.Spec;
+        acquiredSpec = own.Spec;
         renewing = RenewAsync(stop.Token);
     }
 
-    /// <summary>Another lab may begin at once.</summary>
+    /// <summary>Releases the Lease, so that another lab need not wait for it to expire.</summary>
     public async ValueTask DisposeAsync()
     {
         await stop.CancelAsync();
@@ -55,24 +48,24 @@ internal sealed partial class ClusterClaim(ClaimStore store, string cluster, Tim
         stop.Dispose();
     }
 
-    /// <summary>Waits for a sign of life of the lab that has the cluster.</summary>
-    private async Task OutliveAsync(V1Lease there, CancellationToken ct)
+    /// <summary>Returns when the Lease is released or has expired, and throws if its holder renews it.</summary>
+    private async Task WaitForExpiryAsync(V1Lease existing, CancellationToken ct)
     {
-        var (since, patience) = (time.GetTimestamp(), ClaimLease.PatienceWith(there, time.GetUtcNow()));
-        Log.Waits(logger, cluster, there.Spec.HolderIdentity, patience.TotalSeconds);
-        while (time.GetElapsedTime(since) < patience)
+        var (since, timeout) = (time.GetTimestamp(), ClaimLease.ExpiryTimeout(existing, time.GetUtcNow()));
+        Log.Waiting(logger, cluster, existing.Spec.HolderIdentity, timeout.TotalSeconds);
+        while (time.GetElapsedTime(since) < timeout)
         {
-            await Task.Delay(Look, time, ct);
+            await Task.Delay(PollInterval, time, ct);
             if (await store.ReadAsync(ct) is not { } now || !ClaimLease.IsHeld(now))
             {
                 return;
             }
 
-            if (!ClaimLease.IsSilentSince(there, now))
+            if (!ClaimLease.IsUnrenewed(existing, now))
             {
                 throw new IOException(
-                    $"cluster {cluster} is in use by another lab: {now.Spec.HolderIdentity} (machine and data directory). Stop that one, or set "
-                    + "Lab:Kubeconfig to other clusters.");
+                    $"cluster {cluster} is in use by another lab: {now.Spec.HolderIdentity} (machine and data directory). "
+                    + "Stop that one, or set Lab:Kubeconfig to other clusters.");
             }
         }
     }
@@ -81,18 +74,18 @@ internal sealed partial class ClusterClaim(ClaimStore store, string cluster, Tim
     {
         while (true)
         {
-            await Task.Delay(ClaimLease.Renewal, time, ct);
+            await Task.Delay(ClaimLease.RenewInterval, time, ct);
             if (await TryRenewAsync(ct) is { } other)
             {
                 own = null;
                 throw new IOException(
                     $"cluster {cluster} was taken over by another lab: {other} (machine and data directory). This lab stops: it had not "
-                    + $"renewed its claim for {ClaimLease.Seconds} s, perhaps because the machine was asleep.");
+                    + $"renewed its claim for {ClaimLease.DurationSeconds} s, perhaps because the machine was asleep.");
             }
         }
     }
 
-    /// <returns>The lab that has the cluster now; null: it is this one, or the server does not say.</returns>
+    /// <returns>The other lab that holds the Lease now. Null if there is none, or if the server does not answer.</returns>
     private async Task<string?> TryRenewAsync(CancellationToken ct)
     {
         try
@@ -103,14 +96,14 @@ internal sealed partial class ClusterClaim(ClaimStore store, string cluster, Tim
                 return null;
             }
 
-            var there = await store.ReadAsync(ct);
-            if (there is not null && ClaimLease.IsHeld(there) && !ClaimLease.IsOne(there.Spec, taken!))
+            var existing = await store.ReadAsync(ct);
+            if (existing is not null && ClaimLease.IsHeld(existing) && !ClaimLease.IsSameClaim(existing.Spec, acquiredSpec!))
             {
-                return there.Spec.HolderIdentity;
+                return existing.Spec.HolderIdentity;
             }
 
-            // A person changed or deleted it: the next renewal puts it right.
-            own = there;
+            // Somebody edited or deleted the Lease. The next renewal restores it.
+            own = existing;
             return null;
         }
         catch (Exception e) when (ClaimStore.IsOfServer(e) && !ct.IsCancellationRequested)
@@ -124,6 +117,6 @@ internal sealed partial class ClusterClaim(ClaimStore store, string cluster, Tim
         [LoggerMessage(Level = LogLevel.Warning,
             Message = "Lab: cluster {Cluster} was in use by another lab, {Holder}. Waiting up to {Seconds} s to see "
             + "whether it still is")]
-        public static partial void Waits(ILogger logger, string cluster, string holder, double seconds);
+        public static partial void Waiting(ILogger logger, string cluster, string holder, double seconds);
     }
 }

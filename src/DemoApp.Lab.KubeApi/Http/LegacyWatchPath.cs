@@ -3,22 +3,21 @@ using Microsoft.AspNetCore.Http;
 namespace DemoApp.Lab.KubeApi.Http;
 
 /// <summary>
-/// <c>/api/v1/watch/…</c> and <c>/apis/{group}/{version}/watch/…</c>: what is behind it, watched. Deprecated since Kubernetes 1.11 and still
-/// served; Ruby's kubeclient knows no other way.
+/// Supports <c>/api/v1/watch/…</c> and <c>/apis/{group}/{version}/watch/…</c>. Kubernetes deprecated these paths in 1.11 but still serves
+/// them, and Ruby's kubeclient uses no others.
 /// </summary>
-internal static class OldWatchPath
+internal static class LegacyWatchPath
 {
-    /// <summary>The address as it is without that word.</summary>
-    /// <returns>Null when it is no such address.</returns>
-    public static string? Without(string path) => path.Split('/') switch
+    /// <returns>The path without its <c>watch</c> segment, or null if it has none.</returns>
+    public static string? StripPrefix(string path) => path.Split('/') switch
     {
         ["", "api", var version, "watch", _, ..] parts => $"/api/{version}/{string.Join('/', parts[4..])}",
         ["", "apis", var group, var version, "watch", _, ..] parts => $"/apis/{group}/{version}/{string.Join('/', parts[5..])}",
         _ => null,
     };
 
-    /// <summary>One object is watched by its name, as a selector of its collection says it.</summary>
-    public static ApiPath Select(HttpRequest request, ApiPath path)
+    /// <summary>Turns the watch of one object into a watch of its collection with a field selector.</summary>
+    public static ApiPath ToCollectionWatch(HttpRequest request, ApiPath path)
     {
         if (path.IsCollection)
         {

@@ -5,14 +5,14 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Upkeep;
 
-public sealed class OnceStoredTests
+public sealed class DiskErrorRetryTests
 {
     [Fact]
     public async Task Work_WhileTheDiskIsFull_IsDoneOnceThereIsRoom()
     {
         var time = new FakeTimeProvider();
         var (isFull, tries, done) = (true, 0, false);
-        var work = OnceStored.DoAsync(Work, time, TestContext.Current.CancellationToken);
+        var work = DiskErrorRetry.RunAsync(Work, time, TestContext.Current.CancellationToken);
         time.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal((2, false), (tries, work.IsCompleted));
         isFull = false;
@@ -30,5 +30,6 @@ public sealed class OnceStoredTests
     [Fact]
     public async Task Work_RefusedForAnotherReason_IsNotRepeated() =>
         await Assert.ThrowsAsync<ApiError>(
-            () => OnceStored.DoAsync(() => throw ApiError.BadRequest("no"), new FakeTimeProvider(), TestContext.Current.CancellationToken));
+            () => DiskErrorRetry.RunAsync(
+                () => throw ApiError.BadRequest("no"), new FakeTimeProvider(), TestContext.Current.CancellationToken));
 }

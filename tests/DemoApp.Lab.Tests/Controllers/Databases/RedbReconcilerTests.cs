@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Databases;
 
-public sealed class DatabaseResourcesTests
+public sealed class RedbReconcilerTests
 {
     private const long Default = 256 << 20;
 
@@ -23,7 +23,7 @@ public sealed class DatabaseResourcesTests
         var watching = informers.RunAsync(stop.Token);
         var context = Contexts.Of(cluster.Client, TimeProvider.System) with { Namespace = "redis" };
         using var events = context.Events;
-        var (resources, said) = (new DatabaseResources(context, informers, cluster.Nodes), new List<string>());
+        var (resources, said) = (new RedbReconciler(context, informers, cluster.Nodes), new List<string>());
 
         await KeepAsync(() => informers.Databases.Find("testdb")?.Status is not null);
         Assert.Matches(
@@ -51,7 +51,7 @@ public sealed class DatabaseResourcesTests
             {
                 if (informers.Recs.Find("demo-clustera") is { } rec)
                 {
-                    await resources.KeepAsync(rec, DatabasePhase.Active, Say, Ct);
+                    await resources.ReconcileAsync(rec, DatabasePhase.Active, Say, Ct);
                 }
 
                 await Task.Delay(10, Ct);

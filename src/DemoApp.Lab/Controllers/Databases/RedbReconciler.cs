@@ -7,43 +7,39 @@ using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Databases;
 
-/// <summary>
-/// The custom resource of testdb. Made when missing; its memorySize is how much the database may hold, its status says how the database is.
-/// </summary>
-internal sealed class DatabaseResources(ClusterContext cluster, Informers informers, IDatabaseHost host)
+/// <summary>Reconciles the REDB of testdb: creates it if it is missing, applies its memorySize and updates its status.</summary>
+internal sealed class RedbReconciler(ClusterContext cluster, Informers informers, IDatabaseHost host)
 {
-    /// <summary>How the lab's databases keep their data: a log that is written to disk every second.</summary>
+    /// <summary>The lab's databases append to a log that is flushed to disk every second.</summary>
     public const string Persistence = "aofEverySecond";
 
     private const string RedisVersion = "7.4";
 
-    /// <param name="rec">The cluster.</param>
-    /// <param name="phase">Of the database.</param>
-    /// <param name="tell">Says what is wrong with the specification.</param>
-    /// <param name="cancellationToken">Ends the calls.</param>
-    public async Task KeepAsync(
-        RecResource rec, DatabasePhase phase, Func<string, Task> tell, CancellationToken cancellationToken)
+    /// <param name="warn">Reports an invalid spec.</param>
+    public async Task ReconcileAsync(
+        RecResource rec, DatabasePhase phase, Func<string, Task> warn, CancellationToken cancellationToken)
     {
         if (informers.Databases.Find(LabNames.Database) is not { } database)
         {
             await cluster.Client.CustomObjects.CreateNamespacedCustomObjectAsync(
-                New(rec), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, DatabaseResource.Plural,
+                NewRedb(rec), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace, DatabaseResource.Plural,
                 cancellationToken: cancellationToken).Unless(HttpStatusCode.Conflict);
             return;
         }
 
         if (database.Spec?.Persistence is null)
         {
-            // One of an earlier version did not say it, and without a word there is none.
+            // An earlier release left this field out, which in a REDB means no persistence.
             await cluster.Client.CustomObjects.PatchNamespacedCustomObjectAsync(
-                Patches.Merge(new { spec = new { persistence = Persistence } }), LabNames.RecGroup, DatabaseResource.Version, cluster.Namespace,
-                DatabaseResource.Plural, LabNames.Database, cancellationToken: cancellationToken).Unless(HttpStatusCode.NotFound);
+                Patches.Merge(new { spec = new { persistence = Persistence } }), LabNames.RecGroup, DatabaseResource.Version,
+                cluster.Namespace, DatabaseResource.Plural, LabNames.Database, cancellationToken: cancellationToken)
+                .Unless(HttpStatusCode.NotFound);
         }
 
-        var wanted = database.Spec?.MemorySize;
-        var memory = wanted is { Length: > 0 } ? MemorySize.Parse(wanted) : host.DefaultMemory;
+        var memorySize = database.Spec?.MemorySize;
+        var memory = memorySize is { Length: > 0 } ? MemorySize.Parse(memorySize) : host.DefaultMemory;
         host.Memory = memory ?? host.Memory;
-        var (status, spec) = (StatusOf(phase), memory is null ? "Invalid" : "Valid");
+        var (status, spec) = (ToStatus(phase), memory is null ? "Invalid" : "Valid");
         if (database.Status?.Status == status && database.Status.SpecStatus == spec)
         {
             return;
@@ -55,11 +51,11 @@ internal sealed class DatabaseResources(ClusterContext cluster, Informers inform
             cancellationToken: cancellationToken).Unless(HttpStatusCode.NotFound);
         if (memory is null && database.Status?.SpecStatus is not "Invalid")
         {
-            await tell($"spec.memorySize is \"{wanted}\". Use {MemorySize.Allowed}. The limit stays {MemorySize.Format(host.Memory)}.");
+            await warn($"spec.memorySize is \"{memorySize}\". Use {MemorySize.Allowed}. The limit stays {MemorySize.Format(host.Memory)}.");
         }
     }
 
-    private static string StatusOf(DatabasePhase phase) => phase switch
+    private static string ToStatus(DatabasePhase phase) => phase switch
     {
         DatabasePhase.Active => "active",
         DatabasePhase.Awaiting or DatabasePhase.Recovering or DatabasePhase.Lost => "recovery",
@@ -80,7 +76,7 @@ internal sealed class DatabaseResources(ClusterContext cluster, Informers inform
         },
     };
 
-    private object New(RecResource rec) => new
+    private object NewRedb(RecResource rec) => new
     {
         apiVersion = $"{LabNames.RecGroup}/{DatabaseResource.Version}",
         kind = DatabaseResource.KindName,

@@ -5,8 +5,8 @@ using k8s;
 
 namespace DemoApp.Lab.Hosting;
 
-/// <summary>The custom resource (REAADB) that says with whom testdb of this cluster replicates. Idempotent.</summary>
-internal sealed class LabActiveActive(IKubernetes client, string ns, string rec, IEnumerable<string> others)
+/// <summary>Creates or updates the RedisEnterpriseActiveActiveDatabase (REAADB) that lists the clusters of testdb.</summary>
+internal sealed class ReaadbInstaller(IKubernetes client, string ns, string rec, IEnumerable<string> others)
 {
     public const string Plural = "redisenterpriseactiveactivedatabases";
 
@@ -14,12 +14,14 @@ internal sealed class LabActiveActive(IKubernetes client, string ns, string rec,
     {
         await client.CustomObjects.CreateNamespacedCustomObjectAsync(
             Database(), LabNames.RecGroup, DatabaseResource.Version, ns, Plural, cancellationToken: ct).Unless(HttpStatusCode.Conflict);
-        // One from the start before may name the clusters of that time.
+        // An existing object may list the clusters of an earlier start.
         await client.CustomObjects.PatchNamespacedCustomObjectAsync(
-            Patches.Merge(new { spec = Spec() }), LabNames.RecGroup, DatabaseResource.Version, ns, Plural, LabNames.Database, cancellationToken: ct);
+            Patches.Merge(new { spec = Spec() }), LabNames.RecGroup, DatabaseResource.Version, ns, Plural, LabNames.Database,
+            cancellationToken: ct);
         var status = new { status = "active", specStatus = "Valid", linkedRedbs = new[] { LabNames.Database }, replicationStatus = "up" };
         await client.CustomObjects.PatchNamespacedCustomObjectStatusAsync(
-            Patches.Merge(new { status }), LabNames.RecGroup, DatabaseResource.Version, ns, Plural, LabNames.Database, cancellationToken: ct);
+            Patches.Merge(new { status }), LabNames.RecGroup, DatabaseResource.Version, ns, Plural, LabNames.Database,
+            cancellationToken: ct);
     }
 
     private object Database() => new
@@ -39,6 +41,6 @@ internal sealed class LabActiveActive(IKubernetes client, string ns, string rec,
     {
         redisEnterpriseCluster = new { name = rec },
         participatingClusters = others.Append(rec).Order(StringComparer.Ordinal).Select(name => new { name }),
-        globalConfigurations = new { persistence = DatabaseResources.Persistence },
+        globalConfigurations = new { persistence = RedbReconciler.Persistence },
     };
 }
