@@ -23,7 +23,7 @@ internal sealed class SteadyLoad(Uri shop) : IDisposable
         Timeout = TimeSpan.FromSeconds(TimeoutSeconds),
     };
 
-    /// <summary>Sends until <paramref name="until"/> completes, then waits for the requests in flight. Results are in sending order.</summary>
+    /// <summary>Sends until the task completes, then waits for the requests in flight. Results are in sending order.</summary>
     public async Task<Response[]> RunAsync(int perSecond, Func<int, HttpRequestMessage> request, Task until)
     {
         var started = Stopwatch.GetTimestamp();

@@ -5,7 +5,7 @@ using DemoApp.Bench.Running;
 
 namespace DemoApp.Bench.Measurements;
 
-/// <summary>Times a change of the route's ConfigMap on its way to every client of the hub. A refused client fails the measurement.</summary>
+/// <summary>Times a ConfigMap change on its way to every client of the hub. A refused client fails the measurement.</summary>
 internal static class LiveLatency
 {
     private const int WarmUpChanges = 3, Cluster = 1;

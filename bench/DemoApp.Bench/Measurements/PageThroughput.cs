@@ -46,12 +46,12 @@ internal static class PageThroughput
             Console.WriteLine($"  {shop.Name}, {script}.lua: {string.Join(", ", rounds.Select(rate => $"{rate:0}"))} a second");
         }
 
-        var (toNaive, toExpress, toWithoutRedis) = (Compare(naive), Compare(express), Compare(withoutRedis));
+        var (toNaive, toExpress, toBare) = (Compare(naive), Compare(express), Compare(withoutRedis));
         return
         [
             Figure.AtLeast("pages a second, to the naive shop", toNaive.Ratio, 2, "×", toNaive.Note),
             Figure.AtLeast("pages a second, to the Express shop", toExpress.Ratio, 5, "×", toExpress.Note),
-            new("pages a second, to the same page without Redis", Figure.Format(toWithoutRedis.Ratio, "×", toWithoutRedis.Note), "none", true),
+            new("pages a second, to the same page without Redis", Figure.Format(toBare.Ratio, "×", toBare.Note), "none", IsMet: true),
         ];
 
         (double Ratio, string Note) Compare(ServerProcess peer) => Scripts

@@ -12,7 +12,8 @@ internal static class TestdbThroughput
     private static readonly string[][] Commands =
     [
         ["SET", "key:__rand_int__", "value"], ["GET", "key:__rand_int__"], ["INCR", "counter:__rand_int__"],
-        ["LPUSH", "list", "value"], ["RPOP", "list"], ["EVAL", "return redis.call('SET', KEYS[1], ARGV[1])", "1", "key:__rand_int__", "value"],
+        ["LPUSH", "list", "value"], ["RPOP", "list"],
+        ["EVAL", "return redis.call('SET', KEYS[1], ARGV[1])", "1", "key:__rand_int__", "value"],
     ];
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct)
@@ -38,14 +39,16 @@ internal static class TestdbThroughput
             Console.WriteLine($"  {command[0]}: {rates[^1].Ours:0} to {rates[^1].Theirs:0} a second");
         }
         var (name, ours, theirs) = rates.MinBy(rate => rate.Ours / rate.Theirs);
-        return [Figure.AtLeast("testdb to redis-server, without pipelining", ours / theirs, 0.4, "×", $"{name}: {ours:N0} to {theirs:N0}")];
+        var note = $"{name}: {ours:N0} to {theirs:N0}";
+        return [Figure.AtLeast("testdb to redis-server, without pipelining", ours / theirs, 0.4, "×", note)];
     }
 
     /// <summary>redis-benchmark ends with an error code at the first error reply, so no failed command counts.</summary>
     private static async Task<double> RateAsync(int port, string[] command, CancellationToken ct)
     {
         var csv = await Command.RunAsync(
-            ["redis-benchmark", "-h", "127.0.0.1", "-p", $"{port}", "-c", "50", "-n", $"{Requests}", "-r", "100000", "--csv", .. command], ct);
+            ["redis-benchmark", "-h", "127.0.0.1", "-p", $"{port}", "-c", "50", "-n", $"{Requests}", "-r", "100000", "--csv", .. command],
+            ct);
         return double.Parse(csv.TrimEnd().Split('\n')[^1].Split("\",\"")[1], CultureInfo.InvariantCulture);
     }
 }

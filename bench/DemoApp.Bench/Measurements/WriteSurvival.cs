@@ -4,7 +4,7 @@ using DemoApp.Bench.Running;
 
 namespace DemoApp.Bench.Measurements;
 
-/// <summary>Writes to both clusters at full rate during a series of faults, then compares both databases with the writers' records.</summary>
+/// <summary>Writes to both clusters during a series of faults, then compares both databases with the writers' records.</summary>
 internal static class WriteSurvival
 {
     private static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(60);

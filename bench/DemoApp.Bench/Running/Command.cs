@@ -18,6 +18,6 @@ internal static class Command
         await process.WaitForExitAsync(ct);
         return process.ExitCode == 0
             ? await output
-            : throw new InvalidOperationException($"{string.Join(' ', command)} ended with {process.ExitCode}: {await error}{await output}");
+            : throw new InvalidOperationException($"{string.Join(' ', command)} returned {process.ExitCode}: {await error}{await output}");
     }
 }

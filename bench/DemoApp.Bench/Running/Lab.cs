@@ -50,10 +50,14 @@ internal sealed class Lab(int clusters = 2, double pace = 1, string? program = n
         KubectlAsync(cluster, ["patch", "rec", Cluster(cluster), "--type=merge", """--patch={"spec":{"clusterRecovery":true}}"""], ct);
 
     public Task KillPodsAsync(int cluster, int count, CancellationToken ct) => KubectlAsync(
-        cluster, ["delete", "pod", "--force", "--grace-period=0", .. Enumerable.Range(0, count).Select(n => $"{Cluster(cluster)}-{n}")], ct);
+        cluster,
+        ["delete", "pod", "--force", "--grace-period=0", .. Enumerable.Range(0, count).Select(n => $"{Cluster(cluster)}-{n}")], ct);
 
     public Task<string> KubectlAsync(int cluster, string[] arguments, CancellationToken ct) => Command.RunAsync(
-        ["kubectl", $"--kubeconfig={Kubeconfig}", $"--cache-dir={Server.Folder}", $"--context={Cluster(cluster)}", "-n", "redis", .. arguments], ct);
+    [
+        "kubectl", $"--kubeconfig={Kubeconfig}", $"--cache-dir={Server.Folder}", $"--context={Cluster(cluster)}", "--namespace=redis",
+        .. arguments,
+    ], ct);
 
     public ValueTask DisposeAsync() => Server.DisposeAsync();
 }

@@ -11,6 +11,7 @@ internal static class Servers
     public const string Site = "bench";
 
     private static readonly Socket NoApiServer = Ports.Reserve();
+    private static readonly string ExpressScript = Path.Combine(Repository.Root, "bench/peers/ExpressShop/server.js");
 
     public static string SiteName(int n) => n == 0 ? Site : $"{Site}{n}";
 
@@ -31,9 +32,7 @@ internal static class Servers
         "naive shop", server => [Repository.Executable("bench/peers/NaiveShop"), Urls(server), $"--Redis=127.0.0.1:{database}"], ct);
 
     public static Task<ServerProcess> ExpressAsync(int database, CancellationToken ct) => ShopAsync(
-        "Express shop",
-        server => ["env", "NODE_ENV=production", "node", $"{Repository.Root}/bench/peers/ExpressShop/server.js", $"{server.Port}", $"{database}"],
-        ct);
+        "Express shop", server => ["env", "NODE_ENV=production", "node", ExpressScript, $"{server.Port}", $"{database}"], ct);
 
     public static Task<ServerProcess> ShopAsync(string name, Func<ServerProcess, string[]> command, CancellationToken ct) =>
         StartAsync(name, command, server => server.WaitForPageAsync("/", ct));
