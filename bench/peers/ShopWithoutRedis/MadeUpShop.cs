@@ -12,9 +12,9 @@ namespace ShopWithoutRedis;
 
 /// <summary>
 /// The shop's two endpoints with testdb's answers made up: a counter, five orders, and for an attendee who has been here three lines in
-/// the cart and all their writes. Every page is rendered for itself: what several share is a gain of sharing round trips.
+/// the cart and all their writes.
 /// </summary>
-internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopPage page, TimeProvider time)
+internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopPageWriter page, TimeProvider time)
 {
     private static readonly TimeSpan Elapsed = TimeSpan.FromMilliseconds(0.4);
     private static readonly Cart Filled = new([.. Catalogue.Products.Take(3).Select(product => new CartLine(product, 7))]);
@@ -36,8 +36,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
             writes.Acknowledge(context, write);
         }
         var report = write is null ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.Count)]);
-        await page.WriteAsync(
-            context.Response, site.Config.Name, new(shared, write is null ? Cart.Empty : Filled, report), context.RequestAborted);
+        await page.WriteAsync(context, site.Config.Name, new(shared, write is null ? Cart.Empty : Filled, report));
     }
 
     public async Task ChangeAsync(HttpContext context)

@@ -1,5 +1,4 @@
 using DemoApp.Platform.Draining;
-using DemoApp.Platform.Errors;
 
 namespace DemoApp.Composition.Probes;
 
@@ -7,7 +6,7 @@ namespace DemoApp.Composition.Probes;
 /// Whether requests may be sent here: pages can be served, the fail pages among them. Asks neither testdb nor Kubernetes, for without them
 /// the fail pages are the show.
 /// </summary>
-internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, IWebHostEnvironment environment, TimeProvider time)
+internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, IWebHostEnvironment environment)
 {
     /// <summary>Without these a page, or a fail page, is bare text.</summary>
     private static readonly string[] Needed = ["css/base.css", "css/shop.css", "css/failure.css", "js/shop/failure.js", "js/shop/shop.js"];
@@ -29,7 +28,7 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
         }
         if (!isLooked)
         {
-            (fault, isLooked) = (Missing() ?? FailPage(), true);
+            (fault, isLooked) = (Missing(), true);
         }
         return fault;
     }
@@ -38,12 +37,5 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
     {
         var missing = Needed.Where(file => !environment.WebRootFileProvider.GetFileInfo(file).Exists).ToArray();
         return missing.Length == 0 ? null : $"files of the pages are missing: {string.Join(", ", missing)}";
-    }
-
-    private string? FailPage()
-    {
-        var failure = new Failure(
-            FailureKind.NoAnswer, StatusCodes.Status504GatewayTimeout, "ready", time.GetUtcNow(), "site", "testdb", time.GetUtcNow());
-        return FailurePage.Render(failure, []).AfterTrace.AsSpan().EndsWith("</html>\n"u8) ? null : "the error page cannot be rendered";
     }
 }

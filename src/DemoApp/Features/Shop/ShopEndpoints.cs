@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Features.Shop;
 
-/// <summary>The demo page, as HTML and as JSON. Failures of testdb pass through: the outermost middleware answers them.</summary>
+/// <summary>The demo page, as HTML and as JSON. Failures of testdb pass through: FailuresMiddleware answers them.</summary>
 internal static class ShopEndpoints
 {
     public static IServiceCollection AddShop(this IServiceCollection services, IConfiguration configuration)
@@ -14,7 +14,7 @@ internal static class ShopEndpoints
         services.AddSingleton(_ => ShopOptions.Read(configuration));
         services.AddSingleton<AttendeeWrites>();
         services.AddSingleton<ShopStore>();
-        services.AddSingleton<ShopPage>();
+        services.AddSingleton<ShopPageWriter>();
         services.AddSingleton<PageEndpoint>();
         services.AddSingleton<CartForm>();
         return services;

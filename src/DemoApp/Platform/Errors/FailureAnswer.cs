@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
+using DemoApp.Platform.Errors.Pages;
+using DemoApp.Platform.Html;
 using Microsoft.Net.Http.Headers;
 
 namespace DemoApp.Platform.Errors;
@@ -9,7 +11,7 @@ internal static class FailureAnswer
 {
     private static readonly JsonSerializerOptions Web = new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull };
 
-    public static async Task WriteAsync(HttpContext context, Failure failure, FailurePages pages)
+    public static async Task WriteAsync(HttpContext context, Failure failure, IEnumerable<string> sites, string? notice)
     {
         var response = context.Response;
         response.StatusCode = failure.Status;
@@ -23,19 +25,15 @@ internal static class FailureAnswer
         {
             response.Headers.RetryAfter = "1";
         }
-        var withBody = !HttpMethods.IsHead(context.Request.Method);
         if (WantsHtml(context.Request))
         {
-            await pages.Of(failure).WriteAsync(response, failure, withBody, context.RequestAborted);
+            await new HtmlResult(FailurePage.Create(new(failure, sites, notice)), failure.Status).ExecuteAsync(context);
             return;
         }
         var problem = JsonSerializer.SerializeToUtf8Bytes(Problem(failure, context.Request), Web);
         response.ContentType = "application/problem+json";
         response.ContentLength = problem.Length;
-        if (withBody)
-        {
-            await response.Body.WriteAsync(problem, context.RequestAborted);
-        }
+        await response.Body.WriteAsync(problem, context.RequestAborted);
     }
 
     /// <summary>

@@ -9,8 +9,7 @@ namespace DemoApp.Platform.Errors;
 internal sealed partial class FailuresMiddleware(
     RequestDelegate next, IConfiguration configuration, RoomNotice notice, TimeProvider time, ILogger<FailuresMiddleware> logger)
 {
-    private readonly FailurePages pages =
-        new([.. configuration.GetSection("Clusters").GetChildren().Select(site => site["Name"]).OfType<string>()], notice);
+    private readonly string[] sites = [.. configuration.GetSection("Clusters").GetChildren().Select(site => site["Name"]).OfType<string>()];
 
     public async Task InvokeAsync(HttpContext context)
     {
@@ -49,7 +48,7 @@ internal sealed partial class FailuresMiddleware(
         FailureMark.Set(context, failure.Kind);
         try
         {
-            await FailureAnswer.WriteAsync(context, failure, pages);
+            await FailureAnswer.WriteAsync(context, failure, sites, notice.Text);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -73,6 +72,6 @@ internal static class FailuresDoor
         return services;
     }
 
-    /// <summary>Must be the outermost middleware.</summary>
+    /// <summary>Must come before every middleware whose errors and bare status codes should get a page.</summary>
     public static IApplicationBuilder UseFailures(this IApplicationBuilder app) => app.UseMiddleware<FailuresMiddleware>();
 }

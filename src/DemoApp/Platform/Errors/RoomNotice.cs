@@ -1,6 +1,6 @@
 namespace DemoApp.Platform.Errors;
 
-/// <summary>What every attendee is to read just now, above the shop and on its fail page. Null: nothing.</summary>
+/// <summary>Holds the notice that every attendee sees at the top of the shop and of the fail pages. Null means that there is none.</summary>
 internal sealed class RoomNotice
 {
     private volatile string? text;

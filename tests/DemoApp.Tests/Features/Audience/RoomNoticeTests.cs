@@ -12,7 +12,7 @@ public sealed class RoomNoticeTests
     {
         using var redis = new RedisServer();
         await using var host = await ShopHost.ServingAsync(redis.Port);
-        const string shown = "id=\"notice\">Back at 3 &lt;pm&gt;</p></header>";
+        const string shown = "id=\"notice\">Back at 3 &lt;pm&gt;</p>";
         host.Notice.Text = "Back at 3 <pm>";
         Assert.Contains(shown, (await host.GetAsync("/")).Body, StringComparison.Ordinal);
         redis.Stop();
@@ -21,6 +21,6 @@ public sealed class RoomNoticeTests
         Assert.Equal(HttpStatusCode.InternalServerError, status);
         Assert.Contains(shown, failed, StringComparison.Ordinal);
         host.Notice.Text = null;
-        Assert.Contains("id=\"notice\"></p></header>", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        Assert.Contains("id=\"notice\"></p>", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
 
@@ -14,13 +13,10 @@ internal static class RequestId
 {
     public const string Field = "request";
     public const string Header = "Idempotency-Key";
-    /// <summary>Of the ids made here.</summary>
-    public const int Length = 16;
 
     private const int Longest = 64;
     private const string Rule = "The request ID must have 1 to 64 characters: A-Z, a-z, 0-9, '-', '_' or '.'.";
     private static readonly string Process = RandomNumberGenerator.GetHexString(8, lowercase: true);
-    private static readonly byte[] Utf8Process = System.Text.Encoding.ASCII.GetBytes(Process);
     private static readonly SearchValues<char> Allowed =
         SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.");
 
@@ -30,13 +26,6 @@ internal static class RequestId
     public static string Writer => Process;
 
     public static string Make() => string.Create(CultureInfo.InvariantCulture, $"{Process}{Interlocked.Increment(ref count):x8}");
-
-    /// <summary>The same as UTF-8, for a page.</summary>
-    public static void Make(Span<byte> target)
-    {
-        Utf8Process.CopyTo(target);
-        Utf8Formatter.TryFormat((uint)Interlocked.Increment(ref count), target[Utf8Process.Length..], out _, new StandardFormat('x', 8));
-    }
 
     /// <summary>What the caller named the change; a fresh id when it did not.</summary>
     public static string Demand(string? given) =>

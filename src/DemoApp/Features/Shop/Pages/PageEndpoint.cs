@@ -7,7 +7,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Shop.Pages;
 
 /// <summary>GET /, GET /sites/{cluster}: the page.</summary>
-internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeWrites writes, ShopPage page, TimeProvider time)
+internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeWrites writes, ShopPageWriter page, TimeProvider time)
 {
     public Task ShowHomeAsync(HttpContext context) => ShowAsync(context, sites.Home);
 
@@ -17,7 +17,7 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         {
             return ShowAsync(context, site);
         }
-        // Without a body: the page for it is the outermost middleware's.
+        // FailuresMiddleware adds the page.
         context.Response.StatusCode = StatusCodes.Status404NotFound;
         return Task.CompletedTask;
     }
@@ -58,6 +58,6 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         {
             state = state with { LacksCookies = true };
         }
-        await page.WriteAsync(context.Response, site.Config.Name, state, context.RequestAborted);
+        await page.WriteAsync(context, site.Config.Name, state);
     }
 }

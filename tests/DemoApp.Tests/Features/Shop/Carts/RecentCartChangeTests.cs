@@ -34,10 +34,10 @@ public sealed class RecentCartChangeTests
         var order = Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("number").GetString();
         var page = (await host.GetAsync("/")).Body;
         Assert.Contains($"Order <code>{order}</code> placed", Bar(page), StringComparison.Ordinal);
-        Assert.Contains($"<li><code>{order}</code><b class=\"yours\">Your order</b>", page, StringComparison.Ordinal);
+        Assert.Matches($"""<code>{order}</code>\s*<b class="yours">Your order</b>""", page);
         using var other = new HttpClient { BaseAddress = host.Client.BaseAddress };
         var theirs = await other.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
-        Assert.Contains($"<li><code>{order}</code><span", theirs, StringComparison.Ordinal);
+        Assert.Matches($@"<code>{order}</code>\s*<span", theirs);
     }
 
     [Theory]

@@ -1,0 +1,43 @@
+using System.Globalization;
+using DemoApp.Features.Shop.Carts;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Shop.Pages;
+
+/// <summary>The model of ShopPage.cshtml and its partials.</summary>
+public sealed class ShopPageModel
+{
+    private readonly IReadOnlyList<SiteConfig> sites;
+
+    internal ShopPageModel(string site, IReadOnlyList<SiteConfig> sites, ShopState state) => (Site, this.sites, State) = (site, sites, state);
+
+    internal string Site { get; }
+
+    internal ShopState State { get; }
+
+    internal Cart Cart => State.Cart;
+
+    /// <summary>How often the page refreshes itself; 0 turns that off.</summary>
+    internal int RefreshSeconds { get; init; }
+
+    internal string? Notice { get; init; }
+
+    /// <summary>The idempotency key of the page's forms. They can share one, because submitting a form leaves the page.</summary>
+    internal string FormRequestId { get; } = RequestId.Make();
+
+    internal string Latency => State.Shared.Elapsed.TotalMilliseconds.ToString(
+        State.Shared.Elapsed.TotalMilliseconds < 10 ? "0.0 ms" : "0 ms", CultureInfo.InvariantCulture);
+
+    internal IEnumerable<string> OtherSites => sites.Select(site => site.Name).Where(name => name != Site);
+
+    /// <summary>Lists the configured sites first, including those without a visit, then any other site that testdb has counted.</summary>
+    internal SiteVisits[] Visits() =>
+    [
+        .. sites.Select(site => site.Name).Union(State.Shared.Visits.Select(visits => visits.Site))
+            .Select(name => new SiteVisits(name, State.Shared.Visits.FirstOrDefault(visits => visits.Site == name).Count)),
+    ];
+
+    /// <summary>Returns the address of a site's shop, which another deployment may serve.</summary>
+    internal string ShopUrl(string site, string root) =>
+        sites.FirstOrDefault(config => config.Name == site)?.ShopUrl ?? $"{root}/sites/{site}";
+}

@@ -1,0 +1,38 @@
+using System.Globalization;
+
+namespace DemoApp.Platform.Errors.Pages;
+
+/// <summary>The model of FailurePage.cshtml. Nothing in it comes from Redis or Kubernetes, so the page works without both.</summary>
+public sealed class FailurePageModel
+{
+    internal FailurePageModel(Failure failure, IEnumerable<string> sites, string? notice) =>
+        (Failure, OtherSites, Notice) = (failure, [.. sites.Where(site => site != failure.Site)], notice);
+
+    internal Failure Failure { get; }
+
+    internal IReadOnlyList<string> OtherSites { get; }
+
+    internal string? Notice { get; }
+
+    /// <summary>The word that the console and the stage also use for this kind of outage.</summary>
+    internal string State => Failure.Kind == FailureKind.NoAnswer ? "Silent" : "Down";
+
+    internal string OutageDuration =>
+        (int)(Failure.At - Failure.Since!.Value).TotalSeconds is >= 1 and var seconds ? $"{seconds} s" : "a moment";
+
+    /// <summary>Splits the failure's sentence into plain text and the names of services and clusters, which the page sets as code.</summary>
+    internal IEnumerable<(string Text, bool IsName)> SentenceParts()
+    {
+        if (Failure.Message is { } message)
+        {
+            return [(message, false)];
+        }
+        // "Cannot connect to {0} in {1}." splits into text at even positions and argument indexes at odd ones.
+        var words = Failure.Words;
+        return words.Format.Split('{', '}').Select((part, i) =>
+            i % 2 == 0 ? (part, false) : ($"{words.GetArgument(int.Parse(part, CultureInfo.InvariantCulture))}", true));
+    }
+
+    internal static string IsoTime(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,20 @@
+using RazorSlices;
+
+namespace DemoApp.Platform.Html;
+
+/// <summary>The base class of a Razor template without a model.</summary>
+internal abstract class Template : RazorSlice
+{
+    /// <summary>The request's path base, such as <c>/demo</c>, or "". Every link to the application starts with it.</summary>
+    protected string Root => HttpContext!.Request.PathBase.Value ?? "";
+}
+
+/// <summary>
+/// The base class of a Razor template with a model. RazorSlices generates a public factory for each template, so a model class has to be
+/// public. Its members can be internal.
+/// </summary>
+internal abstract class Template<TModel> : RazorSlice<TModel>
+{
+    /// <inheritdoc cref="Template.Root"/>
+    protected string Root => HttpContext!.Request.PathBase.Value ?? "";
+}

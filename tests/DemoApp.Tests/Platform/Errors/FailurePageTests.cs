@@ -1,0 +1,53 @@
+using DemoApp.Platform.Errors;
+using DemoApp.Platform.Errors.Pages;
+using DemoApp.Tests.Platform.Html;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace DemoApp.Tests.Platform.Errors;
+
+public sealed class FailurePageTests
+{
+    private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, 100, TimeSpan.Zero);
+    private static readonly Failure Outage = new(
+        FailureKind.NoAnswer, StatusCodes.Status504GatewayTimeout, "trace-1", Noon, "site-a", "testdb", Noon.AddSeconds(-7.1), Form: []);
+
+    [Fact]
+    public async Task Outage_ShowsItsTimeItsTraceAndTheOtherSites()
+    {
+        var page = await RenderAsync(Outage);
+        Assert.Contains("data-kind=\"NoAnswer\" data-site=\"site-a\" data-at=\"2030-05-06T12:00:00.100Z\"", page, StringComparison.Ordinal);
+        Assert.Contains(">7 s</time>", page, StringComparison.Ordinal);
+        Assert.Contains("<code>trace-1</code>", page, StringComparison.Ordinal);
+        Assert.Contains("href=\"/sites/site-b\"", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("href=\"/sites/site-a\"", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("demo-clustera", "<code class=\"whole\">")]
+    [InlineData("a-cluster-with-a-name-that-fits-no-line-of-a-phone", "<code>")]
+    public async Task Name_InTheSentence_StaysWholeWhereItFits(string site, string tag) => Assert.Contains(
+        $"</code> in {tag}{site}</code> accepts connections but does not reply. Silent for <time",
+        await RenderAsync(Outage with { Site = site }), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task MessageAndNotice_AreEscapedAndKeepTheirLetters()
+    {
+        var page = await RenderAsync(Outage with { Message = "<b>{0}</b>" }, "Zurück um 3 → 休憩 <i>");
+        Assert.Contains("&lt;b&gt;{0}&lt;/b&gt; Failing for", page, StringComparison.Ordinal);
+        Assert.Contains(">Zurück um 3 → 休憩 &lt;i&gt;</p>", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task SavedForm_BelowAPathBase_IsSentToThatPathAndNotDiscardedByARefresh()
+    {
+        var failure = Outage with { FormAction = "/sites/site-a/cart", Form = [new("product", "mug")] };
+        var page = await RenderAsync(failure, pathBase: "/demo");
+        Assert.Contains("action=\"/demo/sites/site-a/cart\"", page, StringComparison.Ordinal);
+        Assert.Contains("name=\"product\" value=\"mug\"", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("http-equiv=\"refresh\"", page, StringComparison.Ordinal);
+    }
+
+    private static Task<string> RenderAsync(Failure failure, string? notice = null, string pathBase = "") =>
+        Templates.RenderAsync(FailurePage.Create(new(failure, ["site-a", "site-b"], notice)), pathBase);
+}
