@@ -4,6 +4,10 @@ using DemoApp.Platform.Edge;
 namespace DemoApp.Auth;
 
 /// <summary>Counts wrong passcodes by client: after ten within a minute, that client waits. Others are not affected.</summary>
+/// <remarks>
+/// The framework's limiters do not fit: they cannot return a permit (<see cref="Forgive"/>), limit the number of partitions, or say how
+/// much of a window is left for Retry-After.
+/// </remarks>
 internal sealed class GuessLimit(TimeProvider time)
 {
     private const int Allowed = 10;

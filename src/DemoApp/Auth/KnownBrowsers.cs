@@ -1,36 +1,37 @@
 using System.Net;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.Http;
 
 namespace DemoApp.Auth;
 
 /// <summary>
-/// Whoever signs in is remembered by a cookie, so that this browser's guesses are counted by themselves later on. Behind a proxy that nobody
-/// named, a whole room has one address, and one attendee's wrong passcodes would make the presenter wait.
+/// Gives a browser that has signed in a device cookie, so that <see cref="GuessLimit"/> counts its attempts separately. Behind an untrusted
+/// proxy a whole room shares one address, and one attendee's wrong passcodes would otherwise lock the presenter out.
 /// </summary>
 internal sealed class KnownBrowsers(IDataProtectionProvider protection)
 {
-    public const string Cookie = "demoapp-browser";
+    public const string CookieName = "demoapp-browser";
     private const int IdBytes = 16;
 
-    /// <summary>A private network of IPv6, in which no client of ours has its address.</summary>
-    private const byte Private = 0xfd;
+    /// <summary>Turns a browser's random ID into a unique local IPv6 address, which will not collide with a real client's.</summary>
+    private const byte UniqueLocalPrefix = 0xfd;
 
-    private static readonly TimeSpan Life = TimeSpan.FromDays(90);
-    private readonly IDataProtector protector = protection.CreateProtector(nameof(KnownBrowsers));
+    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(90);
 
-    /// <summary>Whom a guess is counted for: a browser that is known, or the address.</summary>
-    public IPAddress? ClientOf(HttpContext http)
+    // Existing cookies depend on this purpose string.
+    private readonly IDataProtector protector = protection.CreateProtector("KnownBrowsers");
+
+    /// <summary>Returns the key under which attempts are counted: a known browser's ID, or else the remote address.</summary>
+    public IPAddress? GetClientKey(HttpContext http)
     {
-        if (http.Request.Cookies[Cookie] is not { Length: > 0 } text)
+        if (http.Request.Cookies[CookieName] is not { Length: > 0 } text)
         {
             return http.Connection.RemoteIpAddress;
         }
         try
         {
             var id = Convert.FromHexString(protector.Unprotect(text));
-            id[0] = Private;
+            id[0] = UniqueLocalPrefix;
             return new IPAddress(id);
         }
         catch (Exception e) when (e is CryptographicException or FormatException)
@@ -40,12 +41,12 @@ internal sealed class KnownBrowsers(IDataProtectionProvider protection)
     }
 
     public void Remember(HttpContext http) => http.Response.Cookies.Append(
-        Cookie, protector.Protect(RandomNumberGenerator.GetHexString(2 * IdBytes, lowercase: true)),
+        CookieName, protector.Protect(RandomNumberGenerator.GetHexString(2 * IdBytes, lowercase: true)),
         new CookieOptions
         {
             HttpOnly = true,
             IsEssential = true,
-            MaxAge = Life,
+            MaxAge = Lifetime,
             Path = "/admin/sign-in",
             SameSite = SameSiteMode.Strict,
             Secure = http.Request.IsHttps,

@@ -57,7 +57,7 @@ internal static class SignInEndpoints
 
     private static async Task<IResult> SignInAsync(HttpContext http, PresenterKeys keys, GuessLimit guesses, KnownBrowsers browsers)
     {
-        var client = browsers.ClientOf(http);
+        var client = browsers.GetClientKey(http);
         if (!OwnPages.Sent(http.Request))
         {
             return SignInPages.SignIn(http, OwnPages.Refusal(http.Request), StatusCodes.Status403Forbidden);

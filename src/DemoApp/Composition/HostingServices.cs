@@ -11,8 +11,7 @@ using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.OpenApi;
 using DemoApp.Redis;
-using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.Options;
 
 namespace DemoApp.Composition;
 
@@ -30,7 +29,6 @@ internal static class HostingServices
             o.ServicesStopConcurrently = true;
         });
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
-        services.Configure<FormOptions>(RequestBodies.Limit);
         services.AddProblemDetails();
         services.AddCompression();
         services.AddProbes();
@@ -38,12 +36,9 @@ internal static class HostingServices
         services.AddHostedService<DatabaseFollower>();
         services.AddHostedService<StopFollower>();
         services.AddDrain();
-        services.AddDataProtection();
         services.AddSingleton(s => Sessions(s, mode));
-        services.AddSingleton(s => SharedKey.ProviderOf(s.GetRequiredService<IConfiguration>()) ?? OwnKey(s));
-        // Its only work is to make a key ring in the user's folder at the start, which nothing here would ever read.
-        services.RemoveWhere(s => s.ServiceType == typeof(IHostedService) && s.ImplementationType?.Name == "DataProtectionHostedService");
-        services.AddSingleton(new ApiDescription(services));
+        services.AddCookieProtection();
+        services.AddOpenApiDocument();
         return services;
     }
 
@@ -56,21 +51,6 @@ internal static class HostingServices
             services.GetService<TimeProvider>() ?? TimeProvider.System, services.GetRequiredService<ILogger<SessionFile>>());
     }
 
-    /// <summary>A new passcode signs everyone out: it is set to be rid of somebody.</summary>
-    private static IDataProtectionProvider OwnKey(IServiceProvider services)
-    {
-        var passcode = services.GetRequiredService<IConfiguration>()["Presenter:Passcode"]?.Trim();
-        return SharedKey.Of($"{services.GetRequiredService<SessionFile>().Secret} {passcode}");
-    }
-
-    private static void RemoveWhere(this IServiceCollection services, Func<ServiceDescriptor, bool> condition)
-    {
-        foreach (var service in services.Where(condition).ToList())
-        {
-            services.Remove(service);
-        }
-    }
-
     /// <summary>Reads what is otherwise read when first used, so that a mistake ends the start and not a request.</summary>
     public static void CheckOptions(this IServiceProvider services)
     {
@@ -80,13 +60,12 @@ internal static class HostingServices
         services.GetRequiredService<ClusterWatchers>();
         services.GetRequiredService<ClusterTokens>();
         services.GetRequiredService<Drain>();
-        services.GetRequiredService<IDataProtectionProvider>();
+        services.GetRequiredService<IStartupValidator>().Validate();
         services.GetServices<IStartupFilter>();
     }
 
     public static void MapHosting(this WebApplication app)
     {
-        ApiDescription.Map(app);
         app.MapProbes();
         app.MapMetrics();
     }

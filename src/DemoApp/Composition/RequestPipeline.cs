@@ -2,6 +2,7 @@ using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Reports;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.OpenApi;
 
 namespace DemoApp.Composition;
 
@@ -18,12 +19,14 @@ internal static class RequestPipeline
         app.UseResponseCompression();
         app.UsePrefixedLinks();
         app.UseFailures();
-        app.UseClientLimits();
-        app.UseFullHouse();
-        app.UseReadableBodies();
+        // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.
+        app.UseRateLimiter();
+        app.UseMiddleware<LoadSheddingMiddleware>();
+        app.UseBodyValidation();
         app.UseHeadRequests();
         app.UseRouting();
         app.UseAuthentication();
         app.UseAuthorization();
+        app.UseOpenApiDocument();
     }
 }

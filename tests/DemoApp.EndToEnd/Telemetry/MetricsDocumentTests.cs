@@ -17,8 +17,11 @@ public sealed partial class MetricsDocumentTests
 
         string[] documented = [.. Row().Matches(document).Select(row => $"{row.Groups[1]} {row.Groups[2]}").Order(StringComparer.Ordinal)];
         string[] told = [.. Type().Matches(text).Select(type => $"{type.Groups[1]} {type.Groups[2]}").Order(StringComparer.Ordinal)];
-        Assert.Equal(documented, told);
-        var labels = Row().Matches(document).ToDictionary(row => row.Groups[1].Value, row => row.Groups[3].Value.Trim());
+        // A metric without a series is absent from a scrape.
+        Assert.Empty(told.Except(documented));
+        Assert.Contains("demoapp_requests_total counter", told);
+        var labels = Row().Matches(document).ToDictionary(row => row.Groups[1].Value, row =>
+            string.Join(", ", row.Groups[3].Value.Trim().Split(", ").Order(StringComparer.Ordinal)));
         Assert.All(Sample().Matches(text), sample => Assert.Equal(
             labels[Part().Replace(sample.Groups[1].Value, "")],
             string.Join(", ", Label().Matches(sample.Groups[2].Value).Select(label => label.Groups[1].Value).Where(name => name != "le"))));

@@ -1,35 +1,40 @@
-using DemoApp.Composition;
+using System.Security.Cryptography;
+using DemoApp.Auth.Keys;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.DataProtection.KeyManagement;
-using Microsoft.AspNetCore.DataProtection.Repositories;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Auth;
 
 public sealed class KeyRingTests
 {
+    // Release 1f35338 issued this device cookie under this secret, in a throwaway lab.
+    private const string Secret = "0TyHCTAx3ur89l4iOIBbfO3OI4zhOyKwjEXHcxnK+bI= test-passcode-31";
+    private const string Cookie = "CfDJ8OAiHXjIMb2pc6nJONGkOL5n2oHsiNkPSHpnRigPfPVvfv1w0ESHAKEfjwkA9hOGavOu-BnNQwDx8pZ3ntqiuC"
+        + "sBCvMsmM8LPZPwlUB1MinekecRPGgTMpP1HnvYacz4KqrItdd8VO6NH3-pdWXe81g3-CKOfCSkiLqfUitSbQt1";
+
     [Fact]
-    public async Task Start_WithSignInsThatEndWithTheProgram_MakesNoKeyInTheUsersFolder()
+    public void Cookie_OfTheRelease_IsAcceptedWithTheSameSecretOnly()
     {
-        var folder = Directory.CreateTempSubdirectory();
-        var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddLogging().AddHosting("real");
-        builder.Services.Configure<KeyManagementOptions>(o => o.XmlRepository = new FileSystemXmlRepository(folder, NullLoggerFactory.Instance));
-        foreach (var ours in builder.Services.Where(s => s.ServiceType == typeof(IHostedService) && s.ImplementationType?.Namespace == "DemoApp.Composition").ToList())
-        {
-            builder.Services.Remove(ours);
-        }
-        using var host = builder.Build();
+        Assert.Matches("^[0-9a-f]{32}$", Unprotect(Secret));
+        Assert.Throws<CryptographicException>(() => Unprotect(Secret + "x"));
+    }
 
-        await host.StartAsync(TestContext.Current.CancellationToken);
-        var protector = host.Services.GetRequiredService<IDataProtectionProvider>().CreateProtector("test");
-        Assert.Equal("a visitor", protector.Unprotect(protector.Protect("a visitor")));
+    [Fact]
+    public void Key_TooShort_IsAnErrorThatDoesNotRevealIt()
+    {
+        var error = Assert.Throws<OptionsValidationException>(() => Unprotect("short-one"));
+        Assert.Contains("DataProtection:Key has 9 characters", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("short-one", error.Message, StringComparison.Ordinal);
+    }
 
-        Assert.Empty(folder.EnumerateFileSystemInfos());
-        await host.StopAsync(TestContext.Current.CancellationToken);
-        folder.Delete(recursive: true);
+    private static string Unprotect(string key)
+    {
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection([new("DataProtection:Key", key)]).Build();
+        using var services = new ServiceCollection().AddSingleton<IConfiguration>(configuration).AddCookieProtection()
+            .BuildServiceProvider();
+        return services.GetRequiredService<IDataProtectionProvider>().CreateProtector("KnownBrowsers").Unprotect(Cookie);
     }
 }

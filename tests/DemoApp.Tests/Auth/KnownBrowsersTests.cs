@@ -1,6 +1,6 @@
 using System.Net;
 using DemoApp.Auth;
-using DemoApp.Auth.Keys;
+using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -10,7 +10,7 @@ namespace DemoApp.Tests.Auth;
 public sealed class KnownBrowsersTests
 {
     private static readonly IPAddress Room = IPAddress.Parse("203.0.113.7");
-    private readonly KnownBrowsers browsers = new(SharedKey.Of("a secret of this test"));
+    private readonly KnownBrowsers browsers = new(new EphemeralDataProtectionProvider());
 
     [Fact]
     public void Presenter_WhoWasHereBefore_DoesNotWaitForTheRoomsWrongGuesses()
@@ -21,18 +21,18 @@ public sealed class KnownBrowsersTests
         var cookie = earlier.Response.Headers.SetCookie.ToString().Split(';')[0];
         for (var guess = 0; guess < 10; guess++)
         {
-            limit.Take(browsers.ClientOf(From(Room)), right: false);
+            limit.Take(browsers.GetClientKey(From(Room)), right: false);
         }
 
-        Assert.NotNull(limit.Take(browsers.ClientOf(From(Room)), right: true));
-        Assert.Null(limit.Take(browsers.ClientOf(From(Room, cookie)), right: true));
+        Assert.NotNull(limit.Take(browsers.GetClientKey(From(Room)), right: true));
+        Assert.Null(limit.Take(browsers.GetClientKey(From(Room, cookie)), right: true));
     }
 
     [Theory]
     [InlineData("demoapp-browser=forged")]
     [InlineData("demoapp-browser=")]
     [InlineData("other=1")]
-    public void Browser_WithAnotherCookie_IsItsAddress(string cookie) => Assert.Equal(Room, browsers.ClientOf(From(Room, cookie)));
+    public void Browser_WithAnotherCookie_IsItsAddress(string cookie) => Assert.Equal(Room, browsers.GetClientKey(From(Room, cookie)));
 
     private static DefaultHttpContext From(IPAddress address, string cookie = "")
     {

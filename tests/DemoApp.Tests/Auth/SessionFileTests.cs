@@ -78,5 +78,5 @@ public sealed class SessionFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
-    private SessionFile Open() => new(FilePath, anew: false, clock, NullLogger.Instance);
+    private SessionFile Open() => new(FilePath, reset: false, clock, NullLogger.Instance);
 }

@@ -13,8 +13,8 @@ public sealed class LimitsDocumentTests
     [Theory]
     [InlineData("body", "Hosting.Edge.ServerLimits", "LargestBody", Kibi)]
     [InlineData("headers together", "Hosting.Edge.ServerLimits", "LargestHeaders", Kibi)]
-    [InlineData("form", "Hosting.Edge.RequestBodies", "MostFields")]
-    [InlineData("form", "Hosting.Edge.RequestBodies", "LongestName")]
+    [InlineData("form", "Platform.Edge.RequestBodies", "MaxFormFields")]
+    [InlineData("form", "Platform.Edge.RequestBodies", "MaxFieldNameLength")]
     [InlineData("`Idempotency-Key`", "Operations.IdempotencyKeys", "Longest")]
     [InlineData("`Idempotency-Key`", "Shop.Carts.RequestId", "Longest")]
     [InlineData("wrong passcodes", "Admin.GuessLimit", "Allowed")]
@@ -29,7 +29,7 @@ public sealed class LimitsDocumentTests
     [InlineData("orders kept", "Shop.Orders.OrderPlacing", "MostOrders")]
     [InlineData("seconds between refreshes", "Audience.RefreshRate", "Most")]
     [InlineData("passcode", "Admin.PresenterOptions", "Shortest")]
-    [InlineData("passcode", "Hosting.Keys.SharedKey", "Shortest")]
+    [InlineData("passcode", "Auth.Keys.DataProtectionServices+KeyValidator", "MinLength")]
     [InlineData("reason", "Operations.EmergencyStop", "LongestReason")]
     [InlineData("operations kept", "Operations.Keeping.OperationKeeper", "Kept")]
     [InlineData("operations kept", "Operations.OperationLog", "Kept")]
@@ -37,7 +37,7 @@ public sealed class LimitsDocumentTests
     [InlineData("a text", "Clusters.PlainText", "Longest")]
     [InlineData("timeline", "Timeline.Events.EventLog", "Kept")]
     [InlineData("reports", "Timeline.Keeping.ConfigMapKeeper", "Largest", 1000)]
-    [InlineData("series", "Hosting.Telemetry.Scraping.Family", "MostSeries")]
+    [InlineData("series", "Platform.Telemetry.PrometheusScraper", "MaxSeriesPerMetric")]
     public void Limit_OfTheProgram_IsTheOneWrittenDown(string row, string type, string field, int unit = 1)
     {
         var constant = typeof(ContentRoot).Assembly.GetType($"DemoApp.{type}")?.GetField(field, BindingFlags.Static | BindingFlags.NonPublic | BindingFlags.Public);

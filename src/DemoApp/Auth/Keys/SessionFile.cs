@@ -1,19 +1,19 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Auth.Keys;
 
 /// <summary>
-/// What sign-ins need to survive a restart: the secret behind their cookies, and which of them were signed out. Kept in the lab's data
-/// directory; without a lab, or where the file cannot be used, they end with the program.
+/// Stores what sessions need to survive a restart: the secret that protects their cookies, and the list of signed-out sessions. The file
+/// is in the lab's data directory. Without a lab, or if the file cannot be used, sessions end with the process.
 /// </summary>
 internal sealed partial class SessionFile
 {
     public const string Name = "sessions.json";
-    private const int Format = 1;
+    private const int CurrentFormat = 1;
     private const int SecretBytes = 32;
     private readonly Lock gate = new();
     private readonly TimeProvider time;
@@ -22,29 +22,29 @@ internal sealed partial class SessionFile
     private Content content = new(Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []);
     private bool isSaved;
 
-    /// <param name="path">Null: nothing is kept.</param>
-    /// <param name="anew">Replace what was kept.</param>
-    public SessionFile(string? path, bool anew, TimeProvider time, ILogger logger)
+    /// <param name="path">The file, or null to keep everything in memory.</param>
+    /// <param name="reset">Discards the stored secret and sign-outs.</param>
+    public SessionFile(string? path, bool reset, TimeProvider time, ILogger logger)
     {
         (this.time, this.logger) = (time, logger);
         try
         {
-            if (path is not null && !anew && Read(path) is { } kept)
+            if (path is not null && !reset && Read(path) is { } stored)
             {
-                (content, isSaved) = (kept, true);
+                (content, isSaved) = (stored, true);
             }
             this.path = path;
         }
         catch (NewerFormatException e)
         {
-            Log.Newer(logger, e.Message);
+            Log.NewerFormat(logger, e.Message);
         }
         Save();
     }
 
     public string Secret => content.Secret;
 
-    /// <summary>The sessions that were signed out, each with the time until which that must be remembered.</summary>
+    /// <summary>The sessions that were signed out, each with the time at which its cookie expires at the latest.</summary>
     public ImmutableDictionary<string, DateTimeOffset> SignedOut => content.SignedOut;
 
     public void SignOut(string session, DateTimeOffset until)
@@ -52,13 +52,13 @@ internal sealed partial class SessionFile
         lock (gate)
         {
             var now = time.GetUtcNow();
-            var old = content.SignedOut.Where(one => one.Value <= now).Select(one => one.Key);
-            (content, isSaved) = (content with { SignedOut = content.SignedOut.RemoveRange(old).SetItem(session, until) }, false);
+            var expired = content.SignedOut.Where(one => one.Value <= now).Select(one => one.Key);
+            (content, isSaved) = (content with { SignedOut = content.SignedOut.RemoveRange(expired).SetItem(session, until) }, false);
         }
         Save();
     }
 
-    /// <returns>False: it could not be written. Try again later.</returns>
+    /// <returns>False if the file could not be written. The caller should retry.</returns>
     public bool Save()
     {
         lock (gate)
@@ -69,7 +69,7 @@ internal sealed partial class SessionFile
             }
             try
             {
-                AtomicFile.Write(path, content.ToJson(), secret: true);
+                AtomicFile.Write(path, JsonSerializer.Serialize(content, Json.Default.Content), secret: true);
                 return isSaved = true;
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -89,8 +89,9 @@ internal sealed partial class SessionFile
                 return null;
             }
             using var json = JsonDocument.Parse(File.ReadAllBytes(file));
-            FileFormat.Check(json.RootElement, Format, file);
-            return Content.Of(json.RootElement);
+            FileFormat.Check(json.RootElement, CurrentFormat, file);
+            return json.Deserialize(Json.Default.Content) is { Secret.Length: > 0 } stored
+                ? stored : throw new JsonException("it has no secret");
         }
         catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException)
         {
@@ -99,42 +100,21 @@ internal sealed partial class SessionFile
         }
     }
 
-    /// <summary>Read and written without the serializer, which would delay every start by 50 ms to prepare for these types.</summary>
     private sealed record Content(string Secret, ImmutableDictionary<string, DateTimeOffset> SignedOut)
     {
-        public static Content Of(JsonElement json)
-        {
-            try
-            {
-                var signedOut = ImmutableDictionary<string, DateTimeOffset>.Empty;
-                foreach (var session in json.GetProperty("signedOut").EnumerateObject())
-                {
-                    signedOut = signedOut.SetItem(session.Name, session.Value.GetDateTimeOffset());
-                }
-                return json.GetProperty("secret").GetString() is { Length: > 0 } secret
-                    ? new(secret, signedOut) : throw new JsonException("it has no secret");
-            }
-            catch (Exception e) when (e is KeyNotFoundException or InvalidOperationException or FormatException)
-            {
-                throw new JsonException("its secret or its list of sign-outs is missing or damaged", e);
-            }
-        }
-
-        public string ToJson()
-        {
-            var signedOut = new JsonObject();
-            foreach (var (session, until) in SignedOut)
-            {
-                signedOut[session] = until;
-            }
-            return new JsonObject { ["format"] = Format, ["secret"] = Secret, ["signedOut"] = signedOut }.ToJsonString();
-        }
+        [JsonPropertyOrder(-1)]
+        public int Format { get; } = CurrentFormat;
     }
+
+    [JsonSourceGenerationOptions(
+        JsonSerializerDefaults.Web, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+    [JsonSerializable(typeof(Content))]
+    private sealed partial class Json : JsonSerializerContext;
 
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Warning, Message = "Sign-ins will not survive a restart: {Why}")]
-        public static partial void Newer(ILogger logger, string why);
+        public static partial void NewerFormat(ILogger logger, string why);
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "{File} cannot be read, so presenters have to sign in again: {Why}")]
         public static partial void Unreadable(ILogger logger, string file, string why);

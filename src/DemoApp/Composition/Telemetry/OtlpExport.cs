@@ -12,8 +12,8 @@ using OpenTelemetry.Trace;
 namespace DemoApp.Composition.Telemetry;
 
 /// <summary>
-/// Traces, metrics and logs by OTLP. Only called where somebody named an endpoint: nothing of OpenTelemetry is loaded otherwise. All its
-/// other settings are OpenTelemetry's own, <c>OTEL_…</c>.
+/// Traces, metrics and logs by OTLP. Only called where somebody named an endpoint. All its other
+/// settings are OpenTelemetry's own, <c>OTEL_…</c>.
 /// </summary>
 internal static class OtlpExport
 {

@@ -1,16 +1,16 @@
+using DemoApp.Features.Live;
 using DemoApp.Platform.Telemetry;
-using DemoApp.Platform.Telemetry.Scraping;
 
 namespace DemoApp.Composition.Telemetry;
 
-/// <summary>What the program tells those who operate it: instruments, traces, structured logs.</summary>
+/// <summary>Sets up metrics, traces and the console log.</summary>
 internal static class TelemetryServices
 {
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in <c>Telemetry:Otlp</c>.</exception>
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
-        services.AddSingleton<MetricsCollector>();
+        services.AddSingleton<PrometheusScraper>();
         services.AddSingleton<DemoAppMeter>();
         services.AddSingleton<RequestInstruments>();
         services.AddSingleton<IMeasured>(s => s.GetRequiredService<RequestInstruments>());
@@ -28,16 +28,27 @@ internal static class TelemetryServices
         }
     }
 
-    /// <summary>Must be outside of the border where errors become answers.</summary>
+    /// <summary>Must run before the error handling, so that it measures the final response.</summary>
     public static void UseTelemetry(this WebApplication app)
     {
-        // In this order, and before the first request: what is measured from the start is listened to from the start.
-        app.Services.GetRequiredService<MetricsCollector>();
+        // The exporter must listen before the instruments are created, or it misses the initial zeros of the counters.
+        app.Services.GetRequiredService<PrometheusScraper>();
         app.Services.GetRequiredService<DemoAppMeter>();
         app.UseMiddleware<RequestMeter>();
     }
 
     public static void MapMetrics(this IEndpointRouteBuilder app) => app
-        .MapGet("/metrics", static (MetricsCollector metrics) => TypedResults.Text(metrics.Scrape(), MetricsText.ContentType))
+        .MapGet("/metrics", ScrapeAsync)
         .Produces<string>(200, "text/plain").WithTags("Probes").WithSummary("Returns the metrics, in the text format of Prometheus.");
+
+    /// <summary>In a hidden story only presenters get the operations' metrics, because they name the cause.</summary>
+    private static async Task<IResult> ScrapeAsync(HttpContext http, PrometheusScraper scraper, HiddenStory story)
+    {
+        var text = await scraper.ScrapeAsync(http.RequestAborted);
+        if (story.IsFrom(http.User))
+        {
+            text = string.Join('\n', text.Split('\n').Where(line => !line.Contains("demoapp_operations_", StringComparison.Ordinal)));
+        }
+        return TypedResults.Text(text, PrometheusScraper.ContentType);
+    }
 }

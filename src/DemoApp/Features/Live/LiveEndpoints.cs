@@ -86,7 +86,7 @@ internal static class LiveEndpoints
         http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers["X-Accel-Buffering"] = "no";
         return TypedResults.ServerSentEvents(
-            http.WantsHeadersOnly() ? AsyncEnumerable.Empty<SseItem<byte[]>>() : Events(feeds.For(http.User), clients, last ?? after, http.RequestAborted));
+            http.IsHeadRequest() ? AsyncEnumerable.Empty<SseItem<byte[]>>() : Events(feeds.For(http.User), clients, last ?? after, http.RequestAborted));
     }
 
     private static async IAsyncEnumerable<SseItem<byte[]>> Events(

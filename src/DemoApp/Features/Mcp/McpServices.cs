@@ -1,51 +1,57 @@
 using DemoApp.Features.Live;
 using DemoApp.Features.Mcp.Tools;
-using Microsoft.AspNetCore.Authentication;
+using DemoApp.Platform;
+using ModelContextProtocol.AspNetCore;
+using ModelContextProtocol.Protocol;
+using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp;
 
-/// <summary>The Model Context Protocol at <c>/mcp</c>, by which assistants use the same engine as the console and the API.</summary>
+/// <summary>Serves the Model Context Protocol at <c>/mcp</c>. Its tools use the same services as the console and the HTTP API.</summary>
 internal static class McpServices
 {
-    private const string Address = "/mcp";
+    private const string Path = "/mcp";
 
     public static void AddMcpTools(this IServiceCollection services, IConfiguration configuration)
     {
-        // It tells of each request, and of each call of a tool that is not there as an error. What is ours to know is logged by McpToolFilter.
+        // The library logs every request, and logs a caller's mistakes as errors. McpToolFilter logs the real failures.
         services.AddLogging(logging => logging.AddFilter("ModelContextProtocol", LogLevel.Critical));
         services.AddHiddenStory(configuration);
-        services.AddSingleton(McpOrigins.Read(configuration));
         services.AddSingleton<TimelineDigest>();
+        services.AddSingleton<McpToolCatalog>();
+        services.AddSingleton<McpToolFilter>();
+        services.AddMcpServer(options => options.ServerInfo = new Implementation { Name = "DemoApp", Version = VersionInfo.Own.Version })
+            .WithHttpTransport(transport =>
+            {
+                // Without sessions, consecutive requests of a client may reach different replicas.
+                transport.SessionMode = HttpServerSessionMode.Stateless;
+                transport.ConfigureSessionOptions = ConfigureRequest;
+            });
     }
 
-    /// <summary>The protocol's library is loaded with the first request: no start waits for it, and who uses no assistant has no memory of it.</summary>
     public static void MapMcpTools(this WebApplication app)
     {
         if (app.Services.GetRequiredService<HiddenStory>().IsOn)
         {
-            HiddenStoryFilter.Use(app);
+            app.UseMiddleware<HiddenStoryMiddleware>();
         }
-        // Clients ask by GET whether there is a stream for them, and go on without one by this answer alone. Else a file would be looked for.
-        app.Use((http, next) => http.Request.Path == Address && !HttpMethods.IsPost(http.Request.Method) ? OnlyPost(http) : next(http));
-        var server = new Lazy<RequestDelegate>(() => McpServerSetup.Build(app.Services));
-        app.MapPost(Address, http => AnswerAsync(http, server)).ExcludeFromDescription();
+        // A client probes for an event stream with GET and needs 405 to go on without one. The static files' route would answer 404.
+        app.Use((http, next) => http.Request.Path == Path && !HttpMethods.IsPost(http.Request.Method) ? RejectMethod(http) : next(http));
+        app.MapMcp(Path).AddEndpointFilter(new McpAccessFilter(app.Configuration)).ExcludeFromDescription();
     }
 
-    private static Task OnlyPost(HttpContext http)
+    private static Task ConfigureRequest(HttpContext http, McpServerOptions options, CancellationToken ct)
+    {
+        options.ServerInstructions = McpInstructions.For(http);
+        options.ToolCollection = [.. http.RequestServices.GetRequiredService<McpToolCatalog>().Tools];
+        http.RequestServices.GetRequiredService<McpToolFilter>().AddTo(options.Filters.Request);
+        return Task.CompletedTask;
+    }
+
+    private static Task RejectMethod(HttpContext http)
     {
         http.Response.StatusCode = StatusCodes.Status405MethodNotAllowed;
         http.Response.Headers.Allow = HttpMethods.Post;
         return Task.CompletedTask;
-    }
-
-    private static Task AnswerAsync(HttpContext http, Lazy<RequestDelegate> server)
-    {
-        if (http.RequestServices.GetRequiredService<McpOrigins>().Refusal(http.Request) is { } refusal)
-        {
-            return TypedResults.Problem(refusal, statusCode: 403, title: "Cross-site request").ExecuteAsync(http);
-        }
-        // Whoever sends a passcode means to be the presenter: a wrong one must not look like a server that can only be read.
-        return http.Request.Headers.Authorization.Count > 0 && http.User.Identity?.IsAuthenticated != true
-            ? http.ChallengeAsync() : server.Value(http);
     }
 }

@@ -8,47 +8,48 @@ using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp;
 
-/// <summary>Whom a tool is for. Others do not see it listed, and are told what to do when they call it.</summary>
-internal enum ToolAudience
+/// <summary>Who may call a tool. Other callers do not see it in the list, and get an explanation if they call it anyway.</summary>
+internal enum ToolAccess
 {
     Everyone,
     Presenters,
 
     /// <summary>Everyone, unless the cause of an outage is hidden from them.</summary>
-    WhoMayKnow,
+    UnlessHidden,
 
-    /// <summary>Everyone, while causes are hidden.</summary>
-    Finders,
+    /// <summary>Everyone, but only while <c>Story:Hidden</c> is on.</summary>
+    HiddenStoryOnly,
 }
 
-/// <summary>For all tools of a class.</summary>
+/// <summary>Restricts all tools of a class.</summary>
 [AttributeUsage(AttributeTargets.Class)]
-internal sealed class ToolsForAttribute(ToolAudience users) : Attribute
+internal sealed class ToolAccessAttribute(ToolAccess access) : Attribute
 {
-    public ToolAudience Users => users;
+    public ToolAccess Access => access;
 }
 
-/// <summary>Between the tools and their callers: who may call what, and each refusal as a sentence.</summary>
+/// <summary>Enforces <see cref="ToolAccess"/>, and turns exceptions into error results that an assistant can act on.</summary>
 internal sealed partial class McpToolFilter(HiddenStory story, ILogger<McpToolFilter> logger)
 {
     private const string SignIn =
-        "Only the presenter can do this. Ask the user to add the header \"Authorization: Bearer PASSCODE\" to this server in the settings of the "
-        + "assistant. The passcode is the setting Presenter:Passcode, or was printed when DemoApp started.";
+        "Only the presenter can do this. Ask the user to add the header \"Authorization: Bearer PASSCODE\" to this server in the settings "
+        + "of the assistant. The passcode is the setting Presenter:Passcode, or was printed when DemoApp started.";
 
     private const string Hidden = "What was done is hidden. Find the cause by what can be observed, and hand it in with submit_finding.";
     private const string NothingHidden = "Nothing is hidden: list_operations says what was done.";
 
-    public void Guard(McpRequestFilters filters)
+    public void AddTo(McpRequestFilters filters)
     {
         filters.ListToolsFilters.Add(next => async (request, ct) =>
         {
             var listed = await next(request, ct);
             var all = request.Server.ServerOptions.ToolCollection!;
-            listed.Tools = [.. listed.Tools.Where(tool => all.TryGetPrimitive(tool.Name, out var known) && Refusal(known, request) is null)];
+            listed.Tools =
+                [.. listed.Tools.Where(tool => all.TryGetPrimitive(tool.Name, out var known) && CheckAccess(known, request) is null)];
             return listed;
         });
-        filters.CallToolFilters.Add(next => (request, ct) => Refusal(request.MatchedPrimitive, request) is { } refusal
-            ? ValueTask.FromResult(Refused(refusal)) : CallAsync(next, request, ct));
+        filters.CallToolFilters.Add(next => (request, ct) => CheckAccess(request.MatchedPrimitive, request) is { } denial
+            ? ValueTask.FromResult(Error(denial)) : CallAsync(next, request, ct));
     }
 
     private async ValueTask<CallToolResult> CallAsync(
@@ -60,37 +61,38 @@ internal sealed partial class McpToolFilter(HiddenStory story, ILogger<McpToolFi
         }
         catch (OperationRefusedException e)
         {
-            return Refused($"{e.Refusal.Title}: {e.Refusal.Detail}");
+            return Error($"{e.Refusal.Title}: {e.Refusal.Detail}");
         }
         catch (JsonException e)
         {
-            return Refused($"The argument {e.Path?.TrimStart('$', '.')} is not of the type that the tool's schema names.");
+            return Error($"The argument {e.Path?.TrimStart('$', '.')} is not of the type that the tool's schema names.");
         }
         catch (ArgumentException e)
         {
-            return Refused($"The arguments do not fit the tool's schema. {e.Message}");
+            return Error($"The arguments do not fit the tool's schema. {e.Message}");
         }
         catch (Exception e) when (e is not (McpProtocolException or OperationCanceledException))
         {
             Log.Failed(logger, request.Params?.Name, e);
-            return Refused("This is a bug in DemoApp. Its log says more.");
+            return Error("This is a bug in DemoApp. Its log says more.");
         }
     }
 
-    /// <returns>Null: the caller may use it.</returns>
-    private string? Refusal<T>(IMcpServerPrimitive? tool, RequestContext<T> request)
+    /// <returns>Why the caller may not use the tool, or null if it may.</returns>
+    private string? CheckAccess<T>(IMcpServerPrimitive? tool, RequestContext<T> request)
     {
         var user = request.User;
-        return tool?.Metadata.OfType<ToolsForAttribute>().FirstOrDefault()?.Users switch
+        return tool?.Metadata.OfType<ToolAccessAttribute>().FirstOrDefault()?.Access switch
         {
-            ToolAudience.Presenters when user?.IsPresenter() != true => user?.MissingRight() is { } missing ? $"Not allowed: {missing}." : SignIn,
-            ToolAudience.WhoMayKnow when story.IsFrom(user) => Hidden,
-            ToolAudience.Finders when !story.IsOn => NothingHidden,
+            ToolAccess.Presenters when user?.IsPresenter() != true =>
+                user?.MissingRight() is { } missing ? $"Not allowed: {missing}." : SignIn,
+            ToolAccess.UnlessHidden when story.IsFrom(user) => Hidden,
+            ToolAccess.HiddenStoryOnly when !story.IsOn => NothingHidden,
             _ => null,
         };
     }
 
-    private static CallToolResult Refused(string why) => new() { IsError = true, Content = [new TextContentBlock { Text = why }] };
+    private static CallToolResult Error(string message) => new() { IsError = true, Content = [new TextContentBlock { Text = message }] };
 
     private static partial class Log
     {

@@ -4,12 +4,12 @@ using Microsoft.Extensions.AI;
 
 namespace DemoApp.Features.Mcp;
 
-/// <summary>Explains the fields of an operation in the schema of the tools that take one.</summary>
+/// <summary>Adds descriptions to the JSON schema of <see cref="OperationRequest"/> in the tools that take one.</summary>
 internal static class OperationSchema
 {
-    private static readonly Dictionary<string, string> Fields = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> Descriptions = new(StringComparer.Ordinal)
     {
-        ["kind"] = $"What to do. With the fields that each kind accepts: {string.Join(", ", OperationKinds.Names.Select(Accepted))}.",
+        ["kind"] = $"What to do. With the fields that each kind accepts: {string.Join(", ", OperationKinds.Names.Select(WithFields))}.",
         ["clusters"] = "Names of clusters, for break (those to break), federate and unfederate (those whose pages change).",
         ["cluster"] = "Name of one cluster, for repair, route, killPods, scale and story.",
         ["service"] = "For route: testdb, testdb-federated or group.",
@@ -23,16 +23,16 @@ internal static class OperationSchema
         ["rehearsal"] = "For story: true to learn at its end what would work on a stage.",
     };
 
-    public static JsonNode Add(AIJsonSchemaCreateContext context, JsonNode schema)
+    public static JsonNode Describe(AIJsonSchemaCreateContext context, JsonNode schema)
     {
         if (context.TypeInfo.Type == typeof(OperationRequest) && schema["properties"] is JsonObject fields)
         {
-            foreach (var (name, words) in Fields.Where(field => fields.ContainsKey(field.Key)))
+            foreach (var (name, description) in Descriptions.Where(field => fields.ContainsKey(field.Key)))
             {
-                // A field that is left out is null: nobody has to send that.
-                var type = (fields[name] as JsonObject)?["type"] is JsonArray several ? several[0]!.GetValue<string>() : "string";
+                // Drops "null" from the allowed types, because a caller can simply omit the field.
+                var type = (fields[name] as JsonObject)?["type"] is JsonArray types ? types[0]!.GetValue<string>() : "string";
                 var items = type == "array" ? new JsonObject { ["type"] = "string" } : null;
-                fields[name] = new JsonObject { ["type"] = type, ["description"] = words };
+                fields[name] = new JsonObject { ["type"] = type, ["description"] = description };
                 if (items is not null)
                 {
                     fields[name]!["items"] = items;
@@ -43,5 +43,5 @@ internal static class OperationSchema
         return schema;
     }
 
-    private static string Accepted(string kind) => $"{kind} ({string.Join(", ", OperationKinds.Of(new(kind)).Fields)})";
+    private static string WithFields(string kind) => $"{kind} ({string.Join(", ", OperationKinds.Of(new(kind)).Fields)})";
 }

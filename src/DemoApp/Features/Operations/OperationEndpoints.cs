@@ -23,7 +23,7 @@ internal static class OperationEndpoints
             .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(404);
         all.MapGet("/stop", (OperationLog log) => TypedResults.Ok(new OperationStopAnswer(log.Stop)))
             .WithSummary("Returns the emergency stop, or null if there is none.");
-        all.MapPost("/{id}/stage", NoteStageAsync).FromOwnPages().AddEndpointFilter(RefusedAsync).Accepts<StageReport>("application/json")
+        all.MapPost("/{id}/stage", NoteStageAsync).RequireSameOrigin().AddEndpointFilter(RefusedAsync).Accepts<StageReport>("application/json")
             .Produces<OperationView>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
             .WithSummary("Tells a rehearsal that the stage page is open. The page does so itself.");
 

@@ -1,23 +1,23 @@
 namespace DemoApp.Platform.Edge;
 
 /// <summary>
-/// HEAD is answered wherever GET is (RFC 9110, section 9.3.2): monitors and load balancers ask so whether the program lives. Everything
-/// further in sees a GET. Kestrel knows what was really asked and sends no body.
+/// Answers HEAD wherever GET is mapped (RFC 9110, section 9.3.2), because monitors and load balancers use it. Later middleware sees a GET.
+/// Kestrel remembers the original method and sends no body.
 /// </summary>
 internal static class HeadRequests
 {
-    private static readonly object Mark = new();
+    private static readonly object ItemKey = new();
 
-    /// <summary>Before the routing, which would find nothing for HEAD.</summary>
+    /// <summary>Must run before routing, which has no endpoints for HEAD.</summary>
     public static void UseHeadRequests(this WebApplication app) => app.Use(
-        (http, next) => HttpMethods.IsHead(http.Request.Method) ? AsGetAsync(http, next) : next(http));
+        (http, next) => HttpMethods.IsHead(http.Request.Method) ? RunAsGetAsync(http, next) : next(http));
 
-    /// <summary>For a stream, which would go on for as long as the client waits for its end.</summary>
-    public static bool WantsHeadersOnly(this HttpContext http) => http.Items.ContainsKey(Mark);
+    /// <summary>Lets a streaming endpoint end after its headers. Otherwise a HEAD request to it would never complete.</summary>
+    public static bool IsHeadRequest(this HttpContext http) => http.Items.ContainsKey(ItemKey);
 
-    private static async Task AsGetAsync(HttpContext http, RequestDelegate next)
+    private static async Task RunAsGetAsync(HttpContext http, RequestDelegate next)
     {
-        http.Items[Mark] = true;
+        http.Items[ItemKey] = true;
         http.Request.Method = HttpMethods.Get;
         try
         {

@@ -4,24 +4,24 @@ using System.Runtime.InteropServices;
 namespace DemoApp.Platform.Edge;
 
 /// <summary>
-/// How many files, sockets included, the process may have open, and how near it is to that. Past the limit nothing can be accepted,
-/// connected or read any more, by anyone.
+/// Reads the process's limit of open file descriptors. At the limit the process can no longer accept or open a connection, or open a file.
 /// </summary>
 internal static class OpenFiles
 {
-    private const int LinuxNumber = 7, OtherUnixNumber = 8;
+    // RLIMIT_NOFILE has different values on Linux and on macOS and the BSDs.
+    private const int NoFileOnLinux = 7, NoFileOnBsd = 8;
 
-    /// <summary>Null: the system has no such limit. .NET has raised it to the highest that is allowed.</summary>
-    public static long? Limit { get; } = Read();
+    /// <summary>The soft limit, which .NET raises to the hard limit at startup. It is null where there is none.</summary>
+    public static long? Limit { get; } = ReadLimit();
 
     /// <summary>
-    /// The share of the limit that was in use when a socket was accepted, 0 to 1. POSIX gives a new file the lowest free number, so the
-    /// number says how many are open, without counting them.
+    /// Estimates the share of the limit, from 0 to 1, that was in use when a socket was accepted. POSIX assigns the lowest free
+    /// descriptor, so all descriptors below the socket's were open.
     /// </summary>
-    public static double ShareAt(Socket accepted) =>
+    public static double UsageAt(Socket accepted) =>
         Limit is { } limit ? accepted.SafeHandle.DangerousGetHandle() / (double)limit : 0;
 
-    private static long? Read()
+    private static long? ReadLimit()
     {
         if (OperatingSystem.IsWindows())
         {
@@ -29,9 +29,9 @@ internal static class OpenFiles
         }
         try
         {
-            var read = GetLimit(OperatingSystem.IsLinux() ? LinuxNumber : OtherUnixNumber, out var limit) == 0;
-            // "Unlimited" is a number beyond all others.
-            return read && limit.Current is > 0 and < int.MaxValue ? (long)limit.Current : null;
+            var succeeded = GetLimit(OperatingSystem.IsLinux() ? NoFileOnLinux : NoFileOnBsd, out var limit) == 0;
+            // RLIM_INFINITY is a very large number.
+            return succeeded && limit.Soft is > 0 and < int.MaxValue ? (long)limit.Soft : null;
         }
         catch (EntryPointNotFoundException)
         {
@@ -41,12 +41,12 @@ internal static class OpenFiles
 
     [DllImport("libc", EntryPoint = "getrlimit")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int GetLimit(int resource, out Range range);
+    private static extern int GetLimit(int resource, out ResourceLimit limit);
 
     [StructLayout(LayoutKind.Sequential)]
-    private struct Range
+    private struct ResourceLimit
     {
-        public nuint Current;
-        public nuint Most;
+        public nuint Soft;
+        public nuint Hard;
     }
 }

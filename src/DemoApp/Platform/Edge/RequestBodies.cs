@@ -5,23 +5,24 @@ using Microsoft.Net.Http.Headers;
 namespace DemoApp.Platform.Edge;
 
 /// <summary>
-/// Looks at posted bodies before anyone else does: a form that cannot be read or is beyond a limit, or an encoding nobody knows, is the
-/// caller's mistake and gets a sentence, not a mistake of the application.
+/// Validates request bodies before any handler reads them. A malformed or oversized form gets 400 and an unknown charset gets 415, each
+/// with an explanation. In a handler they would throw and end as 500.
 /// </summary>
 internal static class RequestBodies
 {
-    public const int MostFields = 1024;
-    public const int LongestName = 2048;
+    public const int MaxFormFields = 1024;
+    public const int MaxFieldNameLength = 2048;
 
-    public static void Limit(FormOptions options) => (options.ValueCountLimit, options.KeyLengthLimit) = (MostFields, LongestName);
+    public static void ApplyFormLimits(FormOptions options) =>
+        (options.ValueCountLimit, options.KeyLengthLimit) = (MaxFormFields, MaxFieldNameLength);
 
-    /// <summary>Within the failures, before whoever reads a form: also the sign-in by an issuer does.</summary>
-    public static void UseReadableBodies(this WebApplication app) => app.Use(
-        (http, next) => http.Request.ContentType is { } type ? CheckAsync(http, type, next) : next(http));
+    /// <summary>Must run after the error handling, and before authentication, where OpenID Connect reads a form.</summary>
+    public static void UseBodyValidation(this WebApplication app) => app.Use(
+        (http, next) => http.Request.ContentType is { } type ? ValidateAsync(http, type, next) : next(http));
 
-    private static async Task CheckAsync(HttpContext http, string type, RequestDelegate next)
+    private static async Task ValidateAsync(HttpContext http, string type, RequestDelegate next)
     {
-        DemandEncoding(type);
+        ValidateCharset(type);
         if (http.Request.HasFormContentType)
         {
             await ReadFormAsync(http);
@@ -29,9 +30,10 @@ internal static class RequestBodies
         await next(http);
     }
 
-    private static void DemandEncoding(string type)
+    private static void ValidateCharset(string type)
     {
-        if (!type.Contains(';', StringComparison.Ordinal) || !MediaTypeHeaderValue.TryParse(type, out var parsed) || parsed.Charset.Length == 0)
+        if (!type.Contains(';', StringComparison.Ordinal)
+            || !MediaTypeHeaderValue.TryParse(type, out var parsed) || parsed.Charset.Length == 0)
         {
             return;
         }
@@ -46,7 +48,7 @@ internal static class RequestBodies
         }
     }
 
-    /// <summary>Whoever asks for the form next gets what was read here.</summary>
+    /// <summary>The request caches the form, so handlers do not read the body again.</summary>
     private static async Task ReadFormAsync(HttpContext http)
     {
         try
@@ -56,11 +58,11 @@ internal static class RequestBodies
         catch (Exception e) when (e is InvalidDataException
             || (e is IOException and not BadHttpRequestException && !http.RequestAborted.IsCancellationRequested))
         {
-            var why = e is IOException ? "It is incomplete" : e.Message.TrimEnd('.');
+            var reason = e is IOException ? "It is incomplete" : e.Message.TrimEnd('.');
             throw new BadHttpRequestException(
                 FormattableString.Invariant(
-                    $"The form cannot be read: {why}. Send at most {MostFields:N0} fields, with names of up to {LongestName:N0} ")
-                    + "characters.",
+                    $"The form cannot be read: {reason}. Send at most {MaxFormFields:N0} fields, ")
+                    + FormattableString.Invariant($"with names of up to {MaxFieldNameLength:N0} characters."),
                 StatusCodes.Status400BadRequest, e);
         }
     }

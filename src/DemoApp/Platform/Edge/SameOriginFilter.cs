@@ -1,9 +1,10 @@
 namespace DemoApp.Platform.Edge;
 
-/// <summary>For what anyone may change: not by way of another site's page. What needs a presenter has the same guard in its sign-in.</summary>
+/// <summary>Protects anonymous endpoints from cross-site requests. The presenter's authorization policy makes the same check.</summary>
 internal static class SameOriginFilter
 {
-    public static RouteHandlerBuilder FromOwnPages(this RouteHandlerBuilder endpoint) => endpoint.ProducesProblem(403).AddEndpointFilter(
-        async (context, next) => OwnPages.Sent(context.HttpContext.Request) ? await next(context)
-            : OwnPages.Problem(context.HttpContext.Request));
+    public static RouteHandlerBuilder RequireSameOrigin(this RouteHandlerBuilder endpoint) => endpoint
+        .ProducesProblem(StatusCodes.Status403Forbidden)
+        .AddEndpointFilter(async (context, next) =>
+            OwnPages.Sent(context.HttpContext.Request) ? await next(context) : OwnPages.Problem(context.HttpContext.Request));
 }

@@ -8,21 +8,21 @@ namespace DemoApp.Platform.Telemetry;
 /// </summary>
 internal static class ConsoleLog
 {
-    private const string Console = "Logging:Console";
+    private const string Section = "Logging:Console";
 
     // With its offset, a local time can be compared with the logs of other machines.
-    private const string Local = "yyyy-MM-dd'T'HH:mm:ss.fffzzz";
-    private const string Utc = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+    private const string LocalFormat = "yyyy-MM-dd'T'HH:mm:ss.fffzzz";
+    private const string UtcFormat = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
 
     public static void AddConsoleLog(this IServiceCollection services, IConfiguration configuration)
     {
-        services.Configure<SimpleConsoleFormatterOptions>(o => o.TimestampFormat ??= $"{Local} ");
+        services.Configure<SimpleConsoleFormatterOptions>(o => o.TimestampFormat ??= $"{LocalFormat} ");
         // Programs that read JSON need the IDs in the scopes; people at a terminal do not.
         services.Configure<JsonConsoleFormatterOptions>(o =>
         {
-            o.IncludeScopes = configuration.GetValue($"{Console}:FormatterOptions:IncludeScopes", true);
-            o.UseUtcTimestamp = configuration.GetValue($"{Console}:FormatterOptions:UseUtcTimestamp", true);
-            o.TimestampFormat ??= o.UseUtcTimestamp ? Utc : Local;
+            o.IncludeScopes = configuration.GetValue($"{Section}:FormatterOptions:IncludeScopes", true);
+            o.UseUtcTimestamp = configuration.GetValue($"{Section}:FormatterOptions:UseUtcTimestamp", true);
+            o.TimestampFormat ??= o.UseUtcTimestamp ? UtcFormat : LocalFormat;
         });
         // Without a formatter's name, the console provider overwrites the formatter's options with its own obsolete ones.
         services.PostConfigure<ConsoleLoggerOptions>(o => o.FormatterName ??= ConsoleFormatterNames.Simple);

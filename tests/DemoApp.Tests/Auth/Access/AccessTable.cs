@@ -49,7 +49,7 @@ internal static partial class AccessTable
         new("GET", "/api/v1/reports", Caller.Anonymous),
         new("GET", "/api/v1/reports/{id}", Caller.Anonymous, "/api/v1/reports/none"),
         new("POST", "/api/v1/findings", Caller.Anonymous, null, """{"cluster":"demo-clustera","cause":"none"}"""),
-        new("POST", "/mcp", Caller.Anonymous, null, "{}"),
+        new("POST", "/mcp/", Caller.Anonymous, "/mcp", "{}"),
         new("GET", "/report", Caller.Anonymous),
         new("GET", "/report/{id}", Caller.Anonymous, "/report/none"),
         new("GET", "/replay/{id}", Caller.Anonymous, "/replay/none"),

@@ -5,21 +5,23 @@ using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp.Tools;
 
-/// <summary>What was done, and how far it is.</summary>
-[ToolsFor(ToolAudience.WhoMayKnow)]
+/// <summary>Read-only tools for past and running operations.</summary>
+[ToolAccess(ToolAccess.UnlessHidden)]
 internal sealed class HistoryTools(OperationLog operations, TimeProvider time)
 {
-    private const int MostSeconds = 50;
+    private const int MaxWaitSeconds = 50;
 
-    /// <summary>Anyone may wait. Beyond these the answer comes at once.</summary>
-    private const int MostWaiting = 200;
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(200);
-    private static int waiting;
+    /// <summary>Anonymous callers may wait too, so their number is limited. Further calls return at once.</summary>
+    private const int MaxWaiters = 200;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static int waiters;
 
     [McpServerTool(Name = "list_operations", Title = "Operations", ReadOnly = true, OpenWorld = false)]
-    [Description("Lists the latest operations that somebody started here, newest first. An outage that was caused in another way is not among them.")]
+    [Description(
+        "Lists the latest operations that somebody started here, newest first. An outage that was caused in another way is not "
+        + "among them.")]
     public ImmutableArray<OperationResponse> Operations([Description("How many at most.")] int most = 10) =>
-        [.. operations.Current.Take(Math.Max(1, most)).Select(OperationResponse.Of)];
+        [.. operations.Current.Take(Math.Max(1, most)).Select(OperationResponse.From)];
 
     [McpServerTool(Name = "get_operation", Title = "Operation", ReadOnly = true, OpenWorld = false)]
     [Description("Returns an operation with its steps. Can wait until it is over.")]
@@ -28,29 +30,29 @@ internal sealed class HistoryTools(OperationLog operations, TimeProvider time)
         [Description("If it is still running, wait up to this many seconds for its end, at most 50.")] int waitSeconds = 0,
         CancellationToken ct = default)
     {
-        var patience = TimeSpan.FromSeconds(Math.Clamp(waitSeconds, 0, MostSeconds));
+        var timeout = TimeSpan.FromSeconds(Math.Clamp(waitSeconds, 0, MaxWaitSeconds));
         try
         {
-            return await EndAsync(id, Interlocked.Increment(ref waiting) <= MostWaiting ? patience : TimeSpan.Zero, ct);
+            return await WaitForEndAsync(id, Interlocked.Increment(ref waiters) <= MaxWaiters ? timeout : TimeSpan.Zero, ct);
         }
         finally
         {
-            Interlocked.Decrement(ref waiting);
+            Interlocked.Decrement(ref waiters);
         }
     }
 
-    /// <returns>As it is at its end, or when the patience is.</returns>
-    private async Task<OperationResponse> EndAsync(string id, TimeSpan patience, CancellationToken ct)
+    /// <returns>The operation when it has ended, or its state when the timeout expires.</returns>
+    private async Task<OperationResponse> WaitForEndAsync(string id, TimeSpan timeout, CancellationToken ct)
     {
-        var began = time.GetTimestamp();
+        var started = time.GetTimestamp();
         while (true)
         {
             var view = operations.Find(id) ?? throw new OperationRefusedException(OperationRefusal.Unknown(id));
-            if (!view.IsRunning || time.GetElapsedTime(began) >= patience)
+            if (!view.IsRunning || time.GetElapsedTime(started) >= timeout)
             {
-                return OperationResponse.Of(view);
+                return OperationResponse.From(view);
             }
-            await Task.Delay(LookEvery, time, ct);
+            await Task.Delay(PollInterval, time, ct);
         }
     }
 }

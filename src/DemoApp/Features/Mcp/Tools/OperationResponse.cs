@@ -3,15 +3,16 @@ using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Mcp.Tools;
 
-/// <summary>An operation as an assistant reads it.</summary>
-/// <param name="Next">What to do to learn more; null: it is over.</param>
+/// <summary>An operation and its steps, in short sentences for an assistant.</summary>
+/// <param name="Next">Tells the assistant how to follow the operation. It is null once the operation has ended.</param>
 /// <param name="Undo">The kind of operation that would reverse it now.</param>
 internal sealed record OperationResponse(
-    string Id, string Kind, ImmutableArray<string> Clusters, string Status, string? Result, string? Next, string By, DateTimeOffset StartedAt,
-    ImmutableArray<string> Steps, string? Undo)
+    string Id, string Kind, ImmutableArray<string> Clusters, string Status, string? Result, string? Next, string By,
+    DateTimeOffset StartedAt, ImmutableArray<string> Steps, string? Undo)
 {
-    public static OperationResponse Of(OperationView view) => new(
+    public static OperationResponse From(OperationView view) => new(
         view.Id, view.Kind, view.Clusters, view.Status, view.Result,
         view.IsRunning ? $"Call get_operation with id {view.Id} and waitSeconds 50 until it is over: its answer then has no next." : null,
-        view.By, view.StartedAt, [.. view.Steps.Select(step => $"{step.Status}: {step.Name}{(step.Detail is null ? "" : $" ({step.Detail})")}")], view.Undo);
+        view.By, view.StartedAt,
+        [.. view.Steps.Select(step => $"{step.Status}: {step.Name}{(step.Detail is null ? "" : $" ({step.Detail})")}")], view.Undo);
 }

@@ -4,10 +4,10 @@ using DemoApp.Features.Reports;
 
 namespace DemoApp.Features.Mcp;
 
-/// <summary>What an assistant is told of the program when it connects. It knows nothing else.</summary>
-internal static class Instructions
+/// <summary>The server instructions that an assistant receives when it connects. They are its only introduction to DemoApp.</summary>
+internal static class McpInstructions
 {
-    private const string World = """
+    private const string Overview = """
         DemoApp shows what happens to a web shop when its Redis database fails. The shop runs once in each of several Kubernetes clusters. Each
         cluster has a Redis Enterprise cluster of several pods, and in it the database testdb. What is written to one testdb appears in the others.
 
@@ -20,15 +20,15 @@ internal static class Instructions
     private const string Lab = "The clusters are simulated: an outage harms nothing outside of this demo.";
     private const string Real = "The clusters are real: a break is a real outage. Ask the user before you start an operation.";
 
-    private const string Changing = """
+    private const string ForPresenters = """
         You are the presenter and can change clusters. plan_operation says what an operation would do; start_operation does it and returns at once;
         get_operation waits for its end. A whole outage is: break a cluster, wait until that operation has succeeded, then repair the cluster.
         reset heals everything from any state.
         """;
 
-    private const string Reading = "You can read everything and change nothing. The tools that change clusters need the presenter's passcode.";
+    private const string ForReaders = "You can read everything and change nothing. The tools that change clusters need the presenter's passcode.";
 
-    private const string Finding = """
+    private const string ForHiddenStory = """
         Somebody may have caused an outage. What was done is hidden from you: find the cause by what you can observe with get_clusters, get_timeline,
         get_report and get_applications. Then hand it in with submit_finding.
         """;
@@ -36,7 +36,8 @@ internal static class Instructions
     public static string For(HttpContext http)
     {
         var services = http.RequestServices;
-        var rights = http.User.IsPresenter() ? Changing : services.GetRequiredService<HiddenStory>().IsOn ? Finding : Reading;
-        return string.Join("\n\n", [World, services.GetRequiredService<ReportOptions>().Mode == "lab" ? Lab : Real, rights]);
+        var role = http.User.IsPresenter() ? ForPresenters
+            : services.GetRequiredService<HiddenStory>().IsOn ? ForHiddenStory : ForReaders;
+        return string.Join("\n\n", [Overview, services.GetRequiredService<ReportOptions>().Mode == "lab" ? Lab : Real, role]);
     }
 }

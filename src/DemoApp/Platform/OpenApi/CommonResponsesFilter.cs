@@ -1,0 +1,38 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.OpenApi;
+using Swashbuckle.AspNetCore.SwaggerGen;
+
+namespace DemoApp.Platform.OpenApi;
+
+/// <summary>Adds to each operation what middleware causes: the security requirement, and the responses 401, 403 and 429.</summary>
+internal sealed class CommonResponsesFilter : IOperationFilter
+{
+    public const string SecurityScheme = "presenter";
+
+    public void Apply(OpenApiOperation operation, OperationFilterContext context)
+    {
+        var metadata = context.ApiDescription.ActionDescriptor.EndpointMetadata;
+        var requiresPresenter = metadata.OfType<IAuthorizeData>().Any();
+        operation.Security = requiresPresenter
+            ? [new() { [new OpenApiSecuritySchemeReference(SecurityScheme, context.Document)] = [] }] : [];
+        if (requiresPresenter)
+        {
+            AddProblem(operation, context, 401, "Not signed in as the presenter.");
+            AddProblem(operation, context, 403, "A request from another site's page, or a right that is missing in a cluster.");
+        }
+        AddProblem(
+            operation, context, 429, "Too many requests, or wrong passcodes, from this address. Retry-After says how long to wait.");
+    }
+
+    private static void AddProblem(OpenApiOperation operation, OperationFilterContext context, int status, string description)
+    {
+        var schema = context.SchemaGenerator.GenerateSchema(typeof(ProblemDetails), context.SchemaRepository);
+        (operation.Responses ??= [])[status.ToString(CultureInfo.InvariantCulture)] = new OpenApiResponse
+        {
+            Description = description,
+            Content = new Dictionary<string, IOpenApiMediaType> { ["application/problem+json"] = new OpenApiMediaType { Schema = schema } },
+        };
+    }
+}
