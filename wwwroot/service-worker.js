@@ -3,9 +3,12 @@
 // Needs https or localhost; without it the pages look by themselves.
 
 const MARKER = "X-DemoApp";
-const KEPT = "away-3";
-const PAGE = "/away.html";
-const FILES = [PAGE, "/css/away.css", "/js/shop/away-page.js", "/js/shop/away.js", "/js/shop/network.js"];
+const KEPT = "away-4";
+// A classic worker cannot import js/shared/root.js. Its own file is at the root of the application.
+const rooted = (path) => new URL(`.${path}`, self.location.href).pathname;
+const PAGE = rooted("/away.html");
+const FILES = ["/away.html", "/css/away.css", "/js/shop/away-page.js", "/js/shop/away.js", "/js/shop/network.js", "/js/shared/root.js"]
+  .map(rooted);
 const LOOPBACK = /^(localhost|127\.|\[::1\])/;
 
 self.addEventListener("install", (event) => event.waitUntil(keep()));
@@ -24,7 +27,9 @@ async function keep() {
 }
 
 async function begin() {
-  await Promise.all((await caches.keys()).filter((name) => name !== KEPT).map((name) => caches.delete(name)));
+  // Below a path prefix, other applications of the same host have caches too.
+  const outdated = (await caches.keys()).filter((name) => name.startsWith("away-") && name !== KEPT);
+  await Promise.all(outdated.map((name) => caches.delete(name)));
   await self.registration.navigationPreload?.enable();
   await self.clients.claim();
 }

@@ -47,7 +47,7 @@ internal sealed class KnownBrowsers(IDataProtectionProvider protection)
             HttpOnly = true,
             IsEssential = true,
             MaxAge = Lifetime,
-            Path = "/admin/sign-in",
+            Path = $"{http.Request.PathBase}/admin/sign-in",
             SameSite = SameSiteMode.Strict,
             Secure = http.Request.IsHttps,
         });

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -37,7 +36,7 @@ internal static class SignInEndpoints
     {
         if (http.User.IsPresenter())
         {
-            return TypedResults.Redirect("/admin");
+            return TypedResults.LocalRedirect("~/admin");
         }
         if (token is null)
         {
@@ -52,7 +51,7 @@ internal static class SignInEndpoints
         }
         await http.BeginSessionAsync(Presenter.AnyName, mark);
         // Clicked in a chat, a redirect would still count as a visit from there, which the presenter's cookie does not go along with.
-        return OwnPages.Sent(http.Request) ? TypedResults.Redirect("/admin") : SignInPages.SignedIn;
+        return OwnPages.Sent(http.Request) ? TypedResults.LocalRedirect("~/admin") : SignInPages.SignedIn;
     }
 
     private static async Task<IResult> SignInAsync(HttpContext http, PresenterKeys keys, GuessLimit guesses, KnownBrowsers browsers)
@@ -95,7 +94,7 @@ internal static class SignInEndpoints
     private static async Task<IResult> BeginAsync(HttpContext http)
     {
         await http.BeginSessionAsync(Presenter.AnyName);
-        return TypedResults.Redirect("/admin");
+        return TypedResults.LocalRedirect("~/admin");
     }
 
     private static async Task<IResult> SignOutAsync(HttpContext http, PresenterSessions sessions)
@@ -106,10 +105,10 @@ internal static class SignInEndpoints
         }
         sessions.End(http.User);
         await http.SignOutAsync(Scheme);
-        return TypedResults.Redirect("/admin");
+        return TypedResults.LocalRedirect("~/admin");
     }
 
-    private static ContentHttpResult Waiting(HttpContext http, TimeSpan wait)
+    private static IResult Waiting(HttpContext http, TimeSpan wait)
     {
         http.Response.Headers.RetryAfter = Math.Ceiling(wait.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         return SignInPages.SignIn(

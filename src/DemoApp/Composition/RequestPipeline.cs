@@ -17,7 +17,6 @@ internal static class RequestPipeline
         app.UseTimeline();
         app.UseSecurityHeaders();
         app.UseResponseCompression();
-        app.UsePrefixedLinks();
         app.UseFailures();
         // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.
         app.UseRateLimiter();

@@ -1,6 +1,7 @@
 // The applications that use testdb, as the databases list their clients, and how each came through the last outage.
 import { el, keyed, loadStyle, setSentence, setText } from "../shared/dom.js";
 import { ageWords, askApplications, clustersOf, figuresOf, outageWords, silenceWords } from "../shared/application-words.js";
+import { rooted } from "../shared/root.js";
 
 const EVERY_MS = 2000;
 const COLUMNS = [
@@ -11,7 +12,7 @@ const ALONE = "Only this shop so far. Point an application of yours at testdb, a
 const CALM = "Break a cluster, and see here how each comes through.";
 
 export function createApplications() {
-  void loadStyle("/css/applications.css");
+  void loadStyle(rooted("/css/applications.css"));
   const head = el("thead", {}, el("tr", {}, ...COLUMNS.map(([part, title]) => el("th", { scope: "col", data: { part } }, title))));
   const table = el("table.applications-table", {}, head);
   const about = el("p.soft.small", {}, ALONE);

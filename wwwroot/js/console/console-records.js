@@ -5,9 +5,10 @@ import { createCharts } from "../shared/charts.js";
 import { createOperations } from "./operations.js";
 import { createStrategies } from "./strategies.js";
 import { createTimeline } from "./timeline-view.js";
+import { rooted } from "../shared/root.js";
 
 export async function createRecords({ charts, records, onSignedOut }) {
-  await loadStyle("/css/charts.css");
+  await loadStyle(rooted("/css/charts.css"));
   const operations = createOperations({ onSignedOut }), timeline = createTimeline(), strategies = createStrategies();
   charts.append(createCharts({ onEvents: timeline.add }).element);
   records.append(createApplications(), strategies.element, timeline.element, operations.element);

@@ -1,5 +1,6 @@
 // Whether this browser was a presenter's: then a session that has ended is worth a large word, and not only the absence of controls.
 import { el } from "../shared/dom.js";
+import { rooted } from "../shared/root.js";
 
 const KEY = "presenter";
 
@@ -22,5 +23,5 @@ export function forgetOn(signOut) {
 export function createSignInAgain() {
   return el("section.signed-out", { "aria-labelledby": "signed-out-title" },
     el("div", {}, el("h2", { id: "signed-out-title" }, "Your session has ended"), el("p", {}, "You can still watch. To control the demo, sign in again.")),
-    el("a.button", { href: "/admin/sign-in" }, "Sign in again"));
+    el("a.button", { href: rooted("/admin/sign-in") }, "Sign in again"));
 }

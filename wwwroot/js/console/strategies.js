@@ -2,6 +2,7 @@
 import { el, setText } from "../shared/dom.js";
 import { createTable } from "./table.js";
 import { duration, latency, timeOfDay } from "../shared/format.js";
+import { rooted } from "../shared/root.js";
 
 const WHILE_RUNNING_MS = 1000, WHILE_QUIET_MS = 5000;
 const COLUMNS = ["ROUTE", "SUCCESS", "REQUESTS", "FAILED", "P50", "P99", "OUTAGE", "NOW"];
@@ -35,7 +36,7 @@ export function createStrategies() {
 
 async function read() {
   try {
-    const response = await fetch("/api/v1/strategies", { cache: "no-store", headers: { Accept: "application/json" } });
+    const response = await fetch(rooted("/api/v1/strategies"), { cache: "no-store", headers: { Accept: "application/json" } });
     return response.ok ? await response.json() : null;
   } catch {
     return null; // The link's own sign says that the application does not answer; the last table stays.

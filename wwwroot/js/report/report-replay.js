@@ -12,6 +12,7 @@ import { showSites } from "../stage/stage-sites.js";
 import { startThemes } from "../stage/stage-theme.js";
 import { MOST_TILES, showWall } from "../stage/stage-wall.js";
 import { refreshWords } from "../shared/audience.js";
+import { rooted } from "../shared/root.js";
 
 const SEEN_S = 5;  // refreshes of so many seconds are the room
 const part = (id) => document.getElementById(id);
@@ -21,7 +22,7 @@ const wall = { list: part("wall"), words: part("wall-words") };
 async function load() {
   let answer;
   try {
-    answer = await fetch(`/api/v1/reports/${encodeURIComponent(id)}?format=json`, { cache: "no-store" });
+    answer = await fetch(`${rooted("/api/v1/reports/")}${encodeURIComponent(id)}?format=json`, { cache: "no-store" });
   } catch {
     return fail("The application did not answer. Reload the page.");
   }
@@ -56,7 +57,7 @@ function name(report, site) {
   setText(part("title"), `Outage of ${site}`);
   document.title = `REPLAY · Outage of ${site} · Quorum Supply`;
   setText(part("facts"), `${report.mode.toUpperCase()} · ${new Date(report.beganAt).toLocaleString()} · ${report.cause}, ${report.by ? `by ${report.by}` : "observed"}`);
-  part("report").href = `/report/${encodeURIComponent(report.id)}`;
+  part("report").href = `${rooted("/report/")}${encodeURIComponent(report.id)}`;
 }
 
 function show(report, moments, offset, span) {
@@ -75,7 +76,7 @@ function show(report, moments, offset, span) {
 function fail(sentence) {
   setText(part("act"), "Nothing to replay");
   part("failed").hidden = false;
-  part("failed").replaceChildren(sentence, " ", el("a", { href: "/report" }, "Saved runs"));
+  part("failed").replaceChildren(sentence, " ", el("a", { href: rooted("/report") }, "Saved runs"));
 }
 
 startThemes(document.documentElement);

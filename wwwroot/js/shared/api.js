@@ -1,4 +1,5 @@
 // What the console asks of the application by HTTP. Failures come back as a sentence, never as an exception.
+import { rooted } from "./root.js";
 
 /** { presenter: boolean }, or null when the application did not answer. */
 export async function whoAmI() {
@@ -57,7 +58,7 @@ function json(body) {
 async function call(url, options) {
   let response, text;
   try {
-    response = await fetch(url, { cache: "no-store", credentials: "same-origin", ...options, headers: { Accept: "application/json", ...options.headers } });
+    response = await fetch(rooted(url), { cache: "no-store", credentials: "same-origin", ...options, headers: { Accept: "application/json", ...options.headers } });
     text = await response.text();  // an answer may still be cut, or no longer be wanted, after its first line came
   } catch (error) {
     return { ok: false, status: 0, aborted: error?.name === "AbortError", sentence: "The application did not answer. If the operation did start, it appears under Operations." };

@@ -1,5 +1,6 @@
 // What the databases told of the applications that use them, as words: for the console and the stage. Pure.
 import { duration, listOf } from "./format.js";
+import { rooted } from "./root.js";
 
 const NOT_KNOWN = "not known";
 
@@ -63,7 +64,7 @@ export function ageWords(applications, now) {
 /** { all, at }: what the API knows, and the server's time; null when it did not answer. */
 export async function askApplications() {
   try {
-    const response = await fetch("/api/v1/applications", { cache: "no-store", headers: { Accept: "application/json" }, signal: AbortSignal.timeout(4000) });
+    const response = await fetch(rooted("/api/v1/applications"), { cache: "no-store", headers: { Accept: "application/json" }, signal: AbortSignal.timeout(4000) });
     return response.ok ? { all: await response.json(), at: Date.parse(response.headers.get("Date")) || Date.now() } : null;
   } catch {
     return null;

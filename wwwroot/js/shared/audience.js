@@ -1,5 +1,6 @@
 // The room in one line: how many there are, and what their last refresh got.
 import { el, setText } from "./dom.js";
+import { rooted } from "./root.js";
 
 const EVERY_MS = 1000, PATIENCE_MS = 4000;
 
@@ -25,7 +26,7 @@ function said({ ok, refused, silent, other }, [one, many]) {
 /** What the application knows of them, or null when it did not answer: the link's own words say that nothing comes. */
 export async function askAudience(tiles = 0) {
   try {
-    const response = await fetch(`/api/v1/audience?tiles=${tiles}`, {
+    const response = await fetch(`${rooted("/api/v1/audience")}?tiles=${tiles}`, {
       cache: "no-store", headers: { Accept: "application/json" }, signal: AbortSignal.timeout(PATIENCE_MS),  // a dead network says nothing
     });
     return response.ok ? await response.json() : null;

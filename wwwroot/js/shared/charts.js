@@ -4,6 +4,7 @@ import { el, loadStyle, setText } from "./dom.js";
 import { emptyData, extend } from "./chart-data.js";
 import { createPlots } from "./chart-plots.js";
 import { createChartTable } from "./chart-table.js";
+import { rooted } from "./root.js";
 
 const EVERY_MS = 1000, TABLE_EVERY_MS = 5000, LONGEST = 3600;
 const MINUTES = [5, 15, 60];
@@ -27,7 +28,7 @@ export function createCharts({ onEvents = () => {} } = {}) {
     const last = data.at.at(-1);
     try {
       const from = last === undefined ? `minutes=${LONGEST / 60}` : `after=${last}`;
-      const answer = await fetch(`/api/v1/timeline?${from}&events=${event}`, { cache: "no-store" });
+      const answer = await fetch(`${rooted("/api/v1/timeline")}?${from}&events=${event}`, { cache: "no-store" });
       if (answer.ok) hear(await answer.json());
     } catch {
       // The head of the page says that the application does not answer; the axis simply has a gap.
@@ -91,8 +92,8 @@ function inSight(element) {
 /** uPlot and its style sheet; null where npm was not at hand at build. */
 export async function loadPlots() {
   try {
-    const { default: uPlot } = await import("/lib/uPlot.esm.js");
-    await loadStyle("/lib/uPlot.min.css");
+    const { default: uPlot } = await import(rooted("/lib/uPlot.esm.js"));
+    await loadStyle(rooted("/lib/uPlot.min.css"));
     return uPlot;
   } catch {
     return null;

@@ -1,6 +1,7 @@
 // A tab's way to the one stream that all tabs of the browser share (live-worker.js).
+import { rooted } from "./root.js";
 
-const FILE = "/js/shared/live-worker.js";
+const FILE = rooted("/js/shared/live-worker.js");
 const NAME = "feed-1";          // count up when tabs and worker say other things to each other: an old tab keeps its worker alive
 const PATIENCE_MS = 5000;
 let policy = null, isAbsent = typeof SharedWorker !== "function";

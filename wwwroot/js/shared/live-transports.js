@@ -1,5 +1,6 @@
 // Two ways to the same bytes. Each opens one stream and reports: onMessage(object, id), then onEnd() exactly once. Neither retries by itself.
 import { joinShared } from "./live-shared.js";
+import { rooted } from "./root.js";
 
 /**
  * SignalR where its script was loaded, else server-sent events; after a failure, the other one. So console and stage have a way of their own,
@@ -26,7 +27,7 @@ function openEvents(after, handlers) {
 
 function openOwnEvents(after, { onMessage, onEnd }) {
   const query = after === null ? "" : `?after=${encodeURIComponent(after)}`;
-  const source = new EventSource(`/api/v1/live/stream${query}`);
+  const source = new EventSource(`${rooted("/api/v1/live/stream")}${query}`);
   const end = once(() => { source.close(); onEnd(); });
   source.onmessage = (event) => {
     const message = parse(event.data);
@@ -40,7 +41,7 @@ function openHub(after, { onMessage, onEnd }) {
   const { HubConnectionBuilder, HttpTransportType, LogLevel } = globalThis.signalR;
   // One WebSocket and no negotiation before it: nothing needs to come back to the same replica. Where WebSockets do not pass, events do.
   const connection = new HubConnectionBuilder()
-    .withUrl("/hubs/live", { skipNegotiation: true, transport: HttpTransportType.WebSockets }).configureLogging(LogLevel.None).build();
+    .withUrl(rooted("/hubs/live"), { skipNegotiation: true, transport: HttpTransportType.WebSockets }).configureLogging(LogLevel.None).build();
   let closed = false;
   const end = once(() => { void connection.stop().catch(() => {}); if (!closed) onEnd(); });
   connection.onclose(end);

@@ -1,6 +1,7 @@
 // One stream of the feed for all tabs of a browser. Over HTTP/1.1 a browser opens six connections to a host, and every stream holds one.
 // A tab says "join" and hears { message, id } from then on, a snapshot first; "end" when the stream broke, and then asks again.
 import { emptyFeed, epochOf, reduce, resumePoint } from "./feed-state.js";
+import { rooted } from "./root.js";
 
 const MUTE_MS = 2500;           // the server has a word every second
 const CONNECTING_MS = 7000;     // less than a tab's own patience with a stream
@@ -29,7 +30,7 @@ function open() {
   close();
   lastSign = performance.now();
   const after = resumePoint(feed);
-  source = new EventSource(`/api/v1/live/stream${after === null ? "" : `?after=${encodeURIComponent(after)}`}`);
+  source = new EventSource(`${rooted("/api/v1/live/stream")}${after === null ? "" : `?after=${encodeURIComponent(after)}`}`);
   source.onmessage = receive;
   source.onerror = end;
 }

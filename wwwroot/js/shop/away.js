@@ -1,6 +1,7 @@
 // What an attendee sees when it is their own network: never in the look of the demo, nor in its words.
 // The service worker keeps this file for when no other can be had (FILES there), so it asks for few.
 import { watchNetwork } from "./network.js";
+import { rooted } from "../shared/root.js";
 
 const device = matchMedia("(pointer: coarse)").matches ? "phone" : "device";
 
@@ -26,7 +27,7 @@ const WORDS = {
 export function awayWords(verdict) {
   const { title, text, todo, link } = WORDS[verdict] ?? WORDS.unreached;
   const last = node("p", todo ?? "");
-  if (link) last.append(node("a", link, { href: "/?sign-in" }));
+  if (link) last.append(node("a", link, { href: rooted("/?sign-in") }));
   return [
     node("h1", title, { id: "away-title" }),
     node("p", "This is not part of the demo.", { className: "away-not" }),

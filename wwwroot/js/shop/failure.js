@@ -1,6 +1,7 @@
 // The fail page: turns from 500 to 504 when a refresh would, and returns to the shop when testdb answers again. It follows the feed
 // (/js/shared/live.js), and while that is not there it asks GET /api/v1/live.
 import { guardAgainstTheNetwork } from './offline.js';
+import { rooted } from "../shared/root.js";
 
 const { site, kind, at } = document.body.dataset;
 const since = document.getElementById('since');
@@ -68,7 +69,7 @@ function isFirstTime() {
 async function ask() {
   if (link === 'live' || leaving || document.visibilityState === 'hidden') return;
   try {
-    const answer = await fetch('/api/v1/live', { headers: { accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(ASK_MS) });
+    const answer = await fetch(rooted('/api/v1/live'), { headers: { accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(ASK_MS) });
     if (answer.ok) (await answer.json()).clusters?.forEach(show);
     else if (!form && (await fetch(location.href, { method: 'HEAD', cache: 'no-store' })).ok) leave();
   } catch {

@@ -1,7 +1,8 @@
 // Whose fault it is when no answer comes: the demo answers always, also with 500 and 504. Whatever lacks its mark is the network's.
+import { rooted } from "../shared/root.js";
 
 const MARKER = "X-DemoApp";
-const ASK = "/livez";
+const ASK = rooted("/livez");
 const PATIENCE_MS = 4000;
 
 /**

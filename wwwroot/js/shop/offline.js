@@ -1,7 +1,8 @@
 // Both ways to tell an attendee that it is their network: over an open page, and where no page comes.
 import { guardNetwork } from "./away.js";
+import { rooted } from "../shared/root.js";
 
-const FILE = "/service-worker.js";
+const FILE = rooted("/service-worker.js");
 
 /** Returns suspect(): to be called when something did not answer. onBack() when the demo answers again. */
 export function guardAgainstTheNetwork(onBack) {

@@ -1,5 +1,6 @@
 // The shop refreshes itself at the rate the server names.
 import { askForPage, exchange, overlapsForm, PATIENCE_MS } from "./page-parts.js";
+import { rooted } from "../shared/root.js";
 
 const ASK_RATE_MS = 20_000;    // while off: how soon a page hears that it is on
 let left = -Infinity;
@@ -48,7 +49,7 @@ function rate() {
 
 async function askRate(onFailed) {
   try {
-    const answer = await fetch("/api/v1/audience/refresh", { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) });
+    const answer = await fetch(rooted("/api/v1/audience/refresh"), { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) });
     document.getElementById("served").dataset.refresh = (await answer.json()).seconds;
   } catch {
     onFailed();

@@ -1,6 +1,7 @@
 // The shop's address as a QR code; or, where phones cannot open it, what to set. As large as the screen while people come in: the key q, or
 // a click on the code. The same again, or Escape, ends it.
 import { el } from "../shared/dom.js";
+import { rooted } from "../shared/root.js";
 
 export function createInvitation(figure) {
   const button = el("button", { type: "button", "aria-pressed": "false", title: "Enlarge it for the last row (key q)", onclick: toggle });
@@ -24,7 +25,7 @@ export function createInvitation(figure) {
   return {
     /** Asks anew: the application may have been started with another address. */
     async ask() {
-      const answer = await fetch("/stage/invitation", { cache: "no-store" }).then((response) => (response.ok ? response.json() : null)).catch(() => null);
+      const answer = await fetch(rooted("/stage/invitation"), { cache: "no-store" }).then((response) => (response.ok ? response.json() : null)).catch(() => null);
       const print = JSON.stringify(answer);
       if (answer === null || print === shown) return;
       shown = print;
@@ -35,7 +36,7 @@ export function createInvitation(figure) {
 }
 
 function open({ address }, button) {
-  const code = `/stage/qr.svg?of=${encodeURIComponent(address)}`;  // another address is another picture
+  const code = `${rooted("/stage/qr.svg")}?of=${encodeURIComponent(address)}`;  // another address is another picture
   button.replaceChildren(el("img", { src: code, alt: "QR code of the shop's address", width: 240, height: 240 }));
   return [button, el("figcaption", {}, el("code", {}, plain(address)))];
 }

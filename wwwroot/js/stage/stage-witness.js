@@ -1,4 +1,5 @@
 // Tells a rehearsal that the projector's page is open, how large it is, and whether phones can open the address that it shows.
+import { rooted } from "../shared/root.js";
 
 const AGAIN_MS = 4000;
 
@@ -24,7 +25,7 @@ export function createWitness() {
 }
 
 async function report(id) {
-  const invitation = await fetch("/stage/invitation", { cache: "no-store" }).then((response) => response.json());
+  const invitation = await fetch(rooted("/stage/invitation"), { cache: "no-store" }).then((response) => response.json());
   const said = { phones: invitation.startWith.length === 0, width: innerWidth, height: innerHeight };
-  await fetch(`/api/v1/operations/${encodeURIComponent(id)}/stage`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(said) });
+  await fetch(`${rooted("/api/v1/operations/")}${encodeURIComponent(id)}/stage`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(said) });
 }

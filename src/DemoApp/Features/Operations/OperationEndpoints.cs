@@ -68,7 +68,7 @@ internal static class OperationEndpoints
         }
         var view = await engine.StartAsync(request, Caller(http), string.IsNullOrEmpty(key) ? null : key, http.RequestAborted, undoes);
         http.Response.Headers.RetryAfter = "2";
-        return TypedResults.Accepted($"{Address}/{view.Id}", view);
+        return TypedResults.Accepted($"{http.Request.PathBase}{Address}/{view.Id}", view);
     }
 
     private static async Task<IResult> CancelAsync(string id, HttpContext http, OperationEngine engine) =>

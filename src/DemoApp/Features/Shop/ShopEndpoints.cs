@@ -1,6 +1,7 @@
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Platform.Html;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Features.Shop;
@@ -29,7 +30,9 @@ internal static class ShopEndpoints
         app.MapPost("/sites/{cluster}/cart", (RequestDelegate)app.ServiceProvider.GetRequiredService<CartForm>().ChangeAsync)
             .DisableAntiforgery().ExcludeFromDescription().ShortCircuit();
         // Where a browser lands that repeats a failed form by its address bar.
-        app.MapGet("/sites/{cluster}/cart", (string cluster) => Results.Redirect(CartForm.PageOf(cluster))).ExcludeFromDescription();
+        app.MapGet("/sites/{cluster}/cart", (string cluster) => Results.LocalRedirect($"~{CartForm.PageOf(cluster)}"))
+            .ExcludeFromDescription();
+        app.MapGet("/away.html", () => new HtmlResult(AwayPage.Create())).ExcludeFromDescription();
 
         var api = app.MapGroup("/api/v1/sites/{cluster}").WithTags("Shop");
         api.MapGet("/shop", ShopApi.ReadAsync).ProducesProblem(404).ProducesProblem(500).ProducesProblem(504)

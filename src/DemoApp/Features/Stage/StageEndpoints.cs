@@ -1,3 +1,5 @@
+using DemoApp.Features.Stage.Pages;
+using DemoApp.Platform.Html;
 using Microsoft.AspNetCore.Hosting.Server;
 
 namespace DemoApp.Features.Stage;
@@ -5,13 +7,11 @@ namespace DemoApp.Features.Stage;
 /// <summary>The projector's page: a static shell, filled by the feed.</summary>
 internal static class StageEndpoints
 {
-    private static readonly string Html = Read();
-
     public static void MapStage(this IEndpointRouteBuilder app)
     {
         app.MapRefresh();
         var stage = app.MapGroup("/stage").ExcludeFromDescription();
-        stage.MapGet("/", () => TypedResults.Content(Html, "text/html; charset=utf-8"));
+        stage.MapGet("/", () => new HtmlResult(StagePage.Create()));
         stage.MapGet("/qr.svg", (HttpContext http, IConfiguration configuration, IServer server) =>
             TypedResults.Content(QrCode.Svg(RoomAddress.Of(http, configuration, server)), "image/svg+xml"));
         stage.MapGet("/address", (HttpContext http, IConfiguration configuration, IServer server) =>
@@ -29,12 +29,5 @@ internal static class StageEndpoints
         // A name that somebody has set may stand in this machine's hosts file and be known to phones all the same.
         var isKnown = RoomAddress.Configured(configuration) is null ? RoomAddress.IsKnown(address) : Reachability.IsOpen(address);
         return Invitation.Of(address, isKnown, HostNetwork.Machine(http, server));
-    }
-
-    private static string Read()
-    {
-        using var stream = typeof(StageEndpoints).Assembly.GetManifestResourceStream("DemoApp.Features.Stage.Pages.stage.html")!;
-        using var reader = new StreamReader(stream);
-        return reader.ReadToEnd();
     }
 }

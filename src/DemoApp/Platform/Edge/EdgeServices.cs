@@ -18,6 +18,7 @@ internal static class EdgeServices
             options => options.ConfigureEndpointDefaults(endpoint => endpoint.Use(LoadSheddingMiddleware.MarkExcessConnections)));
         // This category logs URLs with their query, which would reveal the presenter's one-time link.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
+        builder.Services.AddPathPrefix();
         return builder;
     }
 

@@ -5,102 +5,49 @@ namespace DemoApp.Platform.Edge;
 
 /// <summary>
 /// Setting <c>Hosting:PathBase</c>: the path below which a proxy offers the program, such as <c>/demo</c>, whether the proxy passes it on or
-/// not. Pages and scripts name everything from the root of the host; here their addresses get the prefix on the way out, and without the
-/// setting nobody pays for it.
+/// not. Templates and redirects start their links with the request's path base; browser modules use wwwroot/js/shared/root.js.
 /// </summary>
-internal static partial class PathPrefix
+internal static class PathPrefix
 {
-    private const string Setting = "Hosting:PathBase";
+    public static void AddPathPrefix(this IServiceCollection services)
+    {
+        services.AddOptions<PathBaseOptions>().BindConfiguration("Hosting")
+            .PostConfigure(options => options.PathBase = options.PathBase?.Trim().TrimEnd('/')).ValidateOnStart();
+        services.AddSingleton<IValidateOptions<PathBaseOptions>, PathBaseValidator>();
+    }
 
-    /// <summary>Where answers are streams or data, which hold no addresses to follow.</summary>
-    private static readonly string[] Data = ["/api", "/hubs", "/mcp", "/metrics"];
-
-    /// <summary>Before whatever looks at the path.</summary>
-    /// <exception cref="OptionsValidationException">It is no path.</exception>
+    /// <summary>Must come before every middleware that reads the path.</summary>
     public static void UsePathPrefix(this WebApplication app)
     {
-        if (Read(app.Configuration) is not { } prefix)
+        if (app.Services.GetRequiredService<IOptions<PathBaseOptions>>().Value.PathBase is not { Length: > 0 } prefix)
         {
             return;
         }
+        // On the application itself, UsePathBase would also run the routing, and the shop's short-circuit endpoints would then skip the
+        // rest of the pipeline. In a branch it only splits the path.
+        app.UseWhen(http => http.Request.Path.StartsWithSegments(prefix), branch => branch.UsePathBase(prefix));
         app.Use((http, next) =>
         {
-            if (http.Request.Path.StartsWithSegments(prefix, out var rest))
-            {
-                http.Request.Path = rest.HasValue ? rest : "/";
-            }
+            // Links need the path base also when the proxy has stripped it.
             http.Request.PathBase = prefix;
+            http.Request.Path = http.Request.Path.HasValue ? http.Request.Path : "/";
             return next(http);
         });
     }
+}
 
-    /// <summary>Within the compression, which gets the changed text.</summary>
-    public static void UsePrefixedLinks(this WebApplication app)
-    {
-        if (Read(app.Configuration) is not { } prefix)
-        {
-            return;
-        }
-        app.Use((http, next) =>
-        {
-            http.Response.OnStarting(() =>
-            {
-                if (http.Response.Headers.Location.ToString() is ['/', not '/', ..] or "/")
-                {
-                    http.Response.Headers.Location = prefix + http.Response.Headers.Location;
-                }
-                return Task.CompletedTask;
-            });
-            return Array.Exists(Data, path => http.Request.Path.StartsWithSegments(path)) ? next(http) : RewriteAsync(http, next, prefix);
-        });
-    }
+internal sealed class PathBaseOptions
+{
+    public string? PathBase { get; set; }
+}
 
-    private static async Task RewriteAsync(HttpContext http, RequestDelegate next, string prefix)
-    {
-        var (body, encodings) = (http.Response.Body, http.Request.Headers.AcceptEncoding);
-        using var whole = new MemoryStream();
-        http.Response.Body = whole;
-        // A file that was compressed when the program was built could not be changed.
-        http.Request.Headers.AcceptEncoding = default;
-        try
-        {
-            await next(http);
-        }
-        finally
-        {
-            (http.Response.Body, http.Request.Headers.AcceptEncoding) = (body, encodings);
-        }
-        var written = whole.GetBuffer().AsMemory(0, (int)whole.Length);
-        if (written.Length > 0 && http.Response.ContentType is { } type
-            && (type.StartsWith("text/html", StringComparison.Ordinal) || type.StartsWith("text/javascript", StringComparison.Ordinal)))
-        {
-            written = System.Text.Encoding.UTF8.GetBytes(Rooted().Replace(System.Text.Encoding.UTF8.GetString(written.Span), prefix));
-            http.Response.ContentLength = written.Length;
-        }
-        // An answer such as 304 may have no body, and refuses even an empty one.
-        if (written.Length > 0)
-        {
-            await body.WriteAsync(written, http.RequestAborted);
-        }
-    }
+internal sealed partial class PathBaseValidator : IValidateOptions<PathBaseOptions>
+{
+    public ValidateOptionsResult Validate(string? name, PathBaseOptions options) => PathPattern().IsMatch(options.PathBase ?? "")
+        ? ValidateOptionsResult.Success
+        : ValidateOptionsResult.Fail(
+            $"Hosting:PathBase is '{options.PathBase}'. Use the path at which a proxy offers the program, such as /demo.");
 
-    private static string? Read(IConfiguration configuration) => configuration[Setting]?.Trim().TrimEnd('/') switch
-    {
-        null or "" => null,
-        var path when Path().IsMatch(path) => path,
-        var path => throw new OptionsValidationException(
-            Setting, typeof(string), [$"{Setting} is '{path}'. Use the path at which a proxy offers the program, such as /demo."]),
-    };
-
-    [GeneratedRegex("^(/[A-Za-z0-9._~-]+)+$")]
-    private static partial Regex Path();
-
-    /// <summary>
-    /// The places before an address that begins at the root of the host: with one of the program's own folders, or the shop itself.
-    /// </summary>
-    [GeneratedRegex("""
-        (?<=["'`=])(?=/(?:(?:admin|api|css|hubs|images|js|lib|replay|report|sites|stage|swagger)[/"'`?]|away\.html|service-worker\.js))
-        |(?<=href=["']|replace\(["'])(?=/["'])
-        """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Rooted();
+    [GeneratedRegex("^(/[A-Za-z0-9._~-]+)*$")]
+    private static partial Regex PathPattern();
 }

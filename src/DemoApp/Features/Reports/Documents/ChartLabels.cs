@@ -1,41 +1,32 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
 
 namespace DemoApp.Features.Reports.Documents;
 
 /// <summary>
-/// The names of a chart's moments, side by side where they crowd. A chart is as wide as its page, so where there is room for them is worked
-/// out for a desk, for paper and for a phone; the style sheet shows one.
+/// Lays out the labels of a chart's marks so that they do not overlap. The server does not know the chart's width, so it computes one layout
+/// each for a desktop, for paper and for a phone, and the style sheet shows one of them.
 /// </summary>
 internal static class ChartLabels
 {
     private const double LetterWidth = 6.6;
     private const double Gap = 6;
-    private const int Lead = 8;
-    private static readonly (string Name, double Width)[] Pages = [("desk", 1200), ("paper", 680), ("phone", 300)];
 
-    /// <param name="marks">A word, and its place from 0 to 1; in order.</param>
-    /// <param name="top">Of the chart, beneath them.</param>
-    public static void Write(StringBuilder text, ImmutableArray<(string Word, double Place)> marks, int top)
+    public static readonly ImmutableArray<(string Name, double Width)> Media = [("desk", 1200), ("paper", 680), ("phone", 300)];
+
+    /// <summary>Returns positions in percent of the width. A leader line joins each label to its mark.</summary>
+    /// <param name="marks">The marks in order, each with a position from 0 to 1.</param>
+    public static IEnumerable<(string Text, double MarkX, double LeaderX, double TextX)> Layout(
+        ImmutableArray<(string Word, double Place)> marks, double width)
     {
-        foreach (var (name, width) in Pages)
+        var starts = Place([.. marks.Select(mark => mark.Place * width)], [.. marks.Select(mark => mark.Word.Length * LetterWidth)], width);
+        foreach (var ((word, place), start) in marks.Zip(starts))
         {
-            text.Html($"<g class=\"marks {name}\">");
-            var starts = Place([.. marks.Select(mark => mark.Place * width)], [.. marks.Select(mark => mark.Word.Length * LetterWidth)], width);
-            foreach (var ((word, place), start) in marks.Zip(starts))
-            {
-                // One that had to step aside keeps a line to its moment.
-                var lead = Math.Max(start, Math.Min(place * width, start + (word.Length * LetterWidth)));
-                text.Append(CultureInfo.InvariantCulture,
-                    $"<line class=\"lead\" x1=\"{100 * place:0.##}%\" y1=\"{top}\" x2=\"{100 * lead / width:0.##}%\" y2=\"{top - Lead}\"/>");
-                text.Append(CultureInfo.InvariantCulture, $"<text x=\"{100 * start / width:0.##}%\" y=\"{top - Lead - 3}\">{word}</text>");
-            }
-            text.Append("</g>");
+            var leader = Math.Clamp(place * width, start, start + (word.Length * LetterWidth));
+            yield return (word, 100 * place, 100 * leader / width, 100 * start / width);
         }
     }
 
-    /// <summary>Each at its place, or as near as there is room; none over another and none beyond the end.</summary>
+    /// <summary>Moves each label as little as needed, so that none overlaps another or passes the end.</summary>
     internal static double[] Place(double[] places, double[] widths, double end)
     {
         var starts = new double[places.Length];

@@ -6,14 +6,14 @@ using DemoApp.Features.Reports.Seconds;
 namespace DemoApp.Features.Reports.Documents;
 
 /// <summary>
-/// Charts drawn here, as they are to be printed: no script draws them. Colours are the style sheet's. Places along the time are shares of the
-/// width, so that a phone's chart is as high as a page's, and its words as large.
+/// Computes the geometry of the report's charts, which Chart.cshtml draws as SVG. Horizontal positions are percentages, so a chart keeps its
+/// height and its font size on a phone.
 /// </summary>
 internal sealed class ReportChart(Report report)
 {
-    private const int Height = 96;
-    private const int Head = 22;
-    private const int MostBars = 240;
+    public const int Height = 96;
+    public const int Top = 22;
+    private const int MaxBars = 240;
     private const double SlowestPower = 4;  // 10 s
     private const double FastestPower = -1;  // 0.1 ms
 
@@ -23,83 +23,64 @@ internal sealed class ReportChart(Report report)
 
     private long Length => Math.Max(1, seconds.At[^1] + seconds.Step - From);
 
-    /// <summary>Requests by what they got, one on the other.</summary>
-    public void Requests(StringBuilder text, SiteColumns site)
+    /// <summary>Stacks the requests by status code.</summary>
+    public ChartModel Requests(SiteColumns site)
     {
-        var bin = Math.Max(seconds.Step, (int)Math.Ceiling(Length / (double)MostBars));
+        var bin = Math.Max(seconds.Step, (int)Math.Ceiling(Length / (double)MaxBars));
         var bins = Enumerable.Range(0, seconds.At.Length).GroupBy(i => (seconds.At[i] - From) / bin);
         var bars = bins.Select(bar => (bar.Key, Parts: new[]
         {
             ("ok", bar.Sum(i => site.Ok[i])), ("refused", bar.Sum(i => site.Refused[i])), ("silent", bar.Sum(i => site.Silent[i])),
             ("other", bar.Sum(i => site.Busy[i] + site.Other[i])),
         })).ToArray();
-        var most = bars.Max(bar => bar.Parts.Sum(part => part.Item2));
-        if (most == 0)
+        var max = bars.Max(bar => bar.Parts.Sum(part => part.Item2));
+        if (max == 0)
         {
-            text.Html($"<p class=\"soft small\">No requests.</p>");
-            return;
+            return new("No requests.");
         }
-        var unit = bin == 1 ? "a second" : $"in {bin} seconds";
-        Open(text, $"Requests of {site.Site} by status code, at most {most} {unit}", $"Requests, at most {most} {unit}");
-        foreach (var (name, parts) in bars)
+        var rectangles = new List<(string, double, double, double, double)>();
+        foreach (var (index, parts) in bars)
         {
-            var below = 0d;
+            var stacked = 0d;
             foreach (var (part, count) in parts.Where(part => part.Item2 > 0))
             {
-                var height = count * (double)Height / most;
-                below += height;
-                text.Append(CultureInfo.InvariantCulture,
-                    $"<rect class=\"{part}\" x=\"{Share(From + (name * bin)):0.##}%\" y=\"{Head + Height - below:0.##}\" "
-                    + $"width=\"{Math.Max(0.08, (95d * bin) / Length):0.##}%\" height=\"{height:0.##}\"/>");
+                var height = count * (double)Height / max;
+                stacked += height;
+                rectangles.Add((part, Share(From + (index * bin)), Top + Height - stacked, Math.Max(0.08, 95d * bin / Length), height));
             }
         }
-        Close(text, site.Site);
+        var peak = $"at most {max} {(bin == 1 ? "a second" : $"in {bin} seconds")}";
+        return new($"Requests, {peak}", $"Requests of {site.Site} by status code, {peak}") { Bars = rectangles, Marks = Marks(site.Site) };
     }
 
-    /// <summary>From the median to the slowest hundredth, on a scale on which a fast answer and a timeout are both seen.</summary>
-    public void Latency(StringBuilder text, SiteColumns site) => Curve(
-        text, site.Site, "Latency, p50 to p99", [.. site.P50.Select(ms => (double?)ms)], [.. site.P99.Select(ms => (double?)ms)],
+    /// <summary>Uses a logarithmic scale, so that both a fast response and a timeout are visible.</summary>
+    public ChartModel Latency(SiteColumns site) => Curve(
+        site.Site, "Latency, p50 to p99", [.. site.P50.Select(ms => (double?)ms)], [.. site.P99.Select(ms => (double?)ms)],
         ms => (Math.Log10(Math.Max(ms, 0.1)) - FastestPower) / (SlowestPower - FastestPower), [1, 10, 100, 1000]);
 
-    public void Lag(StringBuilder text, SiteColumns site)
+    public ChartModel Lag(SiteColumns site)
     {
         var lag = site.LagMs.Select(ms => (double?)ms).ToArray();
-        var most = Math.Max(10, lag.Max() ?? 0);
-        Curve(text, site.Site, "Replication lag of the other sites", lag, lag, ms => ms / most, [most]);
+        var max = Math.Max(10, lag.Max() ?? 0);
+        return Curve(site.Site, "Replication lag of the other sites", lag, lag, ms => ms / max, [max]);
     }
 
-    /// <summary>Stripes tell 504 from 500 without their colours. Once a page.</summary>
-    public static void Stripes(StringBuilder text) => text.Append(
-        "<svg class=\"stripes\" width=\"0\" height=\"0\" aria-hidden=\"true\">"
-        + "<pattern id=\"stripes\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\">"
-        + "<rect width=\"3.4\" height=\"6\"/></pattern></svg>");
-
-    /// <summary>What lies between two figures over time; where they are not known there is a gap.</summary>
-    /// <param name="scale">Milliseconds to a share of the height.</param>
-    /// <param name="lines">Milliseconds that have a line and a word.</param>
-    private void Curve(
-        StringBuilder text, string site, string title, double?[] low, double?[] high, Func<double, double> scale, double[] lines)
+    /// <summary>Plots the band between two series. An unknown value leaves a gap.</summary>
+    /// <param name="scale">Maps milliseconds to a fraction of the height.</param>
+    private ChartModel Curve(string site, string title, double?[] low, double?[] high, Func<double, double> scale, double[] gridLines)
     {
         if (high.All(ms => ms is null))
         {
-            text.Html($"<p class=\"soft small\">{title}: unknown.</p>");
-            return;
+            return new($"{title}: unknown.");
         }
-        var caption = string.Create(CultureInfo.InvariantCulture, $"{title}, at most {Time(high.Max() ?? 0)}");
-        Open(text, $"{caption}, of {site}", caption);
-        foreach (var ms in lines)
+        var caption = $"{title}, at most {Time(high.Max() ?? 0)}";
+        return new(caption, $"{caption}, of {site}")
         {
-            text.Append(CultureInfo.InvariantCulture, $"<line class=\"base\" x2=\"100%\" y1=\"{Head + Y(ms):0.#}\" y2=\"{Head + Y(ms):0.#}\"/>");
-        }
-        text.Append(CultureInfo.InvariantCulture,
-            $"<svg y=\"{Head}\" width=\"100%\" height=\"{Height}\" viewBox=\"0 0 100 {Height}\" preserveAspectRatio=\"none\">");
-        text.Append(CultureInfo.InvariantCulture, $"<path class=\"between\" d=\"{Between(low, high, Y)}\"/>");
-        text.Append(CultureInfo.InvariantCulture, $"<path class=\"line\" d=\"{Steps(low, Y)}{Steps(high, Y)}\"/></svg>");
-        foreach (var ms in lines)
-        {
-            text.Append(CultureInfo.InvariantCulture, $"<text class=\"scale\" y=\"{Head + Y(ms) - 3:0.#}\">{Time(ms)}</text>");
-        }
-        Close(text, site);
+            GridLines = [.. gridLines.Select(ms => (Time(ms), Top + Y(ms)))],
+            AreaPath = Between(low, high, Y),
+            LinePath = Steps(low, Y) + Steps(high, Y),
+            Marks = Marks(site),
+        };
 
         double Y(double ms) => Height * (1 - Math.Clamp(scale(ms), 0, 1));
     }
@@ -134,27 +115,28 @@ internal sealed class ReportChart(Report report)
         return path.ToString();
     }
 
-    /// <summary>Of one value, as a share of the chart's.</summary>
+    /// <summary>The width of one sample, in percent.</summary>
     private double Width => 100d * seconds.Step / Length;
 
     private double Share(double at) => (at - From) * 100 / Length;
 
-    private static void Open(StringBuilder text, string label, string caption)
-    {
-        text.Html($"<figure class=\"chart-figure\"><figcaption class=\"small soft\">{caption}</figcaption>");
-        text.Html($"<svg class=\"chart\" width=\"100%\" height=\"{Head + Height + 1}\" role=\"img\" aria-label=\"{label}\">");
-    }
+    private ImmutableArray<(string Word, double Place)> Marks(string site) =>
+    [
+        .. ReportMarks.Of(report, site)
+            .Select(mark => (mark.Word, Math.Clamp(Share(mark.Seen.At.ToUnixTimeMilliseconds() / 1000d), 0, 100) / 100)),
+    ];
+}
 
-    private void Close(StringBuilder text, string site)
-    {
-        text.Append(CultureInfo.InvariantCulture, $"<line class=\"base\" x2=\"100%\" y1=\"{Head + Height}.5\" y2=\"{Head + Height}.5\"/>");
-        ImmutableArray<(string Word, double Place)> marks = [.. ReportMarks.Of(report, site).Select(mark =>
-            (mark.Word, Math.Clamp(Share(mark.Seen.At.ToUnixTimeMilliseconds() / 1000d), 0, 100) / 100))];
-        foreach (var (_, place) in marks)
-        {
-            text.Append(CultureInfo.InvariantCulture, $"<line class=\"mark\" x1=\"{100 * place:0.##}%\" x2=\"{100 * place:0.##}%\" y1=\"{Head}\" y2=\"{Head + Height}\"/>");
-        }
-        ChartLabels.Write(text, marks, Head);
-        text.Append("</svg></figure>");
-    }
+/// <summary>The model of Chart.cshtml. A chart without a <paramref name="Description"/> has no data and shows only its caption.</summary>
+public sealed record ChartModel(string Caption, string? Description = null)
+{
+    public IReadOnlyList<(string Class, double X, double Y, double Width, double Height)> Bars { get; init; } = [];
+
+    public IReadOnlyList<(string Label, double Y)> GridLines { get; init; } = [];
+
+    public string? AreaPath { get; init; }
+
+    public string? LinePath { get; init; }
+
+    public ImmutableArray<(string Word, double Place)> Marks { get; init; } = [];
 }

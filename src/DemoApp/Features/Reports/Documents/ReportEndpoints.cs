@@ -1,6 +1,8 @@
+using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Html;
 using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -8,8 +10,6 @@ namespace DemoApp.Features.Reports.Documents;
 /// <summary>The report over HTTP, in five forms, and as a page. Reading is everyone's.</summary>
 internal static class ReportEndpoints
 {
-    private static readonly string ReplayHtml = ReadReplay();
-
     public static void MapReports(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api/v1").WithTags("Report");
@@ -33,7 +33,7 @@ internal static class ReportEndpoints
             var (report, none) = await FindAsync(shelf, id, http.RequestAborted);
             return await PageAsync(http, shelf, report, none, options);
         }).ExcludeFromDescription();
-        app.MapGet("/replay/{id}", () => TypedResults.Content(ReplayHtml, "text/html; charset=utf-8")).ExcludeFromDescription();
+        app.MapGet("/replay/{id}", () => new HtmlResult(ReplayPage.Create())).ExcludeFromDescription();
     }
 
     private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf shelf, RunBook runs, string? id, string? format)
@@ -67,7 +67,7 @@ internal static class ReportEndpoints
             ReportForm.Spreadsheet => ReportResponse.Text(
                 CsvReport.Of(report, CsvStyle.ForSpreadsheet(http.Request.GetTypedHeaders().AcceptLanguage)), mediaType),
             ReportForm.Workbook => ReportResponse.Workbook(report, mediaType),
-            ReportForm.Html => ReportResponse.Text(HtmlReport.Of(report, await shelf.ListAsync(http.RequestAborted)), mediaType),
+            ReportForm.Html => new HtmlResult(ReportPage.Create(new(report, await shelf.ListAsync(http.RequestAborted)))),
             _ => ReportResponse.Json(report, mediaType),
         };
     }
@@ -76,8 +76,8 @@ internal static class ReportEndpoints
     {
         http.Response.Headers.CacheControl = "no-store";
         var kept = await shelf.ListAsync(http.RequestAborted);
-        return ReportResponse.Text(
-            report is null ? HtmlReport.Empty(none, options.Mode, kept) : HtmlReport.Of(report, kept), ReportFormat.MediaTypeOf(ReportForm.Html),
+        return new HtmlResult(
+            ReportPage.Create(report is null ? new ReportPageModel(none, options.Mode, kept) : new ReportPageModel(report, kept)),
             report is null && http.Request.RouteValues.ContainsKey("id") ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
 
@@ -96,12 +96,5 @@ internal static class ReportEndpoints
         {
             return (null, e.Message);
         }
-    }
-
-    private static string ReadReplay()
-    {
-        using var stream = typeof(ReportEndpoints).Assembly.GetManifestResourceStream("DemoApp.Features.Reports.Pages.replay.html")!;
-        using var reader = new StreamReader(stream);
-        return reader.ReadToEnd();
     }
 }

@@ -6,12 +6,12 @@ using DemoApp.Features.Live;
 namespace DemoApp.Features.Reports.Documents;
 
 /// <summary>
-/// A report on its way to a client, sent piece by piece. The report of a long outage has hundreds of kilobytes. Written at once, each answer
-/// would leave that much behind in buffers that are kept for the next one.
+/// Streams a report in chunks. The report of a long outage has hundreds of kilobytes, and a single write would grow the server's pooled
+/// buffers by that much.
 /// </summary>
 internal sealed class ReportResponse(string mediaType, int status, Func<PipeWriter, CancellationToken, Task> write) : IResult
 {
-    private const int Piece = 8 * 1024;
+    private const int ChunkSize = 8 * 1024;
 
     public static ReportResponse Json(Report report, string mediaType) => new(
         mediaType, StatusCodes.Status200OK, (body, cancellationToken) => JsonSerializer.SerializeAsync(body, report, LiveMessage.Options, cancellationToken));
@@ -32,9 +32,9 @@ internal sealed class ReportResponse(string mediaType, int status, Func<PipeWrit
     private static async Task WriteAsync(string text, PipeWriter body, CancellationToken cancellationToken)
     {
         var encoder = Encoding.UTF8.GetEncoder();
-        for (var at = 0; at < text.Length; at += Piece)
+        for (var at = 0; at < text.Length; at += ChunkSize)
         {
-            var length = Math.Min(Piece, text.Length - at);
+            var length = Math.Min(ChunkSize, text.Length - at);
             encoder.Convert(text.AsSpan(at, length), body, at + length == text.Length, out _, out _);
             await body.FlushAsync(cancellationToken);
         }

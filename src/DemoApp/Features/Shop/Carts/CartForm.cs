@@ -51,7 +51,7 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrite
             writes.Acknowledge(context, write);
         }
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
-        context.Response.Headers.Location = PageOf(cluster) + (hadCookie ? "" : CartCookie.Given) + PlaceOf(change);
+        context.Response.Headers.Location = context.Request.PathBase.Value + PageOf(cluster) + (hadCookie ? "" : CartCookie.Given) + PlaceOf(change);
     }
 
     /// <summary>Where the reader was, as near as a page without script can tell.</summary>

@@ -3,17 +3,17 @@ using DemoApp.Features.Shop.Orders;
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
-/// The newest change of a cart while it is news. It is read from the cart itself, so the page says what testdb has, and says it without
-/// script and whichever replica answers.
+/// The latest change to a cart, which the page confirms for a short time. It comes from the cart in testdb, so the confirmation needs no
+/// script and works on any replica.
 /// </summary>
-/// <param name="Product">Place in the catalogue; -1 for an order.</param>
-/// <param name="Quantity">Of an addition: so many more. Else the new quantity; 0: removed.</param>
+/// <param name="Product">The index in the catalogue; -1 for an order.</param>
+/// <param name="Quantity">The number added, or else the new quantity; 0 means removed.</param>
 /// <param name="Order">Its number; null for another change.</param>
 internal sealed record RecentCartChange(CartEntryKind Kind, int Product, int Quantity, string? Order)
 {
     private const long ChangeMilliseconds = 10_000;
 
-    /// <summary>Longer: one looks for it among the orders of the others.</summary>
+    /// <summary>An order is marked for longer, because the attendee has to find it in the list.</summary>
     private const long OrderMilliseconds = 60_000;
 
     public static RecentCartChange? Of(CartLog log, string cartId, DateTimeOffset now)

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Shop.Writes;
 /// </summary>
 internal static class LegacyMarks
 {
-    /// <summary>The mark of a write that has just been made, for an older version to find. Nobody waits for it.</summary>
+    /// <summary>Also stores the mark of a new write under the old key, for replicas of version 1. Fire and forget.</summary>
     public static void Mark(IDatabaseAsync database, string id, Claim claim)
     {
         var key = ShopKeys.OlderWrites(id, claim.Site);
@@ -17,7 +17,7 @@ internal static class LegacyMarks
         database.KeyExpireAsync(key, ShopKeys.Life, flags: CommandFlags.FireAndForget);
     }
 
-    /// <summary>Can be repeated. False: marks are missing that may still arrive from another site, so it must be done again.</summary>
+    /// <summary>Is idempotent. Returns false while marks may still arrive from another site; the caller then repeats it.</summary>
     public static async Task<bool> MoveAsync(IDatabase database, AttendeeWrite write)
     {
         // The write under way has no mark yet.

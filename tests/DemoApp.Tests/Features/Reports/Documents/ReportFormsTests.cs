@@ -22,32 +22,32 @@ public sealed class ReportFormsTests
         form, accept.Length == 0 ? ReportFormat.Accepted([]) : ReportFormat.Accepted(MediaTypeHeaderValue.ParseList(accept.Split(','))));
 
     [Fact]
-    public void Page_OfObservedText_HasNoMarkupFromIt()
+    public async Task Page_OfObservedText_HasNoMarkupFromIt()
     {
-        var html = HtmlReport.Of(Samples.Report(events: Samples.Event("<script>alert(1)</script>", "\"><img src=x>")), []);
+        var html = await Samples.HtmlAsync(Samples.Report(events: Samples.Event("<script>alert(1)</script>", "\"><img src=x>")));
         Assert.DoesNotContain("<script>alert", html, StringComparison.Ordinal);
         Assert.DoesNotContain("<img src=x", html, StringComparison.Ordinal);
         Assert.Contains("&lt;script&gt;alert(1)", html, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Page_HasNoScriptAndNoStyleOfItsOwn()
+    public async Task Page_HasNoScriptAndNoStyleOfItsOwn()
     {
-        var html = HtmlReport.Of(Samples.Report(events: Samples.Event("break started")), []);
+        var html = await Samples.HtmlAsync(Samples.Report(events: Samples.Event("break started")));
         Assert.DoesNotContain("<script", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("style=", html, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("<svg class=\"chart\"", html, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Figures_NotSeen_AreSaidSoInEveryForm()
+    public async Task Figures_NotSeen_AreSaidSoInEveryForm()
     {
         var report = Samples.Report();
         Assert.Contains("| lost | not seen |", MarkdownReport.Of(report), StringComparison.Ordinal);
         Assert.Contains("| Repaired | break → its own testdb answers for good | not seen |", MarkdownReport.Of(report),
             StringComparison.Ordinal);
         Assert.Contains("writes,,,,lost,not seen,\r\n", CsvReport.Of(report), StringComparison.Ordinal);
-        Assert.Contains("<dd class=\"figure soft\">not seen</dd>", HtmlReport.Of(report, []), StringComparison.Ordinal);
+        Assert.Contains("<dd class=\"figure soft\">not seen</dd>", await Samples.HtmlAsync(report), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,10 +58,10 @@ public sealed class ReportFormsTests
     }
 
     [Fact]
-    public void Link_OfThePage_IsTheFormForSpreadsheets()
+    public async Task Link_OfThePage_IsTheFormForSpreadsheets()
     {
-        Assert.Contains("?format=xlsx\">Spreadsheet</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
-        Assert.Contains("?format=csv-spreadsheet\">CSV</a>", HtmlReport.Of(Samples.Report(), []), StringComparison.Ordinal);
+        Assert.Contains("?format=xlsx\">Spreadsheet</a>", await Samples.HtmlAsync(Samples.Report()), StringComparison.Ordinal);
+        Assert.Contains("?format=csv-spreadsheet\">CSV</a>", await Samples.HtmlAsync(Samples.Report()), StringComparison.Ordinal);
         Assert.Equal(ReportForm.Spreadsheet, ReportFormat.Named("csv-spreadsheet"));
     }
 
@@ -113,15 +113,15 @@ public sealed class ReportFormsTests
             StringComparison.Ordinal);
 
     [Fact]
-    public void Applications_BesideOurOwnPage_AreInEveryForm()
+    public async Task Applications_BesideOurOwnPage_AreInEveryForm()
     {
         var report = Samples.Report() with { Applications = [Application("demoapp-shop", 0.1), Application("cart", null)] };
         Assert.Contains("| cart | not yet | 5.00 s | 4 | not known | 2 | 12.5 | demo-clustera |", MarkdownReport.Of(report), StringComparison.Ordinal);
         Assert.Contains("- cart: The limit is socket_timeout.", MarkdownReport.Of(report), StringComparison.Ordinal);
-        Assert.Contains("<dt>cart</dt><dd>The limit is socket_timeout.</dd>", HtmlReport.Of(report, []), StringComparison.Ordinal);
+        Assert.Contains("<dt>cart</dt><dd>The limit is socket_timeout.</dd>", await Samples.HtmlAsync(report), StringComparison.Ordinal);
         Assert.Contains("application,,,demo-clustera,\"demoapp-shop: back after testdb, in s\",0.1,\r\n", CsvReport.Of(report), StringComparison.Ordinal);
         var alone = report with { Applications = [report.Applications[0]] };
-        Assert.DoesNotContain("Applications at testdb", HtmlReport.Of(alone, []), StringComparison.Ordinal);
+        Assert.DoesNotContain("Applications at testdb", await Samples.HtmlAsync(alone), StringComparison.Ordinal);
 
         static ApplicationView Application(string name, double? back) => new(
             "demo-clustera", name, "redis-py 7", 2, 12.5, null, back, name == "demoapp-shop", Samples.Began,

@@ -27,9 +27,9 @@ public sealed class ReportMarksTests
         Assert.Empty(ReportMarks.Of(Samples.Report(events: Seen(1, EventKind.Database, "Silent")), "demo-clusterb"));
 
     [Fact]
-    public void Page_NamesTheMomentsOnItsChartsAndInItsTable()
+    public async Task Page_NamesTheMomentsOnItsChartsAndInItsTable()
     {
-        var html = HtmlReport.Of(Samples.Report(events: [Seen(1, EventKind.Database, "Refused"), Seen(5, EventKind.Database, "Serving")]), []);
+        var html = await Samples.HtmlAsync(Samples.Report(events: [Seen(1, EventKind.Database, "Refused"), Seen(5, EventKind.Database, "Serving")]));
         Assert.Contains(">repaired</text>", html, StringComparison.Ordinal);
         Assert.Contains("<td>back, repaired</td>", html, StringComparison.Ordinal);
     }

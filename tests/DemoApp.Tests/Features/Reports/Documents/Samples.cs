@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
+using DemoApp.Tests.Platform.Html;
 
 namespace DemoApp.Tests.Features.Reports.Documents;
 
@@ -26,4 +28,6 @@ internal static class Samples
 
     public static TimelineEvent Event(string text, string? by = null, EventKind kind = EventKind.Operation) =>
         new(1, Began.AddSeconds(1), kind, "demo-clustera", text, By: by);
+
+    public static Task<string> HtmlAsync(Report report) => Templates.RenderAsync(ReportPage.Create(new(report, [])));
 }

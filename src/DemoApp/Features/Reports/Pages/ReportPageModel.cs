@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Reports.Documents;
+
+namespace DemoApp.Features.Reports.Pages;
+
+/// <summary>The model of ReportPage.cshtml.</summary>
+public sealed class ReportPageModel
+{
+    internal ReportPageModel(Report report, ImmutableArray<ReportSummary> saved) =>
+        (Report, Mode, OtherRuns) = (report, report.Mode, [.. saved.Where(run => run.Id != report.Id)]);
+
+    internal ReportPageModel(string whyNoReport, string mode, ImmutableArray<ReportSummary> saved) =>
+        (WhyNoReport, Mode, OtherRuns) = (whyNoReport, mode, saved);
+
+    internal Report? Report { get; }
+
+    internal string? WhyNoReport { get; }
+
+    internal string Mode { get; }
+
+    internal ImmutableArray<ReportSummary> OtherRuns { get; }
+}
+
+/// <summary>The model of DataTable.cshtml. The first cell of each row is its header; only screen readers get the caption.</summary>
+public sealed record DataTableModel(string Caption, IReadOnlyList<string> Head, IEnumerable<string[]> Rows, string? Class = null);
