@@ -1,15 +1,7 @@
-using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;
 
-// Two programs under test at a time, one for each core.
-[assembly: Parallelization(Mode = ParallelMode.Collections, MaxThreads = 2)]
+[assembly: FullTier]
 
-namespace DemoApp.EndToEnd;
-
-/// <summary>Stories that measure times have the machine for themselves.</summary>
-[CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class Alone
-{
-    public const string Name = "alone";
-}
+// Three tests at a time keep two cores busy, because each one spends part of its time waiting for the lab.
+[assembly: Parallelization(Mode = ParallelMode.Collections, MaxThreads = 3)]

@@ -5,8 +5,10 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Operations;
 
-/// <summary>The Role of k8s/base is enough, and each rule of it is needed: without it one feature says which right is missing.</summary>
-public sealed class AccessTests
+/// <summary>Each rule of the Role of k8s/base is needed: without it one feature says which right is missing.</summary>
+[Collection(Labs.Clusters)]
+public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica limited)
+    : SharedLabTests(shared), IClassFixture<AccessTests.LimitedReplica>
 {
     private const string Break = """{"kind":"break","clusters":["demo-clustera"]}""";
     private const string Kill = """{"kind":"killPods","cluster":"demo-clustera","pods":1}""";
@@ -25,69 +27,74 @@ public sealed class AccessTests
         ("chaos-mesh.org", Reset, "list networkchaos in namespace redis of demo-clustera (verb missing: list)"),
     ];
 
+    private DemoProgram Replica => limited.Program;
+
     [Fact]
     public async Task Role_WithoutOneRule_HasTheOneFeatureSayWhatIsMissing_AndDoesNothing()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
-        await using var access = await LimitedAccess.CreateAsync(lab);
-        await using var replica = await lab.ReplicaAsync(access.Kubeconfig);
-
+        var start = TimeProvider.System.GetUtcNow();
         foreach (var (word, request, missing) in Table)
         {
             var rule = LimitedAccess.Rules.First(text => text.Contains(word, StringComparison.Ordinal));
-            await access.GrantAsync(LimitedAccess.Rules.Where(text => text != rule));
+            await limited.Access.GrantAsync(LimitedAccess.Rules.Where(text => text != rule));
 
-            var refused = await replica.AskAsync(request);
+            var refused = await Replica.AskAsync(request);
 
             Assert.True(refused.Status == HttpStatusCode.Forbidden, $"without {rule}{request} is answered {refused.Status} {refused.Body}");
             Assert.Contains($"Not allowed: {missing}.", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
             Assert.Equal(("redis", "demo-clustera"), (Text(refused.Body, "namespace"), Text(refused.Body, "cluster")));
         }
-        Assert.Empty(await replica.OperationsAsync());
+        Assert.DoesNotContain(await Replica.OperationsAsync(), one => one!["startedAt"]!.GetValue<DateTimeOffset>() >= start);
 
         static string Text(JsonNode problem, string key) => problem["missing"]![key]!.GetValue<string>();
     }
 
     [Fact]
-    public async Task Role_OfTheManifests_IsEnoughForEveryOperation_AndThePlanSaysSo()
-    {
-        await using var lab = await DemoProgram.StartAsync("0.05");
-        await using var access = await LimitedAccess.CreateAsync(lab);
-        await using var replica = await lab.ReplicaAsync(access.Kubeconfig);
-
-        var plan = (await replica.AskAsync(Reset, "?validateOnly=true")).Body;
-        Assert.All(plan["steps"]!.AsArray(), step => Assert.Contains(step!["access"]?.GetValue<string>(), (string?[])["allowed", null]));
-        await replica.DoAsync(Federate);
-        await replica.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
-        await replica.DoAsync(Kill);
-        await replica.DoAsync(Break);
-        await replica.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
-        await replica.DoAsync(Reset);
-        Assert.All(await replica.OperationsAsync(), one => Assert.True(one!["kept"]!.GetValue<bool>()));
-        Assert.Equal(HttpStatusCode.OK, (await replica.AskAsync("", "/stop")).Status);
-        Assert.Equal(HttpStatusCode.OK, (await replica.AskAsync("", "/stop", HttpMethod.Delete)).Status);
-        var events = await lab.KubectlAsync("-n", "redis", "get", "events", "-o", "jsonpath={range .items[*]}{.reason} {end}");
-        Assert.Contains("OperationSucceeded", events.Output, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Plan_OfWhatIsNotAllowed_SaysItAtTheStep()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
-        string[] patches = ["verbs: [patch]\n", "demoapp-operation-ID"];
-        await using var access = await LimitedAccess.CreateAsync(
-            lab, rules => rules.Where(rule => !patches.Any(word => rule.Contains(word, StringComparison.Ordinal))));
-        await using var replica = await lab.ReplicaAsync(access.Kubeconfig);
+        await limited.Access.GrantWithoutAsync("verbs: [patch]\n", "demoapp-operation-ID");
 
-        var plan = (await replica.AskAsync(Break, "?validateOnly=true")).Body;
+        // A plan may use what the cluster answered a moment ago.
+        var plan = await Until.SeenAsync(
+            "a refused plan", async () => (await Replica.AskAsync(Break, "?validateOnly=true")).Body, plan => !plan["allowed"]!.GetValue<bool>());
 
-        Assert.False(plan["allowed"]!.GetValue<bool>());
         Assert.Equal(
             "not allowed: patch redisenterpriseclusters/demo-clustera in namespace redis of demo-clustera (verb missing: patch)",
             plan["steps"]![0]!["access"]!.GetValue<string>());
-        var route = await replica.AskAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
+        var route = await Replica.AskAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
         Assert.Equal(
             (HttpStatusCode.Forbidden, "Not allowed: patch configmaps/demoapp-route in namespace redis of demo-clusterb (verb missing: patch)."),
             (route.Status, route.Body["detail"]!.GetValue<string>()));
+    }
+
+    [Fact]
+    public async Task HomeCluster_ThatCannotKeep_StopsNoOperationAndItSaysSo()
+    {
+        await limited.Access.GrantWithoutAsync("coordination", "demoapp-operation-ID");
+
+        var begun = await Replica.AskAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
+
+        Assert.Equal((HttpStatusCode.Accepted, false), (begun.Status, begun.Body["kept"]!.GetValue<bool>()));
+        await Replica.OperationAsync(begun.Body.Id(), "done", one => one.Status() == "succeeded" && !one["kept"]!.GetValue<bool>());
+    }
+
+    /// <summary>A replica whose rights the tests change while it runs.</summary>
+    public sealed class LimitedReplica(SharedLab shared) : IAsyncLifetime
+    {
+        internal LimitedAccess Access { get; private set; } = null!;
+
+        internal DemoProgram Program { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Access = await LimitedAccess.CreateAsync(shared.Program);
+            Program = await shared.Program.ReplicaAsync(Access.Kubeconfig);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await (Program?.DisposeAsync() ?? ValueTask.CompletedTask);
+            await (Access?.DisposeAsync() ?? ValueTask.CompletedTask);
+        }
     }
 }

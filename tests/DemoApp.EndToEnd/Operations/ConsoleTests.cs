@@ -5,22 +5,22 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Operations;
 
-/// <summary>The guards as a presenter uses them, without a terminal.</summary>
-public sealed class ConsoleTests
+/// <summary>The guards and the results of operations as a presenter sees them, without a terminal.</summary>
+public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared), IClassFixture<SharedLab>
 {
     [Fact]
     public async Task Console_OfAPresenter_HasALimitAndAnEmergencyStopThatIsExplainedAfterwards()
     {
-        await using var program = await DemoProgram.StartAsync("0.3");
-        await using var browsers = await Browsers.StartAsync();
-        var presenter = await browsers.OpenAsync(program.SignInLink);
-        var anyone = await browsers.OpenAsync($"{program.Address}admin", 390, 844, ColorScheme.Dark);
+        var browsers = await BrowsersAsync();
+        var presenter = await browsers.SignInAsync(Lab);
+        var anyone = await browsers.OpenAsync($"{Lab.Address}admin", 390, 844, ColorScheme.Dark);
         await Expect(anyone.Locator("section.stop")).ToBeHiddenAsync();
 
+        await using var cordon = await Cordon.CreateAsync(Lab);
         await presenter.GetByLabel("Heal automatically").SelectOptionAsync("repair PT5M");
         await Expect(presenter.Locator(".plan-list")).ToContainTextAsync("still down after 5 min, it is repaired automatically");
         await Browsers.KeepAsync(presenter, "limit-presenter");
-        await presenter.GetByRole(AriaRole.Button, new() { Name = "Break demo-clustera" }).ClickAsync();
+        await Browsers.PressAsync(presenter, "Break demo-clustera");
         await Expect(presenter.Locator(".operations")).ToContainTextAsync("heals by repair at");
 
         await presenter.GetByRole(AriaRole.Button, new() { Name = "Emergency stop" }).ClickAsync();
@@ -46,19 +46,65 @@ public sealed class ConsoleTests
     [Fact]
     public async Task Button_WhileClustersChange_NeverGoesOutUnderThePress()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
-        await using var browsers = await Browsers.StartAsync();
-        var presenter = await browsers.OpenAsync(program.SignInLink);
+        var browsers = await BrowsersAsync();
+        var presenter = await browsers.SignInAsync(Lab);
         var button = presenter.GetByRole(AriaRole.Button, new() { Name = "Break demo-clustera" });
         await Expect(button).ToBeEnabledAsync();
         await button.EvaluateAsync(
             "button => new MutationObserver(() => button.ariaDescription = 'was out').observe(button, { attributeFilter: ['disabled'] })");
 
-        await program.DoAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
+        await Lab.DoAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
 
         await Expect(presenter.Locator(".cluster").Last.Locator(".route-service")).ToHaveTextAsync("group");
         await Expect(presenter.Locator(".operations")).ToContainTextAsync("Route switched");
         Assert.Null(await button.GetAttributeAsync("aria-description"));
         await Browsers.PressAsync(presenter, "Break demo-clustera");
+        await Expect(presenter.Locator(".operations")).ToContainTextAsync("Broken.");
+    }
+
+    [Fact]
+    public async Task Undo_StandsBesideTheResultUntilItIsDone()
+    {
+        var browsers = await BrowsersAsync();
+        var presenter = await browsers.SignInAsync(Lab);
+        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Federate" }).ClickAsync();
+        await presenter.GetByLabel("Route a page").CheckAsync();
+        await presenter.GetByLabel("Through").SelectOptionAsync("group");
+
+        await Browsers.PressAsync(presenter, "Route demo-clustera through group");
+
+        var result = presenter.Locator(".act-choose .result");
+        await Expect(result).ToContainTextAsync("Route switched in ");
+        await result.GetByRole(AriaRole.Button, new() { Name = "Undo", Exact = true }).ClickAsync();
+        await Expect(result).ToContainTextAsync("Pages of demo-clustera switch to testdb");
+        await Browsers.KeepAsync(presenter, "undo-presenter");
+        await result.GetByRole(AriaRole.Button, new() { Name = "Confirm undo" }).ClickAsync();
+        await Expect(result).ToContainTextAsync("Undone in ");
+        await Expect(result.GetByRole(AriaRole.Button)).ToHaveCountAsync(0);
+        await Expect(presenter.Locator(".cluster").First.Locator(".route-service")).ToHaveTextAsync("testdb");
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task Console_ProgramGone_SaysHowOldItsWordIsAndComesBack()
+    {
+        var browsers = await BrowsersAsync();
+        var page = await browsers.OpenAsync($"{Lab.Address}admin");
+        await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
+
+        await Tool.RunAsync("kill", ["-STOP", $"{Lab.Process.Id}"]);
+        try
+        {
+            await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "stale");
+            await Expect(page.Locator(".cluster").First).ToContainClassAsync("is-stale");
+            await Browsers.KeepAsync(page, "stale-console");
+        }
+        finally
+        {
+            await Tool.RunAsync("kill", ["-CONT", $"{Lab.Process.Id}"]);
+        }
+
+        await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
+        await Expect(page.Locator(".cluster-state").First).ToHaveTextAsync("Serving");
     }
 }

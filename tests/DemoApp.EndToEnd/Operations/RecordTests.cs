@@ -5,7 +5,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>What is kept is a ConfigMap like any other: people write it too, and so do other versions of the program.</summary>
-public sealed class RecordTests
+[Collection(Labs.Operations)]
+public sealed class RecordTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string NobodysOperation = """
         apiVersion: v1
@@ -25,37 +26,37 @@ public sealed class RecordTests
     [Fact]
     public async Task Operation_ThatNobodyCanGoOnWith_SaysWhereItStopped_AndGarbageIsNone()
     {
-        await using var program = await DemoProgram.StartAsync("0.05", "--Operations:Lease=00:00:02");
-        var file = Path.Combine(program.Folder, "records.yaml");
+        var before = await Lab.OperationIdsAsync();
+        var file = Path.Combine(Lab.Folder, "records.yaml");
         await File.WriteAllTextAsync(file, NobodysOperation, TestContext.Current.CancellationToken);
-        (await program.KubectlAsync("-n", "redis", "apply", "-f", file)).Succeeded();
+        (await Lab.KubectlAsync("-n", "redis", "apply", "-f", file)).Succeeded();
 
-        var ended = await program.OperationAsync("0123456789ab", "ended", one => one.Status() != "running");
+        var ended = await Lab.OperationAsync("0123456789ab", "ended", one => one.Status() != "running");
 
         Assert.Equal(("failed", "failed"), (ended.Status(), ended["steps"]![0]!.Status()));
         Assert.StartsWith(
             "interrupted by a restart: There is no cluster 'gone'", ended["steps"]![0]!["detail"]!.GetValue<string>(), StringComparison.Ordinal);
-        Assert.Single(await program.OperationsAsync());
-        Assert.Equal(HttpStatusCode.UnprocessableEntity, (await program.AskAsync("", "/0123456789ab/undo")).Status);
+        Assert.Equal(["0123456789ab"], (await Lab.OperationIdsAsync()).Except(before));
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, (await Lab.AskAsync("", "/0123456789ab/undo")).Status);
+        (await Lab.KubectlAsync("-n", "redis", "delete", "-f", file, "--ignore-not-found")).Succeeded();
     }
 
     [Fact]
     public async Task EmergencyStop_ByKubectl_StopsAndIsLiftedTheSameWay()
     {
-        await using var program = await DemoProgram.StartAsync("0.05");
-        (await program.KubectlAsync("-n", "redis", "create", "configmap", "demoapp-stop")).Succeeded();
-        (await program.KubectlAsync("-n", "redis", "label", "configmap", "demoapp-stop", "demoapp/record=stop")).Succeeded();
+        (await Lab.KubectlAsync("-n", "redis", "create", "configmap", "demoapp-stop")).Succeeded();
+        (await Lab.KubectlAsync("-n", "redis", "label", "configmap", "demoapp-stop", "demoapp/record=stop")).Succeeded();
 
         var refused = await Until.SeenAsync(
-            "the refusal", () => program.AskAsync("""{"kind":"federate"}""", "?validateOnly=true"), answer => !answer.Body["allowed"]!.GetValue<bool>());
+            "the refusal", () => Lab.AskAsync("""{"kind":"federate"}""", "?validateOnly=true"), answer => !answer.Body["allowed"]!.GetValue<bool>());
         Assert.Contains("by kubectl", refused.Body["reasons"]![0]!.GetValue<string>(), StringComparison.Ordinal);
 
-        (await program.KubectlAsync("-n", "redis", "delete", "configmap", "demoapp-stop")).Succeeded();
+        (await Lab.KubectlAsync("-n", "redis", "delete", "configmap", "demoapp-stop")).Succeeded();
         await Until.SeenAsync(
-            "its end", () => program.AskAsync("""{"kind":"federate"}""", "?validateOnly=true"), answer => answer.Body["allowed"]!.GetValue<bool>());
+            "its end", () => Lab.AskAsync("""{"kind":"federate"}""", "?validateOnly=true"), answer => answer.Body["allowed"]!.GetValue<bool>());
         foreach (var reason in new[] { new string('r', 201), "two\\nlines" })
         {
-            Assert.Equal(HttpStatusCode.BadRequest, (await program.AskAsync($$"""{"reason":"{{reason}}"}""", "/stop")).Status);
+            Assert.Equal(HttpStatusCode.BadRequest, (await Lab.AskAsync($$"""{"reason":"{{reason}}"}""", "/stop")).Status);
         }
     }
 }

@@ -5,7 +5,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>A recovery deletes every pod: none is begun that is not needed, or that the cluster would not survive.</summary>
-public sealed class RecoveryTests(SharedLab lab) : IClassFixture<SharedLab>
+[Collection(Labs.Operations)]
+public sealed class RecoveryTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string Break = """{"kind":"break","clusters":["demo-clustera"]}""";
 
@@ -14,13 +15,13 @@ public sealed class RecoveryTests(SharedLab lab) : IClassFixture<SharedLab>
     {
         await PatchAsync("""{"spec":{"persistentSpec":{"enabled":false}}}""");
         var plan = await Until.SeenAsync(
-            "a plan that is refused", async () => (await lab.Program.AskAsync(Break, "?validateOnly=true")).Body, plan => !plan["allowed"]!.GetValue<bool>());
+            "a plan that is refused", async () => (await Lab.AskAsync(Break, "?validateOnly=true")).Body, plan => !plan["allowed"]!.GetValue<bool>());
         Assert.Contains("spec.persistentSpec.enabled is false", plan["reasons"]![0]!.GetValue<string>(), StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.Conflict, (await lab.Program.AskAsync(Break)).Status);
+        Assert.Equal(HttpStatusCode.Conflict, (await Lab.AskAsync(Break)).Status);
 
         await PatchAsync("""{"spec":{"persistentSpec":{"enabled":true}}}""");
         await Until.SeenAsync(
-            "a plan that is allowed", async () => (await lab.Program.AskAsync(Break, "?validateOnly=true")).Body, plan => plan["allowed"]!.GetValue<bool>());
+            "a plan that is allowed", async () => (await Lab.AskAsync(Break, "?validateOnly=true")).Body, plan => plan["allowed"]!.GetValue<bool>());
     }
 
     [Fact]
@@ -28,10 +29,10 @@ public sealed class RecoveryTests(SharedLab lab) : IClassFixture<SharedLab>
     {
         var before = await PodsAsync();
         await PatchAsync("""{"status":{"state":"Error"}}""", "--subresource=status");
-        await Until.SeenAsync("the state", () => lab.Program.ClusterAsync(), cluster => cluster["rec"]!["state"]!.GetValue<string>() == "Error");
+        await Until.SeenAsync("the state", () => Lab.ClusterAsync(), cluster => cluster["rec"]!["state"]!.GetValue<string>() == "Error");
 
-        var begun = await lab.Program.AskAsync("""{"kind":"reset"}""");
-        var ended = await lab.Program.OperationAsync(begun.Body["id"]!.GetValue<string>(), "ended", one => one["status"]!.GetValue<string>() != "running");
+        var begun = await Lab.AskAsync("""{"kind":"reset"}""");
+        var ended = await Lab.OperationAsync(begun.Body["id"]!.GetValue<string>(), "ended", one => one["status"]!.GetValue<string>() != "running");
 
         Assert.Contains(
             "The rec of demo-clustera is in Error, but testdb answers and 3 of 3 nodes are ready", ended["result"]!.GetValue<string>(), StringComparison.Ordinal);
@@ -39,9 +40,9 @@ public sealed class RecoveryTests(SharedLab lab) : IClassFixture<SharedLab>
         await PatchAsync("""{"status":{"state":"Running"}}""", "--subresource=status");
     }
 
-    private async Task<string> PodsAsync() => (await lab.Program.KubectlAsync(
+    private async Task<string> PodsAsync() => (await Lab.KubectlAsync(
         "-n", "redis", "get", "pods", "-l", "redis.io/role=node", "-o", "jsonpath={.items[*].metadata.uid}")).Succeeded().Output;
 
-    private async Task PatchAsync(string patch, params string[] more) => (await lab.Program.KubectlAsync(
+    private async Task PatchAsync(string patch, params string[] more) => (await Lab.KubectlAsync(
         ["-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "--patch", patch, .. more])).Succeeded();
 }

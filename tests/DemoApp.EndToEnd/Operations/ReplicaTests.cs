@@ -4,162 +4,160 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Operations;
 
-/// <summary>Several replicas: any shows an operation, one runs it, another goes on when that one is gone.</summary>
+/// <summary>
+/// Several replicas: any shows an operation, one runs it, another goes on when that one is gone. The lab's own program is one of them.
+/// </summary>
 [Long]
-public sealed class ReplicaTests
+public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLabTests(shared), IClassFixture<ReplicaTests.LabWithReplica>
 {
-    private const string BreakA = """{"kind":"break","clusters":["demo-clustera"]}""";
+    private const string BreakA = Requests.Break;
+
+    private DemoProgram Replica { get; } = shared.Replica;
+
+    public override async ValueTask InitializeAsync()
+    {
+        await Replica.HealthyAsync();
+        await BothAllowABreakAsync();
+    }
 
     [Fact]
     public async Task Operation_WhoseReplicaIsKilled_IsShownByAnotherAndFinishedByIt()
     {
-        await using var lab = await DemoProgram.StartAsync("0.5");
-        await using var first = await lab.ReplicaAsync();
-        await using var second = await lab.ReplicaAsync();
-        var before = await GenerationAsync(lab);
+        await using var first = await Lab.ReplicaAsync();
+        await using var cordon = await Cordon.CreateAsync(Lab);
+        var before = await GenerationAsync(Lab);
 
-        var begun = await first.AskAsync(BreakA, key: "one break");
-        Assert.Equal(HttpStatusCode.Accepted, begun.Status);
-        var id = begun.Body.Id();
-        await second.OperationAsync(id, "followed", one => one["steps"]![1]!.Status() is "running" or "succeeded");
+        var id = await first.BeginAsync(BreakA, key: "one break");
+        await Replica.OperationAsync(id, "followed", one => one["steps"]![1]!.Status() is "running" or "succeeded");
 
-        var same = await second.AskAsync(BreakA, key: "one break");
-        Assert.Equal((HttpStatusCode.Accepted, id), (same.Status, same.Body.Id()));
-        var busy = await second.AskAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");
+        Assert.Equal(id, await Replica.BeginAsync(BreakA, key: "one break"));
+        var busy = await Replica.AskAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");
         Assert.Equal((HttpStatusCode.Conflict, "Already running", $"{OperationCalls.Address}/{id}"), Said(busy));
 
         await first.KillAsync();
-        var ended = await second.OperationAsync(id, "ended", one => one.Status() != "running");
+        await cordon.LiftAsync();
+        var ended = await Replica.EndedAsync(id);
         Assert.Equal("succeeded", ended.Status());
         Assert.All(ended["steps"]!.AsArray(), step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]));
         // Broken once: the patch, and the operator's that clears it.
-        Assert.Equal(before + 2, await GenerationAsync(lab));
-        var events = await lab.KubectlAsync("-n", "redis", "get", "events", "-o", "jsonpath={range .items[*]}{.reason} {end}");
-        Assert.Single(events.Output.Split(' '), "OperationStarted");
-        Assert.Single(events.Output.Split(' '), "OperationSucceeded");
+        Assert.Equal(before + 2, await GenerationAsync(Lab));
+        Assert.Equal(["OperationStarted", "OperationSucceeded"], await Lab.EventReasonsAsync(id));
     }
 
     [Fact]
     public async Task Operation_OfAnotherReplica_IsCancelledHereAndGoesOnHereWhenThatOneStops()
     {
-        await using var lab = await DemoProgram.StartAsync("0.5");
-        await using var first = await lab.ReplicaAsync();
-        await using var second = await lab.ReplicaAsync();
+        await using var first = await Lab.ReplicaAsync();
+        await using var cordon = await Cordon.CreateAsync(Lab);
 
-        var one = (await first.AskAsync(BreakA)).Body.Id();
-        await second.OperationAsync(one, "followed", _ => true);
-        Assert.Equal(HttpStatusCode.OK, (await second.AskAsync("", $"/{one}/cancel")).Status);
+        var one = await first.BeginAsync(BreakA);
+        await Replica.OperationAsync(one, "followed", view => view["steps"]![1]!.Status() is "running" or "succeeded");
+        Assert.Equal(HttpStatusCode.OK, (await Replica.AskAsync("", $"/{one}/cancel")).Status);
         await first.OperationAsync(one, "cancelled", view => view.Status() == "cancelled");
-        await second.OperationAsync(one, "cancelled", view => view.Status() == "cancelled");
+        await Replica.OperationAsync(one, "cancelled", view => view.Status() == "cancelled");
 
-        // The cluster recovers all the same. A reset waits for that; its replica stops in good order, and the other takes over at once.
-        var reset = (await first.AskAsync("""{"kind":"reset"}""")).Body.Id();
-        await second.OperationAsync(reset, "followed", _ => true);
+        // The cluster recovers all the same. A reset waits for that; its replica stops in good order, and another takes over.
+        var reset = await first.BeginAsync(Requests.Reset);
+        await Replica.OperationAsync(reset, "followed", view => view.Status() == "running");
         Assert.Equal(0, await first.InterruptAsync());
-        Assert.Equal("succeeded", (await second.OperationAsync(reset, "ended", view => view.Status() != "running")).Status());
-        await Until.SeenAsync("the page", () => second.StatusAsync("/"), status => status == 200);
+        await cordon.LiftAsync();
+        Assert.Equal("succeeded", (await Replica.EndedAsync(reset)).Status());
+        await Replica.StatusBecomesAsync("/", 200);
     }
 
     [Fact]
     public async Task Story_OfAnotherReplica_IsPausedAndLedHere()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
-        await using var other = await lab.ReplicaAsync();
-        var id = (await other.AskAsync("""{"kind":"story","pause":"next"}""")).Body.Id();
-        await lab.OperationAsync(id, "followed", one => one["story"]!["next"]!.GetValue<string>() == "break");
+        var id = await Replica.BeginAsync("""{"kind":"story","pause":"next"}""");
+        await Lab.OperationAsync(id, "followed", one => one["story"]!["next"]!.GetValue<string>() == "break");
         foreach (var (word, seen) in new (string, Func<System.Text.Json.Nodes.JsonNode, bool>)[]
         {
             ("pause", one => one.Status() == "paused"), ("next", one => one["story"]!["act"]!.GetValue<string>() == "watch"),
             ("cancel", one => one.Status() == "cancelled" && one["undo"] is not null),
         })
         {
-            Assert.Equal(HttpStatusCode.OK, (await lab.AskAsync("", $"/{id}/{word}")).Status);
-            await other.OperationAsync(id, word, seen);
-            await lab.OperationAsync(id, word, seen);
+            Assert.Equal(HttpStatusCode.OK, (await Lab.AskAsync("", $"/{id}/{word}")).Status);
+            await Replica.OperationAsync(id, word, seen);
+            await Lab.OperationAsync(id, word, seen);
         }
     }
 
     [Fact]
     public async Task EmergencyStop_StopsEveryReplicaAndThoseToCome_UntilItIsLifted()
     {
-        await using var lab = await DemoProgram.StartAsync("0.3");
-        await using var first = await lab.ReplicaAsync();
-        var running = (await first.AskAsync(BreakA)).Body.Id();
-        // Pressed at the lab's own program, which sees the same home cluster.
-        await lab.OperationAsync(running, "followed", _ => true);
-        var pressed = await lab.AskAsync("", "/stop");
+        await using var cordon = await Cordon.CreateAsync(Lab);
+        var running = await Replica.BeginAsync(BreakA);
+        await Lab.OperationAsync(running, "followed", one => one["steps"]![1]!.Status() is "running" or "succeeded");
+        var pressed = await Lab.AskAsync("", "/stop");
         Assert.Equal((HttpStatusCode.OK, null), (pressed.Status, pressed.Body["stop"]!["reason"]));
 
-        Assert.Equal("cancelled", (await first.OperationAsync(running, "ended", one => one.Status() != "running")).Status());
+        Assert.Equal("cancelled", (await Replica.EndedAsync(running)).Status());
         // What heals may go on, also while the stop is explained: at another replica than it was pressed at.
-        var reset = first.DoAsync("""{"kind":"reset"}""");
-        await Until.SeenAsync("the stop", () => first.Http.GetStringAsync($"{OperationCalls.Address}/stop"), body => !body.Contains("null}", StringComparison.Ordinal));
-        var explained = await first.AskAsync("""{"reason":"wrong cluster"}""", "/stop");
+        await StopAsync(Replica, isPressed: true);
+        var reset = await Replica.BeginAsync(Requests.Reset);
+        var explained = await Replica.AskAsync("""{"reason":"wrong cluster"}""", "/stop");
         Assert.Equal(pressed.Body["stop"]!["since"]!.ToString(), explained.Body["stop"]!["since"]!.ToString());
         await Until.SeenAsync(
-            "the reason in the public feed", () => lab.Http.GetStringAsync("/api/v1/live"),
+            "the reason in the public feed", () => Lab.Http.GetStringAsync("/api/v1/live"),
             feed => feed.Contains("\"reason\":\"wrong cluster\"", StringComparison.Ordinal));
-        await reset;
-        await using var late = await lab.ReplicaAsync();
-        foreach (var replica in new[] { lab, first, late })
+        await cordon.LiftAsync();
+        Assert.Equal("succeeded", (await Replica.EndedAsync(reset)).Status());
+
+        await using var late = await Lab.ReplicaAsync();
+        foreach (var replica in new[] { Lab, Replica, late })
         {
-            var refused = await Until.SeenAsync(
-                "the refusal", () => replica.AskAsync("""{"kind":"federate"}"""), answer => answer.Status != HttpStatusCode.Accepted);
-            Assert.Equal("Emergency stop", refused.Body["title"]!.GetValue<string>());
+            var refused = await replica.AskAsync(Requests.Federate);
+            Assert.Equal("Emergency stop", $"{refused.Body["title"]}");
             Assert.Contains("by presenter (wrong cluster)", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
             Assert.Contains("DELETE /api/v1/operations/stop", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
         }
         Assert.Equal(HttpStatusCode.OK, (await late.AskAsync("", "/stop", HttpMethod.Delete)).Status);
-        var lifted = await Until.SeenAsync(
-            "the stop's end", () =>
-                first.Http.GetStringAsync($"{OperationCalls.Address}/stop"), body => body.Contains("null", StringComparison.Ordinal));
-        Assert.Equal("""{"stop":null}""", lifted);
+        await StopAsync(Replica, isPressed: false);
     }
 
     [Fact]
     public async Task Starts_AtTheSameMomentOnTwoReplicas_BeginOneOperation()
     {
-        await using var lab = await DemoProgram.StartAsync("0.1");
-        await using var first = await lab.ReplicaAsync();
-        await using var second = await lab.ReplicaAsync();
+        await using var cordon = await Cordon.CreateAsync(Lab);
+        var before = await Lab.OperationIdsAsync();
 
-        var answers = await Task.WhenAll(first.AskAsync(BreakA), second.AskAsync(BreakA), first.AskAsync(BreakA), second.AskAsync(BreakA));
+        var answers = await Task.WhenAll(Lab.AskAsync(BreakA), Replica.AskAsync(BreakA), Lab.AskAsync(BreakA), Replica.AskAsync(BreakA));
 
         var begun = Assert.Single(answers, answer => answer.Status == HttpStatusCode.Accepted);
         Assert.All(answers.Except([begun]), answer => Assert.Equal(HttpStatusCode.Conflict, answer.Status));
-        foreach (var replica in new[] { first, second, lab })
+        await cordon.LiftAsync();
+        foreach (var replica in new[] { Lab, Replica })
         {
             await replica.OperationAsync(begun.Body.Id(), "ended", one => one.Status() == "succeeded");
-            Assert.Single(await replica.OperationsAsync());
+            Assert.Equal([begun.Body.Id()], (await replica.OperationIdsAsync()).Except(before));
         }
     }
 
-    [Fact]
-    public async Task Breaks_OfBothClustersAtTheSameMoment_AreNotBothAcceptedUnconfirmed()
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public async Task Breaks_OfBothClustersAtTheSameMoment_AreNotBothAcceptedUnconfirmed(bool firstAtReplica, bool secondAtReplica)
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
-        // The usual lease: a machine with much to do may need longer than the tests' short one for a decision.
-        await using var first = await lab.ReplicaAsync(null, "--Operations:Lease=00:00:10");
-        await using var second = await lab.ReplicaAsync(null, "--Operations:Lease=00:00:10");
-        foreach (var (one, other) in new[] { (first, second), (second, first), (first, first) })
-        {
-            var answers = await Task.WhenAll(one.AskAsync(BreakA), other.AskAsync("""{"kind":"break","clusters":["demo-clusterb"]}"""));
+        var answers = await Task.WhenAll(
+            (firstAtReplica ? Replica : Lab).AskAsync(BreakA),
+            (secondAtReplica ? Replica : Lab).AskAsync("""{"kind":"break","clusters":["demo-clusterb"]}"""));
 
-            var refused = Assert.Single(answers, answer => answer.Status != HttpStatusCode.Accepted);
-            Assert.Equal((HttpStatusCode.Conflict, "Last healthy cluster"), (refused.Status, refused.Body["title"]!.GetValue<string>()));
-            Assert.Contains("No cluster will be left.", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
-            await lab.DoAsync("""{"kind":"reset"}""");
-            await Until.SeenAsync("both well", () => WellAsync(one, other), well => well);
-        }
+        var refused = Assert.Single(answers, answer => answer.Status != HttpStatusCode.Accepted);
+        Assert.Equal((HttpStatusCode.Conflict, "Last healthy cluster"), (refused.Status, refused.Body["title"]!.GetValue<string>()));
+        Assert.Contains("No cluster will be left.", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
+        await Lab.EndedAsync(answers.Single(answer => answer != refused).Body.Id());
     }
 
-    /// <summary>Each replica has seen both clusters' databases answer.</summary>
-    private static async Task<bool> WellAsync(params DemoProgram[] replicas)
-    {
-        var plans = await Task.WhenAll(replicas.Select(replica => replica.AskAsync(BreakA, "?validateOnly=true")));
-        return plans.All(plan => plan.Body["willHappen"]!.ToJsonString().Contains("demo-clusterb keeps serving", StringComparison.Ordinal)
-            && plan.Body["allowed"]!.GetValue<bool>());
-    }
+    private static Task StopAsync(DemoProgram replica, bool isPressed) => Until.SeenAsync(
+        isPressed ? "the stop" : "the stop's end", () => replica.Http.GetStringAsync($"{OperationCalls.Address}/stop"),
+        body => body == """{"stop":null}""" != isPressed);
+
+    /// <summary>Waits until both programs have seen the last reset end, and both databases answer.</summary>
+    private Task BothAllowABreakAsync() => Task.WhenAll(new[] { Lab, Replica }.Select(replica => Until.SeenAsync(
+        "a plan that allows a break", async () => (await replica.AskAsync(BreakA, "?validateOnly=true")).Body,
+        plan => plan["allowed"]!.GetValue<bool>()
+            && plan["willHappen"]!.ToJsonString().Contains("demo-clusterb keeps serving", StringComparison.Ordinal))));
 
     private static (HttpStatusCode, string, string) Said((HttpStatusCode Status, System.Text.Json.Nodes.JsonNode Body, Uri?) answer) =>
         (answer.Status, answer.Body["title"]!.GetValue<string>(), answer.Body["operation"]!.GetValue<string>());
@@ -167,4 +165,21 @@ public sealed class ReplicaTests
     private static async Task<int> GenerationAsync(DemoProgram lab) => int.Parse(
         (await lab.KubectlAsync("-n", "redis", "get", "rec", "demo-clustera", "-o", "jsonpath={.metadata.generation}")).Succeeded().Output,
         System.Globalization.CultureInfo.InvariantCulture);
+
+    public sealed class LabWithReplica : SharedLab
+    {
+        internal DemoProgram Replica { get; private set; } = null!;
+
+        public override async ValueTask InitializeAsync()
+        {
+            await base.InitializeAsync();
+            Replica = await Program.ReplicaAsync();
+        }
+
+        public override async ValueTask DisposeAsync()
+        {
+            await (Replica?.DisposeAsync() ?? ValueTask.CompletedTask);
+            await base.DisposeAsync();
+        }
+    }
 }

@@ -1,56 +1,93 @@
+using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Operations;
 
-/// <summary>
-/// The program with its lab, ended and started again in the same data directory: operations go on, limits and stops hold.
-/// </summary>
+/// <summary>The program ends and starts again in the same data directory: operations go on, and keys, outages and reports stay.</summary>
+[Long]
 public sealed class RestartTests
 {
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Operation_ThatRunsWhileTheProgramIsRestarted_GoesOn(bool killed)
-    {
-        string id, held;
-        await using var before = await DemoProgram.StartAsync("0.5", "--Operations:Lease=00:00:02");
-        id = (await before.AskAsync("""{"kind":"break","clusters":["demo-clustera"],"timeLimit":"PT1S","then":"repair"}""")).Body.Id();
-        await before.OperationAsync(id, "on its way", one => one["steps"]![1]!.Status() is "running" or "succeeded");
-        if (killed)
-        {
-            await before.KillAsync();
-        }
-        else
-        {
-            await before.InterruptAsync();
-        }
+    private const string ShortLease = "--Operations:Lease=00:00:02";
 
-        await using var after = DemoProgram.Launch("0.2", $"--Lab:DataDirectory={before.DataDirectory}", "--Operations:Lease=00:00:02");
-        await after.BannerAsync();
-        after.Http.BaseAddress = after.Address;
-        Assert.Equal("succeeded", (await after.OperationAsync(id, "ended", one => one.Status() != "running")).Status());
-        // Its time limit was up long ago: it heals as soon as the rec runs.
-        var limit = (await after.OperationAsync(id, "healed by itself", one => one["timeLimit"]!.Status() == "started"))["timeLimit"]!;
-        held = limit["operations"]![0]!.GetValue<string>();
-        var repair = await after.OperationAsync(held, "ended", one => one.Status() != "running");
-        Assert.Equal(("succeeded", $"time limit of operation {id}"), (repair.Status(), repair["by"]!.GetValue<string>()));
-        await Until.SeenAsync("the page", () => after.StatusAsync("/"), status => status == 200);
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Program_KilledDuringABreak_KeepsItsReport_AndFinishesTheBreakAfterTheRestart()
+    {
+        await using var before = await DemoProgram.StartAsync("0.05", ShortLease);
+        await before.ReadyToReportAsync();
+        var id = await BeginBreakAsync(before);
+        var reports = Directory.CreateDirectory(Path.Combine(before.DataDirectory, "reports"));
+        var kept = await Until.SeenAsync("a saved report", () => Task.FromResult(reports.GetFiles("report-*.json")), all => all.Length == 1);
+        Assert.Equal("[]", await before.Http.GetStringAsync("/api/v1/reports", Ct));
+        await before.KillAsync();
+
+        await using var after = await DemoProgram.RestartAsync(before, ShortLease);
+
+        var run = Path.GetFileNameWithoutExtension(kept[0].Name)["report-".Length..];
+        var report = JsonNode.Parse(await after.Http.GetStringAsync($"/api/v1/reports/{run}", Ct))!;
+        Assert.Equal(("stopped", "the application ended unexpectedly"), (report.Status(), $"{report["ended"]}"));
+        Assert.Contains("break of demo-clustera started", report["events"]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains(run, await after.Http.GetStringAsync("/api/v1/reports", Ct), StringComparison.Ordinal);
+        await BreakEndsAndHealsAsync(after, id);
     }
 
     [Fact]
-    public async Task Operations_OfAClusterThatIsConfiguredNoLonger_AreListedAndDisturbNobody()
+    public async Task Program_StoppedDuringABreak_FinishesItAfterTheRestart_AndListsOperationsOfARemovedCluster()
     {
-        await using var before = await DemoProgram.StartAsync("0.05", "--Lab:Clusters=3");
+        await using var before = await DemoProgram.StartAsync("0.05", ShortLease, "--Lab:Clusters=3");
         await before.DoAsync("""{"kind":"route","cluster":"demo-clusterc","service":"group"}""");
-        await before.InterruptAsync();
+        var id = await BeginBreakAsync(before);
+        Assert.Equal(0, await before.InterruptAsync());
 
-        await using var after = DemoProgram.Launch("0.05", $"--Lab:DataDirectory={before.DataDirectory}", "--Lab:Clusters=2");
-        await after.BannerAsync();
-        after.Http.BaseAddress = after.Address;
-        var listed = await Until.SeenAsync("the operations kept", after.OperationsAsync, operations => operations.Count == 1);
-        await after.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
-        Assert.Equal("demo-clusterc", listed[0]!["clusters"]![0]!.GetValue<string>());
-        Assert.Equal(200, await after.StatusAsync("/livez"));
+        await using var after = await DemoProgram.RestartAsync(before, ShortLease, "--Lab:Clusters=2");
+
+        await BreakEndsAndHealsAsync(after, id);
+        Assert.Equal("demo-clusterc", $"{(await after.OperationsAsync())[^1]!["clusters"]![0]}");
+    }
+
+    [Fact]
+    public async Task Restart_WithOneDatabaseAwaitingRecovery_ServesTheOtherWithItsKeys_AndNotThatOne()
+    {
+        await using var before = await DemoProgram.StartAsync();
+        await before.DoAsync(Requests.Break);
+        Assert.Equal("OK", (await before.RedisAsync(1, "SET", "over-the-night", "kept")).Output.Trim());
+        Assert.Equal(0, await before.InterruptAsync());
+
+        await using var after = await DemoProgram.RestartAsync(before);
+
+        await after.StatusBecomesAsync("/sites/demo-clusterb", 200);
+        await using var page = new PageWatch(after, "/sites/demo-clusterb");
+        Assert.Equal("kept", (await after.RedisAsync(1, "GET", "over-the-night")).Output.Trim());
+        await after.RecRunsAgainAsync();
+        await after.RecRunsAgainAsync("demo-clusterb");
+        Assert.True(await after.StatusAsync("/") is 500 or 504);
+        // The repair needs the controllers. They have taken over the running database without an interruption.
+        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => $"{cluster["state"]}" == "Silent");
+        await after.DoAsync(Requests.Repair);
+        Assert.Equal([200], page.Statuses);
+    }
+
+    /// <summary>Begins a break with a time limit, which cannot end before its cordon is lifted.</summary>
+    private static async Task<string> BeginBreakAsync(DemoProgram program)
+    {
+        _ = await Cordon.CreateAsync(program);
+        var id = await program.BeginAsync("""{"kind":"break","clusters":["demo-clustera"],"timeLimit":"PT1S","then":"repair"}""");
+        await program.OperationAsync(id, "on its way", one => one["steps"]![1]!.Status() is "running" or "succeeded");
+        await program.StatusBecomesAsync("/", 500);
+        return id;
+    }
+
+    private static async Task BreakEndsAndHealsAsync(DemoProgram program, string id)
+    {
+        await program.OperationAsync(id, "still running", one => one.Status() == "running");
+        await Cordon.LiftAsync(program);
+        Assert.Equal("succeeded", (await program.EndedAsync(id)).Status());
+        // The time limit has passed, so the repair starts as soon as the rec runs.
+        var limit = (await program.OperationAsync(id, "healed by itself", one => one["timeLimit"]!.Status() == "started"))["timeLimit"]!;
+        var repair = await program.EndedAsync(limit["operations"]![0]!.GetValue<string>());
+        Assert.Equal(("succeeded", $"time limit of operation {id}"), (repair.Status(), repair["by"]!.GetValue<string>()));
+        await program.StatusBecomesAsync("/", 200);
     }
 }

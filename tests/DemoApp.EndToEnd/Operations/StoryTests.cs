@@ -7,6 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>The story that plays by itself.</summary>
+[Long]
 public sealed class StoryTests
 {
     private const string Story = """{"kind":"story","pause":0,"repeat":true}""";
@@ -62,7 +63,6 @@ public sealed class StoryTests
     [Fact]
     public async Task Story_ThatRepeats_GoesOnAfterARestart_UntilTheEmergencyStop()
     {
-        string id;
         await using var before = await DemoProgram.StartAsync("0.05", "--Operations:Lease=00:00:02");
         foreach (var (body, status) in new[]
         {
@@ -73,14 +73,12 @@ public sealed class StoryTests
             Assert.Equal(status, (await before.AskAsync(body)).Status);
         }
         Assert.Empty(await before.OperationsAsync());
-        id = (await before.AskAsync(Story)).Body.Id();
+        var id = await before.BeginAsync(Story);
         Assert.Equal(HttpStatusCode.Conflict, (await before.AskAsync(Story)).Status);
         await before.OperationAsync(id, "in the middle", one => one["story"]!["next"]?.GetValue<string>() == "repair");
         await before.InterruptAsync();
 
-        await using var after = DemoProgram.Launch("0.05", $"--Lab:DataDirectory={before.DataDirectory}", "--Operations:Lease=00:00:02");
-        await after.BannerAsync();
-        after.Http.BaseAddress = after.Address;
+        await using var after = await DemoProgram.RestartAsync(before, "--Operations:Lease=00:00:02");
         await after.OperationAsync(id, "in its next round", one => one["story"]!["round"]!.GetValue<int>() == 2 && one["story"]!["act"]!.GetValue<string>() == "watch");
         await after.AskAsync("""{"reason":"fire drill"}""", "/stop");
         var stopped = await after.OperationAsync(id, "stopped, with the way back", one => one["undo"]?.GetValue<string>() == "reset");

@@ -18,7 +18,7 @@ public sealed class AccessibleStoryTests
     public async Task Pages_InEveryStateOfTheStory_CanBeUsedByEveryoneAndKeepThePolicy()
     {
         var axe = await Axe.LoadAsync();
-        await using var program = await DemoProgram.StartAsync("0.3");
+        await using var program = await DemoProgram.StartAsync();
         await using var browsers = await Browsers.StartAsync();
         var witness = new Witness(program.Address);
         Task<IPage> Open(string path, int width = 1440, bool script = true) => browsers.OpenAsync(
@@ -31,6 +31,7 @@ public sealed class AccessibleStoryTests
         var stage = await Open("/stage", 1920);
         var console = await Open("/admin");
         await Expect(console.Locator(".cluster-state").First).ToHaveTextAsync("Serving");
+        await Expect(console.Locator("form.act-choose")).ToHaveCountAsync(0);
         await CheckAsync(axe, console, "console, signed out");
         await console.SetViewportSizeAsync(390, 844);
         await CheckAsync(axe, console, "console, phone");
@@ -51,6 +52,7 @@ public sealed class AccessibleStoryTests
         await CheckAsync(axe, console, "console, healthy");
         await CheckAsync(axe, stage, "stage, healthy");
 
+        await using var cordon = await Cordon.CreateAsync(program);
         await BreakByKeyboardAsync(console);
         await Expect(console.Locator(".cluster-state").First).ToHaveAttributeAsync("data-state", "Down");
         await plain.ReloadAsync();
@@ -61,6 +63,7 @@ public sealed class AccessibleStoryTests
         await CheckAsync(axe, console, "console, breaking");
         await CheckAsync(axe, stage, "stage, breaking");
 
+        await cordon.LiftAsync();
         await Expect(console.Locator(".cluster-state").First).ToHaveAttributeAsync("data-state", "Silent");
         await Expect(attendee.Locator("main")).ToContainTextAsync("504");
         await CheckAsync(axe, attendee, "504");
@@ -89,6 +92,7 @@ public sealed class AccessibleStoryTests
         await CheckAsync(axe, console, "console, federated");
         await CheckAsync(axe, stage, "stage, federated");
 
+        await Expect(console.Locator(".operations")).ToContainTextAsync("Broken.");
         await program.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
         await Expect(console.Locator(".cluster-state").First).ToHaveTextAsync("Serving");
         await CheckAsync(axe, console, "console, repaired");

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
@@ -12,7 +13,8 @@ namespace DemoApp.EndToEnd.Pages;
 /// <summary>
 /// The shop on a phone: light, usable without script, and refreshing itself without taking anything out of the attendee's hands.
 /// </summary>
-public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed class AttendeePageTests(PagesLab lab) : PagesLabTests(lab)
 {
     private const int Most = 60 * 1024;
     private const string Rate = "/api/v1/audience/refresh";
@@ -20,15 +22,16 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Page_WithAllItAsksFor_WeighsNoMoreThanSixtyKilobytes()
     {
-        var asked = new List<IRequest>();
-        var page = await lab.OpenAsync(prepare: context =>
+        var asked = new ConcurrentQueue<IRequest>();
+        var page = await Lab.OpenAsync(prepare: context =>
         {
-            context.RequestFinished += (_, request) => asked.Add(request);
+            context.RequestFinished += (_, request) => asked.Enqueue(request);
             return Task.CompletedTask;
         });
         // A machine that was busy may have missed the deadline of the first answer; the fail page turns by itself.
         await Expect(page.Locator("#served")).ToBeVisibleAsync();
-        await page.WaitForLoadStateAsync(LoadState.NetworkIdle, new() { Timeout = 3000 }).ContinueWith(_ => { }, TaskScheduler.Default);
+        var seen = await VisitsAsync(page);
+        await Until.SeenAsync("two refreshes, by which all is loaded", () => VisitsAsync(page), visits => visits >= seen + 2);
 
         var sizes = new List<(int Bytes, string What)>();
         foreach (var request in asked.DistinctBy(request => request.Url).ToList())
@@ -52,7 +55,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Page_WithoutScript_FillsACartAndOrders()
     {
-        var page = await lab.OpenAsync(script: false);
+        var page = await Lab.OpenAsync(script: false);
         await page.GetByRole(AriaRole.Button, new() { Name = "Add Leader Lamp" }).ClickAsync();
         await page.GetByLabel("Quantity of Leader Lamp").FillAsync("3");
         await page.GetByRole(AriaRole.Button, new() { Name = "Update" }).ClickAsync();
@@ -64,7 +67,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Page_RefreshingItself_KeepsFocusScrollAndWhatIsTyped()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Add Eventual Clock" }).ClickAsync();
         var quantity = page.GetByLabel("Quantity of Eventual Clock");
         await quantity.FillAsync("7");
@@ -81,7 +84,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Quantity_TypedWhileAnotherFormIsOnItsWay_IsKept()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Add Eventual Clock" }).ClickAsync();
         var quantity = page.GetByLabel("Quantity of Eventual Clock");
         await Expect(quantity).ToHaveValueAsync("1");
@@ -104,7 +107,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Form_OnItsWayWhileARefreshFails_Arrives()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         var seen = await VisitsAsync(page);
         await Until.SeenAsync("a refresh", () => VisitsAsync(page), visits => visits > seen);
         var (isOnItsWay, asked) = (false, 0);
@@ -138,7 +141,7 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Button_PressedWhileThePageRefreshes_Works()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Add Eventual Clock" }).ClickAsync();
         // As browsers do that give no focus to a pressed button.
         await page.EvaluateAsync("addEventListener('mousedown', press => press.preventDefault())");
@@ -157,13 +160,13 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     {
         Assert.Equal(HttpStatusCode.Unauthorized, (await PutAsync(2, null)).StatusCode);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await PutAsync(-1, DemoProgram.Passcode)).StatusCode);
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await Expect(page.Locator("#served")).ToHaveAttributeAsync("data-refresh", "1");
 
         (await PutAsync(0, DemoProgram.Passcode)).EnsureSuccessStatusCode();
 
         await Expect(page.Locator("#served")).ToHaveAttributeAsync("data-refresh", "0");
-        Assert.Equal("""{"seconds":0}""", await lab.Program.Http.GetStringAsync(Rate, TestContext.Current.CancellationToken));
+        Assert.Equal("""{"seconds":0}""", await Lab.Program.Http.GetStringAsync(Rate, TestContext.Current.CancellationToken));
         (await PutAsync(1, DemoProgram.Passcode)).EnsureSuccessStatusCode();
     }
 
@@ -174,6 +177,6 @@ public sealed class AttendeePageTests(PagesLab lab) : IClassFixture<PagesLab>
     {
         using var request = new HttpRequestMessage(HttpMethod.Put, Rate) { Content = JsonContent.Create(new { seconds }) };
         request.Headers.Authorization = passcode is null ? null : new AuthenticationHeaderValue("Bearer", passcode);
-        return await lab.Program.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        return await Lab.Program.Http.SendAsync(request, TestContext.Current.CancellationToken);
     }
 }

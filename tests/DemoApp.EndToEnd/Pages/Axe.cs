@@ -35,8 +35,9 @@ internal sealed class Axe
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
     }
 
-    /// <summary>As it is shown, by all rules.</summary>
-    public Task CheckAsync(FirefoxPage page, string where) => RunAsync(page.ReadAsync, $"Firefox: {where}", Rules);
+    /// <summary>Checks the page in the theme that it shows.</summary>
+    public Task CheckAsync(FirefoxPage page, string where, bool coloursOnly) =>
+        RunAsync(page.ReadAsync, $"Firefox: {where}", coloursOnly ? Colours : Rules);
 
     private async Task RunAsync(Func<string, Task<string>> read, string where, string rules)
     {

@@ -6,12 +6,13 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>Whoever buys something stays where they are, and reads what has become of it.</summary>
-public sealed class CartTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
 {
     [Fact]
     public async Task Add_OnAPhone_LeavesTheReaderThereAndTheBarSaysWhatWasAdded()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         var add = Add(page, "Replica Candles");
         await add.ScrollIntoViewIfNeededAsync();
         var before = await page.EvaluateAsync<int>("scrollY");
@@ -32,7 +33,7 @@ public sealed class CartTests(PagesLab lab) : IClassFixture<PagesLab>
     [InlineData("Durable Cactus")]
     public async Task Add_WithoutScript_ComesBackToTheProduct(string product)
     {
-        var page = await lab.OpenAsync(script: false);
+        var page = await Lab.OpenAsync(script: false);
 
         await Add(page, product).ClickAsync();
 
@@ -45,7 +46,7 @@ public sealed class CartTests(PagesLab lab) : IClassFixture<PagesLab>
     [InlineData(false)]
     public async Task Order_Placed_IsNamedAndItsLineOfTheListIsMarked(bool script)
     {
-        var page = await lab.OpenAsync(script: script);
+        var page = await Lab.OpenAsync(script: script);
         await Add(page, "Election Bell").ClickAsync();
 
         await page.Locator("#cart-bar").GetByRole(AriaRole.Button, new() { Name = "Place order" }).ClickAsync();
@@ -59,7 +60,7 @@ public sealed class CartTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task PlaceOrder_WithTwelveGoodsOnALaptop_IsAlwaysInSight()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await page.SetViewportSizeAsync(1366, 650);
         var buttons = await page.Locator("#add button").AllAsync();
         Assert.Equal(12, buttons.Count);
@@ -84,7 +85,7 @@ public sealed class CartTests(PagesLab lab) : IClassFixture<PagesLab>
     [InlineData(390)]
     public async Task Page_OnANarrowScreen_FitsIt(int width)
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await Add(page, "Append-Only Notebook").ClickAsync();
         await Expect(page.Locator("#cart-bar .news")).ToBeVisibleAsync();
         Assert.Null(await page.TooWideAsync("the shop", width, 600));

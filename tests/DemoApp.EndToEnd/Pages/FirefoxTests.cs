@@ -16,7 +16,7 @@ public sealed class FirefoxTests
     {
         var axe = await Axe.LoadAsync();
         await using var firefox = await Firefox.StartAsync();
-        await using var program = await DemoProgram.StartAsync("0.6");
+        await using var program = await DemoProgram.StartAsync();
         var attendee = await firefox.OpenAsync($"{program.Address}", 390, 844);
         var console = await firefox.OpenAsync(program.SignInLink, 1440, 900);
         var stage = await firefox.OpenAsync($"{program.Address}stage", 1920, 1080);
@@ -27,13 +27,15 @@ public sealed class FirefoxTests
         await console.SeesAsync("[data-part=link]", "live");
         await KeepAsync(axe, "1-healthy", attendee, console, stage);
 
-        await program.AskAsync("""{"kind":"break","clusters":["demo-clustera"],"confirm":"demo-clustera"}""");
+        await using var cordon = await Cordon.CreateAsync(program);
+        await program.BeginAsync(Requests.Break);
         await console.SeesAsync(Database, "Down");
         await attendee.ReloadAsync();
         await attendee.SeesAsync("main", "500");
         await attendee.SeesAsync("#pods-note", "demo-clustera:");
         await KeepAsync(axe, "2-down", attendee, console, stage);
 
+        await cordon.LiftAsync();
         await console.SeesAsync(Database, "Silent");
         await stage.SeesAsync(".site-word", "Silent");
         await attendee.SeesAsync("main", "504");
@@ -57,8 +59,11 @@ public sealed class FirefoxTests
                 await Until.SeenAsync(
                     $"{who}, {theme}", () => page.ReadAsync("getComputedStyle(document.documentElement).colorScheme"),
                     scheme => scheme == (theme == "dark" ? "dark" : "light"));
-                await axe.CheckAsync(page, $"{who}, {moment}, {theme}");
-                await page.KeepAsync($"firefox-{moment}-{who}-{theme.Replace(' ', '-')}");
+                await axe.CheckAsync(page, $"{who}, {moment}, {theme}", coloursOnly: theme == "light");
+                if (Repository.KeepsScreenshots)
+                {
+                    await page.KeepAsync($"firefox-{moment}-{who}-{theme.Replace(' ', '-')}");
+                }
             }
             await page.ReadAsync(page == stage ? "''" : "delete document.documentElement.dataset.theme");
             Assert.Equal("", await page.BrokenPoliciesAsync());

@@ -7,16 +7,17 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>A browser opens six connections to a host over HTTP/1.1; the live feed must not use them up.</summary>
-public sealed partial class ManyTabsTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed partial class ManyTabsTests(PagesLab lab) : PagesLabTests(lab)
 {
     [Fact]
     public async Task Tabs_MoreThanABrowserHasConnections_ShareOneStreamAndLeaveTheConsoleItsAnswers()
     {
-        var console = await lab.OpenAsync("/admin");
+        var console = await Lab.OpenAsync("/admin");
         for (var tab = 1; tab <= 9; tab++)
         {
             var page = await console.Context.NewPageAsync();
-            await page.GotoAsync(lab.Program.Address.ToString());
+            await page.GotoAsync(Lab.Program.Address.ToString());
         }
 
         await StreamsAsync(1);
@@ -29,12 +30,12 @@ public sealed partial class ManyTabsTests(PagesLab lab) : IClassFixture<PagesLab
     [Fact]
     public async Task Tab_AfterTheOneThatStartedTheStreamCrashed_StillFollowsTheFeed()
     {
-        var first = await lab.OpenAsync();
+        var first = await Lab.OpenAsync();
         await StreamsAsync(1);
         var second = await first.Context.NewPageAsync();
         // By the shared stream, as a console goes where no WebSocket passes.
         await second.RouteAsync("**/lib/signalr*", route => route.AbortAsync());
-        await second.GotoAsync(new Uri(lab.Program.Address, "/admin").ToString());
+        await second.GotoAsync(new Uri(Lab.Program.Address, "/admin").ToString());
         await Expect(second.Locator(".route-service").First).ToHaveTextAsync("testdb");
         await StreamsAsync(1);
 
@@ -43,9 +44,10 @@ public sealed partial class ManyTabsTests(PagesLab lab) : IClassFixture<PagesLab
         var tools = await first.Context.NewCDPSessionAsync(first);
         _ = tools.SendAsync("Page.crash").ContinueWith(_ => { }, TaskScheduler.Default);
         await crashed.Task.WaitAsync(Until.Patience, TestContext.Current.CancellationToken);
-        await lab.Program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
+        await Lab.Program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
 
         await Expect(second.Locator(".route-service").First).ToHaveTextAsync("group");
+        await Lab.Program.DoAsync(Requests.Reset);
         await second.Context.CloseAsync();
         await StreamsAsync(0);
     }
@@ -53,7 +55,7 @@ public sealed partial class ManyTabsTests(PagesLab lab) : IClassFixture<PagesLab
     [Fact]
     public async Task Tab_OfABrowserWithoutSharedWorkers_HoldsAStreamOnlyWhileItIsLookedAt()
     {
-        var page = await lab.OpenAsync(prepare: context => context.AddInitScriptAsync("""
+        var page = await Lab.OpenAsync(prepare: context => context.AddInitScriptAsync("""
             delete globalThis.SharedWorker;
             Object.defineProperty(document, "visibilityState", { get: () => globalThis.seen ?? "visible" });
             """));
@@ -71,7 +73,7 @@ public sealed partial class ManyTabsTests(PagesLab lab) : IClassFixture<PagesLab
     /// <summary>As the program counts them.</summary>
     private Task StreamsAsync(int count) => Until.SeenAsync(
         $"{count} streams of server-sent events",
-        async () => Streams().Match(await lab.Program.Http.GetStringAsync("/metrics", TestContext.Current.CancellationToken)).Groups[1].Value,
+        async () => Streams().Match(await Lab.Program.Http.GetStringAsync("/metrics", TestContext.Current.CancellationToken)).Groups[1].Value,
         seen => seen == $"{count}");
 
     [GeneratedRegex("""demoapp_live_clients\{transport="sse"\} (\d+)""")]

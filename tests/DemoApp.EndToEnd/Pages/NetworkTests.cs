@@ -6,12 +6,13 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>When it is the attendee's own network, it never looks like the demo, and it goes away by itself.</summary>
-public sealed class NetworkTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed class NetworkTests(PagesLab lab) : PagesLabTests(lab)
 {
     [Fact]
     public async Task OpenPage_DeviceOffline_SaysSoUntilItIsBack()
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await Expect(page.Locator("#served")).ToContainTextAsync("Serving");
 
         await page.Context.SetOfflineAsync(true);
@@ -27,7 +28,7 @@ public sealed class NetworkTests(PagesLab lab) : IClassFixture<PagesLab>
     [InlineData(511)]
     public async Task OpenPage_WiFiAnswersInstead_SaysSoUntilTheDemoAnswers(int status)
     {
-        var page = await lab.OpenAsync();
+        var page = await Lab.OpenAsync();
         await Expect(page.Locator("#served")).ToContainTextAsync("Serving");
 
         await page.RouteAsync(
@@ -43,7 +44,7 @@ public sealed class NetworkTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Reload_WithoutNetwork_ShowsTheSlipAndReturnsToTheShop()
     {
-        var page = await lab.OpenAsync(worker: true);
+        var page = await Lab.OpenAsync(worker: true);
         await Until.SeenAsync(
             "the service worker", () => page.EvaluateAsync<bool>("navigator.serviceWorker.controller !== null"), there => there);
 
@@ -64,7 +65,7 @@ public sealed class NetworkTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Slip_AskedForWhileTheDemoAnswers_LeadsToTheShopOnce()
     {
-        var page = await lab.OpenAsync("/away.html");
+        var page = await Lab.OpenAsync("/away.html");
         await Expect(page.Locator("#served")).ToContainTextAsync("Serving");
         Assert.Equal("/", new Uri(page.Url).AbsolutePath);
     }

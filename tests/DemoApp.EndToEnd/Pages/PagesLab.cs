@@ -15,7 +15,7 @@ public sealed class PagesLab : IAsyncLifetime
     {
         Browsers = await Browsers.StartAsync();
         // A busy machine is no outage here.
-        Program = await DemoProgram.StartAsync("0.1", "--Audience:Refresh=1", "--Testdb:Deadline=00:00:20");
+        Program = await DemoProgram.StartAsync("0.1", "--Audience:Refresh=1", "--Testdb:Deadline=00:00:20", "--Testdb:ProbeLimit=00:00:10");
     }
 
     public async ValueTask DisposeAsync()
@@ -36,3 +36,20 @@ public sealed class PagesLab : IAsyncLifetime
             },
             prepare);
 }
+
+/// <summary>Base of tests that share the <see cref="PagesLab"/>. Their pages are closed after each test.</summary>
+public abstract class PagesLabTests(PagesLab lab) : IAsyncLifetime
+{
+    private protected PagesLab Lab => lab;
+
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
+
+    public async ValueTask DisposeAsync()
+    {
+        await lab.Browsers.ClosePagesAsync();
+        GC.SuppressFinalize(this);
+    }
+}
+
+[CollectionDefinition(nameof(PagesLab))]
+public sealed class PagesLabDefinition : ICollectionFixture<PagesLab>;

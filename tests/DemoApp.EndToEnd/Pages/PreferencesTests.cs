@@ -6,7 +6,8 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>What the system says about its user: no motion, colours of their own.</summary>
-public sealed class PreferencesTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed class PreferencesTests(PagesLab lab) : PagesLabTests(lab)
 {
     private const string Moving = """
         [...document.querySelectorAll("*")].filter(e => [null, "::before"].some(part =>
@@ -20,7 +21,7 @@ public sealed class PreferencesTests(PagesLab lab) : IClassFixture<PagesLab>
     [InlineData("/stage", ".site-word")]
     public async Task Page_ForWhoAskedForNoMotion_MovesNothing(string path, string part)
     {
-        var page = await lab.OpenAsync(path);
+        var page = await Lab.OpenAsync(path);
         await Expect(page.Locator(part).First).ToContainTextAsync("Serving");
         Assert.NotEqual(0, await page.EvaluateAsync<int>(Moving));
 
@@ -33,7 +34,7 @@ public sealed class PreferencesTests(PagesLab lab) : IClassFixture<PagesLab>
     [Fact]
     public async Task Console_InTheUsersOwnColours_KeepsTheShapesAndTheOpenActApart()
     {
-        var page = await lab.Browsers.OpenAsync(lab.Program.SignInLink);
+        var page = await Lab.Browsers.OpenAsync(Lab.Program.SignInLink);
         await Expect(page.Locator(".cluster-state").First).ToHaveTextAsync("Serving");
 
         await page.EmulateMediaAsync(new() { ForcedColors = ForcedColors.Active });

@@ -8,7 +8,8 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>What the last row reads when something else than the story happens.</summary>
-public sealed class StageTests(PagesLab lab) : IClassFixture<PagesLab>
+[Collection(nameof(PagesLab))]
+public sealed class StageTests(PagesLab lab) : PagesLabTests(lab)
 {
     private const string Stop = "/api/v1/operations/stop";
 
@@ -18,7 +19,7 @@ public sealed class StageTests(PagesLab lab) : IClassFixture<PagesLab>
         var stage = await OpenAsync();
         await Expect(stage.Locator("#act")).ToHaveTextAsync("Healthy");
         // The wall has a tile for who comes back to the page with a cookie.
-        var attendee = await lab.OpenAsync();
+        var attendee = await Lab.OpenAsync();
         await attendee.ReloadAsync();
         await Expect(stage.Locator("#wall li").First).ToBeVisibleAsync();
 
@@ -64,13 +65,13 @@ public sealed class StageTests(PagesLab lab) : IClassFixture<PagesLab>
         await Expect(stage.Locator("#stop")).ToBeHiddenAsync();
     }
 
-    private Task<IPage> OpenAsync() => lab.Browsers.OpenAsync(new Uri(lab.Program.Address, "/stage").ToString(), 1920, 1080);
+    private Task<IPage> OpenAsync() => Lab.Browsers.OpenAsync(new Uri(Lab.Program.Address, "/stage").ToString(), 1920, 1080);
 
     private async Task SendAsync(HttpMethod method, HttpContent? content)
     {
         using var request = new HttpRequestMessage(method, Stop) { Content = content };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", DemoProgram.Passcode);
-        using var answer = await lab.Program.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        using var answer = await Lab.Program.Http.SendAsync(request, TestContext.Current.CancellationToken);
         answer.EnsureSuccessStatusCode();
     }
 

@@ -54,12 +54,30 @@ internal sealed class Browsers : IAsyncDisposable
         return page;
     }
 
+    /// <summary>Opens the console by the passcode, which works more than once, unlike the banner's link.</summary>
+    public async Task<IPage> SignInAsync(DemoProgram program)
+    {
+        var console = await OpenAsync($"{program.Address}admin/sign-in");
+        await console.GetByLabel("Passcode").FillAsync(DemoProgram.Passcode);
+        await console.Keyboard.PressAsync("Enter");
+        await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
+        return console;
+    }
+
     /// <summary>No page threw anything or refused to load something, but for the answers that are the demo.</summary>
     public void AssertNoComplaints() => Assert.True(complaints.IsEmpty, string.Join('\n', complaints));
 
-    /// <summary>Keeps what the page looks like under test-output/screenshots.</summary>
-    public static Task KeepAsync(IPage page, string name) =>
-        page.ScreenshotAsync(new() { Path = Repository.Output("screenshots", $"{name}.png"), FullPage = true });
+    /// <summary>Closes every page, because an open one keeps asking the program, and forgets their complaints.</summary>
+    public async Task ClosePagesAsync()
+    {
+        await Task.WhenAll(browser.Contexts.Select(context => context.CloseAsync()).ToArray());
+        complaints.Clear();
+    }
+
+    /// <summary>With SCREENSHOTS=1, keeps what the page looks like under test-output/screenshots.</summary>
+    public static Task KeepAsync(IPage page, string name) => Repository.KeepsScreenshots
+        ? page.ScreenshotAsync(new() { Path = Repository.Output("screenshots", $"{name}.png"), FullPage = true })
+        : Task.CompletedTask;
 
     /// <summary>Presses a presenter's button once it can be. The press must start an operation.</summary>
     public static async Task PressAsync(IPage console, string button)

@@ -10,6 +10,11 @@ namespace DemoApp.EndToEnd.Running;
 internal sealed partial class DemoProgram : IAsyncDisposable
 {
     public const string Passcode = "open-sesame-42";
+
+    /// <summary>With these, a busy machine does not look like an outage. <see cref="Launch"/> keeps the product's defaults.</summary>
+    public static readonly string[] LongTimeouts = ["--Testdb:ProbeLimit=00:00:02", "--Testdb:Deadline=00:00:04"];
+
+    private static readonly string[] ClusterChecks = ["kubernetes:connected", "rec:state", "testdb:status"];
     private static int started;
     private readonly Process process;
     private readonly Lines lines;
@@ -34,6 +39,8 @@ internal sealed partial class DemoProgram : IAsyncDisposable
             .. command[1..], "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0",
             $"--Lab:DataDirectory={DataDirectory}", $"--Lab:Pace={pace}", $"--Presenter:Passcode={Passcode}", .. settings,
         ], new Dictionary<string, string> { ["HOME"] = Folder, ["DOTNET_NOLOGO"] = "1" });
+        var context = TestContext.Current;
+        log.WriteLine($"# {context.Test?.TestDisplayName ?? context.TestCollection?.TestCollectionDisplayName}");
         lines = new Lines(process, log);
     }
 
@@ -48,7 +55,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
 
     public Uri Address => new(ShopAddress().Match(Output).Value);
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { Timeout = TimeSpan.FromSeconds(20) };
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { Timeout = Until.Patience };
 
     /// <summary>The presenter's one-time link, as printed.</summary>
     public string SignInLink => SignIn().Match(Output).Value;
@@ -59,25 +66,15 @@ internal sealed partial class DemoProgram : IAsyncDisposable
 
     public Process Process => process;
 
-    /// <summary>Started, with both shops answering and both clusters' API servers there.</summary>
-    public static async Task<DemoProgram> StartAsync(string pace = "0.1", params string[] settings)
+    /// <summary>Starts the program with <see cref="LongTimeouts"/> and waits until it is healthy.</summary>
+    public static Task<DemoProgram> StartAsync(string pace = "0.05", params string[] settings) =>
+        Launch(pace, [.. LongTimeouts, .. settings]).WhenHealthyAsync();
+
+    /// <summary>Starts the program with <see cref="LongTimeouts"/> on the data of one that has ended, and waits for its banner.</summary>
+    public static async Task<DemoProgram> RestartAsync(DemoProgram before, params string[] settings)
     {
-        var program = Launch(pace, settings);
-        try
-        {
-            await program.BannerAsync();
-            program.Http.BaseAddress = program.Address;
-            foreach (var page in new[] { "/", "/sites/demo-clusterb" })
-            {
-                await Until.SeenAsync($"200 for {page}", () => program.StatusAsync(page), status => status == 200);
-            }
-            return program;
-        }
-        catch
-        {
-            await program.DisposeAsync();
-            throw;
-        }
+        var after = Launch("0.05", [.. LongTimeouts, $"--Lab:DataDirectory={before.DataDirectory}", .. settings]);
+        return await after.DisposeOnFailureAsync(after.BannerAsync);
     }
 
     /// <summary>Started, and nothing waited for.</summary>
@@ -86,9 +83,39 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     /// <param name="surroundings">A command that ends by starting the one after it.</param>
     public static DemoProgram LaunchWithin(IReadOnlyList<string> surroundings, params string[] settings) => new("1", settings, surroundings);
 
-    /// <summary>All it says once it listens.</summary>
-    public Task BannerAsync() => Until.TrueAsync(
-        "the banner", () => process.HasExited ? throw new InvalidOperationException($"Ended with {process.ExitCode}: {Output}") : Output.Contains("Ctrl-C", StringComparison.Ordinal), () => Output);
+    /// <summary>Waits for the banner, and points <see cref="Http"/> at the address in it.</summary>
+    public async Task BannerAsync()
+    {
+        await Until.TrueAsync("the banner", () => process.HasExited || Output.Contains("Ctrl-C", StringComparison.Ordinal), () => Output);
+        Assert.False(process.HasExited, Output);
+        Http.BaseAddress = ShopAddress().IsMatch(Output) ? Address : null;
+    }
+
+    public Task<DemoProgram> WhenHealthyAsync() => DisposeOnFailureAsync(async () =>
+    {
+        await BannerAsync();
+        await HealthyAsync();
+    });
+
+    /// <summary>
+    /// Waits until every API server answers, every rec runs and every page is served. The banner and <c>/readyz</c> promise none of that.
+    /// </summary>
+    public async Task HealthyAsync()
+    {
+        await Until.SeenAsync(
+            "healthy clusters", () => Http.GetStringAsync("/health", TestContext.Current.CancellationToken),
+            health => ClusterChecks.All(name => JsonNode.Parse(health)!["checks"]![name]!.AsArray().All(one => one!.Status() == "pass")));
+        await StatusBecomesAsync("/", 200);
+        await StatusBecomesAsync("/sites/demo-clusterb", 200);
+    }
+
+    public Task StatusBecomesAsync(string path, int status) =>
+        Until.SeenAsync($"{status} for {path}", () => StatusAsync(path), seen => seen == status);
+
+    /// <summary>Waits until the timeline has seen healthy clusters. A report begins only from that state.</summary>
+    public Task ReadyToReportAsync() => Until.SeenAsync(
+        "a timeline without an outage", () => PageAsync("/api/v1/report"),
+        report => report.Body.Contains("Everything is well", StringComparison.Ordinal));
 
     public async Task<int> StatusAsync(string path) => (await PageAsync(path)).Status;
 
@@ -137,6 +164,20 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         Http.Dispose();
         await log.DisposeAsync();
         Directory.Delete(Folder, recursive: true);
+    }
+
+    private async Task<DemoProgram> DisposeOnFailureAsync(Func<Task> wait)
+    {
+        try
+        {
+            await wait();
+            return this;
+        }
+        catch
+        {
+            await DisposeAsync();
+            throw;
+        }
     }
 
     [GeneratedRegex(@"http://127\.0\.0\.1:\d+(?=/)")]

@@ -33,9 +33,8 @@ internal static class LabTools
         answer.Succeeded();
     }
 
-    /// <summary>Hung when nothing came for a second and a half.</summary>
     public static Task<ToolAnswer> RedisAsync(this DemoProgram program, int cluster, params string[] command) =>
-        Tool.RunAsync("redis-cli", ["-p", $"{program.TestdbPorts[cluster]}", .. command], TimeSpan.FromSeconds(1.5));
+        Tool.RunAsync("redis-cli", ["-p", $"{program.TestdbPorts[cluster]}", .. command]);
 
     private static Dictionary<string, string> Environment(DemoProgram program) => new() { ["KUBECONFIG"] = program.Kubeconfig, ["HOME"] = program.Folder };
 }

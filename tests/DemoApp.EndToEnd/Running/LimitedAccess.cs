@@ -17,28 +17,48 @@ internal sealed class LimitedAccess : IAsyncDisposable
 
     public string Kubeconfig => Path.Combine(folder, "kubeconfig");
 
-    public static async Task<LimitedAccess> CreateAsync(DemoProgram lab, Func<IEnumerable<string>, IEnumerable<string>>? rules = null)
+    public static async Task<LimitedAccess> CreateAsync(DemoProgram lab)
     {
         var access = new LimitedAccess(lab);
         File.Copy(lab.Kubeconfig, access.Kubeconfig);
+        await access.GrantAsync(Rules);
         foreach (var cluster in Clusters)
         {
-            await access.KubectlAsync(cluster, "create", "serviceaccount", Account);
-            await access.KubectlAsync(cluster, "create", "rolebinding", Account, $"--role={Account}", $"--serviceaccount=redis:{Account}");
             var token = await access.KubectlAsync(cluster, "create", "token", Account);
             await access.ConfigAsync("set-credentials", $"{Account}-{cluster}", $"--token={token.Trim()}");
             await access.ConfigAsync("set-context", cluster, $"--user={Account}-{cluster}");
         }
-        await access.GrantAsync((rules ?? (all => all))(Rules));
         return access;
     }
+
+    /// <summary>A service account, a Role with these rules, and their binding, all of one name.</summary>
+    public static string Manifest(string account, IEnumerable<string> rules) => $$"""
+        ---
+        {apiVersion: v1, kind: ServiceAccount, metadata: {name: {{account}} } }
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: Role
+        metadata: {name: {{account}} }
+        rules:
+        {{string.Concat(rules)}}
+        ---
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {name: {{account}} }
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{account}} }
+        subjects: [{kind: ServiceAccount, namespace: redis, name: {{account}} }]
+
+        """;
+
+    /// <summary>Grants all rules but those that contain one of the words.</summary>
+    public Task GrantWithoutAsync(params string[] words) =>
+        GrantAsync(Rules.Where(rule => !words.Any(word => rule.Contains(word, StringComparison.Ordinal))));
 
     /// <summary>From now on these rules hold, and no others.</summary>
     public async Task GrantAsync(IEnumerable<string> rules)
     {
         var file = Path.Combine(folder, "role.yaml");
-        await File.WriteAllTextAsync(
-            file, $"apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata:\n  name: {Account}\nrules:\n{string.Concat(rules)}", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(file, Manifest(Account, rules), TestContext.Current.CancellationToken);
         foreach (var cluster in Clusters)
         {
             await KubectlAsync(cluster, "apply", "-f", file);

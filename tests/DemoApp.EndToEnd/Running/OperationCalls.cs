@@ -27,18 +27,28 @@ internal static class OperationCalls
         return (answer.StatusCode, JsonNode.Parse(await answer.Content.ReadAsStringAsync())!, answer.Headers.Location);
     }
 
+    /// <summary>
+    /// Starts an operation, which must be accepted. Two refusals are retried: they follow from a probe that timed out, as any may on a
+    /// busy machine.
+    /// </summary>
+    /// <returns>Its id.</returns>
+    public static async Task<string> BeginAsync(this DemoProgram program, string body, string query = "", string? key = null)
+    {
+        var begun = await Until.SeenAsync(
+            $"{body} to be accepted", () => program.AskAsync(body, query, key: key),
+            answer => $"{answer.Body["title"]}" is not ("Cluster not reachable" or "Last healthy cluster"));
+        return begun.Status == HttpStatusCode.Accepted
+            ? begun.Body.Id()
+            : throw new InvalidOperationException($"{body} {query}: {(int)begun.Status} {begun.Body}");
+    }
+
     /// <summary>Starts an operation and follows it to its end, which must be a good one.</summary>
     /// <returns>The statuses of its steps, by their names.</returns>
     public static async Task<Dictionary<string, string>> DoAsync(this DemoProgram program, string body)
     {
-        var begun = await program.AskAsync(body);
-        if (begun.Status != HttpStatusCode.Accepted)
-        {
-            throw new InvalidOperationException($"{body}: {(int)begun.Status} {begun.Body}");
-        }
+        var id = await program.BeginAsync(body);
         var ended = await Until.SeenAsync(
-            $"the end of {body}", () =>
-                program.Http.GetStringAsync(begun.Location), view => JsonNode.Parse(view)!["status"]!.GetValue<string>() != "running");
+            $"the end of {body}", () => program.Http.GetStringAsync($"{Address}/{id}"), view => JsonNode.Parse(view)!.Status() != "running");
         var operation = JsonNode.Parse(ended)!;
         return operation["status"]!.GetValue<string>() == "succeeded"
             ? operation["steps"]!.AsArray().ToDictionary(

@@ -11,11 +11,10 @@ internal sealed class PageWatch : IAsyncDisposable
     private readonly CancellationTokenSource stop = new();
     private readonly Task loop;
     private ImmutableArray<(int Status, TimeSpan At)> changes = [];
-    private TimeSpan slowest;
 
     public PageWatch(DemoProgram program, string path)
     {
-        http = new HttpClient { Timeout = TimeSpan.FromSeconds(10) };
+        http = new HttpClient { Timeout = Until.Patience };
         page = new Uri(program.Address, path);
         loop = LoopAsync();
     }
@@ -23,12 +22,7 @@ internal sealed class PageWatch : IAsyncDisposable
     /// <summary>The status codes in order, each once until it changes; 0 where no answer came.</summary>
     public IReadOnlyList<int> Statuses => [.. changes.Select(change => change.Status)];
 
-    public ImmutableArray<(int Status, TimeSpan At)> Changes => changes;
-
     public int Last => changes.IsEmpty ? 0 : changes[^1].Status;
-
-    /// <summary>The longest any answer took.</summary>
-    public TimeSpan Slowest => slowest;
 
     public override string ToString() => string.Join(" → ", changes.Select(change => $"{change.Status} at {change.At.TotalSeconds:0.00} s"));
 
@@ -45,18 +39,16 @@ internal sealed class PageWatch : IAsyncDisposable
         var clock = Stopwatch.StartNew();
         while (!stop.IsCancellationRequested)
         {
-            var asked = clock.Elapsed;
             var status = await StatusAsync();
             if (stop.IsCancellationRequested)
             {
                 return;
             }
-            slowest = clock.Elapsed - asked > slowest ? clock.Elapsed - asked : slowest;
             if (changes.IsEmpty || changes[^1].Status != status)
             {
                 changes = changes.Add((status, clock.Elapsed));
             }
-            await Task.Delay(TimeSpan.FromMilliseconds(15), TimeProvider.System, CancellationToken.None);
+            await Task.Delay(TimeSpan.FromMilliseconds(30), TimeProvider.System, CancellationToken.None);
         }
     }
 

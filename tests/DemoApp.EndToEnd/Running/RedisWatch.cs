@@ -5,6 +5,8 @@ namespace DemoApp.EndToEnd.Running;
 /// <summary>Someone who types <c>redis-cli PING</c> again and again, and notes what came: answered, refused, hung.</summary>
 internal sealed class RedisWatch : IAsyncDisposable
 {
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private readonly CancellationTokenSource stop = new();
     private readonly Task loop;
     private ImmutableArray<string> seen = [];
@@ -32,12 +34,13 @@ internal sealed class RedisWatch : IAsyncDisposable
     {
         while (!stop.IsCancellationRequested)
         {
-            var what = Read(await program.RedisAsync(cluster, "PING"));
+            var what = Read(await Tool.RunAsync("redis-cli", ["-p", $"{program.TestdbPorts[cluster]}", "PING"], Timeout));
             // A connection that the break cuts in mid-word says nothing about what comes after it.
             if (what != "cut" && Last != what)
             {
                 seen = seen.Add(what);
             }
+            await Task.Delay(Interval, TimeProvider.System, stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -6,19 +6,9 @@ namespace DemoApp.EndToEnd.Running;
 /// <summary>Further programs that show the clusters of a lab another program runs: what replicas on a real cluster are.</summary>
 internal static class Replicas
 {
-    /// <summary>Short, so that a test need not wait long for a dead holder.</summary>
-    private const string Lease = "--Operations:Lease=00:00:02";
-
     /// <param name="kubeconfig">Null: the lab's own, which may do everything.</param>
-    public static async Task<DemoProgram> ReplicaAsync(this DemoProgram lab, string? kubeconfig = null, params string[] settings)
-    {
-        var replica = await DemoProgram.StartAsync("1", [.. lab.AsClusters(kubeconfig), Lease, .. settings]);
-        await Until.SeenAsync(
-            "both clusters", () => replica.Http.GetStringAsync("/api/v1/clusters", TestContext.Current.CancellationToken),
-            seen => JsonNode.Parse(seen)!.AsArray().All(cluster =>
-                cluster!["connected"]!.GetValue<bool>() && cluster["rec"] is not null && cluster["route"]!["status"]!.GetValue<string>() != "Unknown"));
-        return replica;
-    }
+    public static Task<DemoProgram> ReplicaAsync(this DemoProgram lab, string? kubeconfig = null, params string[] settings) =>
+        DemoProgram.StartAsync("1", [.. lab.AsClusters(kubeconfig), .. settings]);
 
     /// <summary>The settings of a program for which the lab's clusters are real ones.</summary>
     public static IEnumerable<string> AsClusters(this DemoProgram lab, string? kubeconfig = null)
@@ -41,16 +31,33 @@ internal static class Replicas
     public static async Task<JsonArray> OperationsAsync(this DemoProgram program) =>
         JsonNode.Parse(await program.Http.GetStringAsync(OperationCalls.Address, TestContext.Current.CancellationToken))!.AsArray();
 
+    public static async Task<string[]> OperationIdsAsync(this DemoProgram program) =>
+        [.. (await program.OperationsAsync()).Select(one => one!.Id())];
+
     /// <summary>An operation as this program shows it, once it is as it should be.</summary>
     public static async Task<JsonNode> OperationAsync(this DemoProgram program, string id, string what, Func<JsonNode, bool> holds)
     {
-        var seen = await Until.SeenAsync(
-            $"operation {id} {what}", async () => (await program.OperationsAsync()).FirstOrDefault(one => one!["id"]!.GetValue<string>() == id), one => one is not null && holds(one),
-            TimeSpan.FromSeconds(60));
+        var seen = await Until.SeenAsync($"operation {id} {what}", async () =>
+        {
+            using var answer = await program.Http.GetAsync($"{OperationCalls.Address}/{id}", TestContext.Current.CancellationToken);
+            return answer.IsSuccessStatusCode ? JsonNode.Parse(await answer.Content.ReadAsStringAsync()) : null;
+        }, one => one is not null && holds(one));
         return seen!;
     }
 
+    public static Task<JsonNode> EndedAsync(this DemoProgram program, string id) =>
+        program.OperationAsync(id, "to end", one => one.Status() != "running");
+
+    /// <summary>Waits until the first cluster has an operation's last Event, and returns the reasons of all its Events.</summary>
+    public static Task<string[]> EventReasonsAsync(this DemoProgram lab, string id) => Until.SeenAsync(
+        $"the Events of operation {id}",
+        async () => (await lab.KubectlAsync("-n", "redis", "get", "events", "-o", """jsonpath={range .items[*]}{.reason} {.message}{"\n"}{end}"""))
+            .Output.Split('\n').Where(line => line.Contains($"(operation {id})", StringComparison.Ordinal))
+            .Select(line => line.Split(' ')[0]).Order(StringComparer.Ordinal).ToArray(),
+        reasons => reasons.Contains("OperationStarted") && reasons.Any(reason => reason != "OperationStarted"));
+
     public static string Status(this JsonNode operation) => operation["status"]!.GetValue<string>();
 
-    public static string Id(this JsonNode operation) => operation["id"]!.GetValue<string>();
+    public static string Id(this JsonNode operation) =>
+        operation["id"]?.GetValue<string>() ?? throw new InvalidOperationException($"This is no operation: {operation}");
 }

@@ -9,6 +9,9 @@ internal static class Repository
     public static string Program { get; } = Environment.GetEnvironmentVariable("DEMOAPP_PROGRAM") ?? Path.Combine(
         Root, "src", "DemoApp", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0", "DemoApp.dll");
 
+    /// <summary>Screenshots are for people to look at. No test compares them, and they cost a minute of processor time.</summary>
+    public static bool KeepsScreenshots { get; } = Environment.GetEnvironmentVariable("SCREENSHOTS") == "1";
+
     /// <summary>Kept after the run and ignored by git: screenshots, figures, logs of the programs.</summary>
     public static string Output(params string[] path)
     {

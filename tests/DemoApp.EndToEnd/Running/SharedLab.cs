@@ -2,12 +2,74 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
 
-/// <summary>One lab for all tests of a class that leave its clusters whole: a start of the program is half of what a short test takes.</summary>
-public sealed class SharedLab : IAsyncLifetime
+/// <summary>One program for many tests: a start costs more processor time than a break and its repair.</summary>
+public class SharedLab : IAsyncLifetime
 {
+    private Browsers? browsers;
+
     internal DemoProgram Program { get; private set; } = null!;
 
-    public async ValueTask InitializeAsync() => Program = await DemoProgram.StartAsync("0.1");
+    protected virtual string[] Settings => [];
 
-    public ValueTask DisposeAsync() => Program?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public virtual async ValueTask InitializeAsync() => Program = await DemoProgram.StartAsync("0.05", Settings);
+
+    public virtual async ValueTask DisposeAsync()
+    {
+        await (browsers?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (Program?.DisposeAsync() ?? ValueTask.CompletedTask);
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Starts Chromium when the first test needs it.</summary>
+    internal async Task<Browsers> BrowsersAsync() => browsers ??= await Browsers.StartAsync();
+
+    /// <summary>Undoes what a test did. Its operations, events, reports and keys stay.</summary>
+    internal async Task ResetAsync()
+    {
+        await (browsers?.ClosePagesAsync() ?? Task.CompletedTask);
+        await Program.AskAsync("", "/stop", HttpMethod.Delete);
+        await Program.DoAsync(Requests.Reset);
+        await Program.HealthyAsync();
+    }
 }
+
+/// <summary>Base of tests that share a lab. Each test finds it healthy, and it is reset after each.</summary>
+public abstract class SharedLabTests(SharedLab shared) : IAsyncLifetime
+{
+    private protected DemoProgram Lab => shared.Program;
+
+    public virtual ValueTask InitializeAsync() => ValueTask.CompletedTask;
+
+    public virtual async ValueTask DisposeAsync()
+    {
+        await shared.ResetAsync();
+        GC.SuppressFinalize(this);
+    }
+
+    private protected Task<Browsers> BrowsersAsync() => shared.BrowsersAsync();
+}
+
+/// <summary>The test collections that have one lab each. Tests of one collection run one after another.</summary>
+public static class Labs
+{
+    /// <summary>For tests of the operations API.</summary>
+    public const string Operations = "DemoApp.EndToEnd.Running.OperationsLab";
+
+    /// <summary>For tests that use the lab with kubectl, redis-cli and client libraries.</summary>
+    public const string Clients = "DemoApp.EndToEnd.Running.ClientsLab";
+
+    /// <summary>For tests that start a second program, for which the lab's clusters are real ones.</summary>
+    public const string Clusters = "DemoApp.EndToEnd.Running.ClustersLab";
+}
+
+[Long]
+[CollectionDefinition(Labs.Operations)]
+public sealed class OperationsLab : ICollectionFixture<SharedLab>;
+
+[Long]
+[CollectionDefinition(Labs.Clients)]
+public sealed class ClientsLab : ICollectionFixture<SharedLab>;
+
+[Long]
+[CollectionDefinition(Labs.Clusters)]
+public sealed class ClustersLab : ICollectionFixture<SharedLab>;

@@ -13,7 +13,7 @@ public abstract class StoredData(string name) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Unpack(Path.Combine(Repository.Root, "tests", "data", name), folder);
-        Program = await DemoProgram.StartAsync("0.1", $"--Lab:DataDirectory={folder}");
+        Program = await DemoProgram.StartAsync("0.05", $"--Lab:DataDirectory={folder}");
     }
 
     public async ValueTask DisposeAsync()

@@ -7,8 +7,8 @@ namespace DemoApp.EndToEnd.Running;
 internal static class Until
 {
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan LongestBetween = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan LongestBetween = TimeSpan.FromMilliseconds(300);
 
     public static async Task<T> SeenAsync<T>(string what, Func<Task<T>> observe, Func<T, bool> holds, TimeSpan? patience = null)
     {

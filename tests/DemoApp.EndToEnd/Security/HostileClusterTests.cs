@@ -9,7 +9,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>Whoever may write to a cluster writes what the room sees: scripts, characters that hide others, a megabyte.</summary>
-public sealed class HostileClusterTests
+public sealed class HostileClusterTests(SharedLab shared) : IClassFixture<SharedLab>
 {
     private const string Script = "<img src=x onerror=\"window.owned=1\"><script>window.owned=1</script>";
     private const string Hidden = "Run\u202egnin\u200b\u0007\u001b[31m";
@@ -56,7 +56,7 @@ public sealed class HostileClusterTests
     [Fact]
     public async Task Feed_OfAClusterFullOfPods_IsBounded()
     {
-        await using var program = await DemoProgram.StartAsync("1");
+        var program = shared.Program;
         for (var n = 0; n < 300; n += 100)
         {
             var pods = Enumerable.Range(n, 100).Select(number => string.Create(CultureInfo.InvariantCulture, $$$"""
@@ -66,7 +66,7 @@ public sealed class HostileClusterTests
             await ApplyAsync(program, $$"""{"apiVersion":"v1","kind":"List","items":[{{string.Join(',', pods)}}]}""");
         }
         var seen = await Until.SeenAsync(
-            "the crowd", () => program.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken), text => text.Contains("crowd-1", StringComparison.Ordinal));
+            "the crowd", () => program.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken), text => text.Split("\"crowd-").Length > 90);
         Assert.Equal(100, JsonDocument.Parse(seen).RootElement.GetProperty("pods").GetArrayLength());
         // Those that matter are among them.
         Assert.Contains("demo-clustera-0", seen, StringComparison.Ordinal);
@@ -76,7 +76,7 @@ public sealed class HostileClusterTests
     [Fact]
     public async Task Records_ThatOthersWroteWithHostileTexts_AreShownShortOrNotAtAll()
     {
-        await using var program = await DemoProgram.StartAsync("1");
+        var program = shared.Program;
         var text = JsonSerializer.Serialize(new { kind = Script, huge = new string('z', 400_000) }, Plain);
         await MapAsync(program, "demoapp-operation-aaaaaaaaaaaa", "operation", ("operation", text), ("origin", "[[[[[["));
         var stop = new { Since = "2026-01-01T00:00:00Z", By = new string('b', 100_000), Reason = $"{Script}{Hidden}{new string('z', 400_000)}", Kept = true };

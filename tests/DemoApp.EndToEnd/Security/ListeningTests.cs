@@ -6,25 +6,24 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>What the process listens on and watches, as the kernel says.</summary>
-public sealed partial class ListeningTests(SharedLab shared) : IClassFixture<SharedLab>
+[Collection(Labs.Clusters)]
+public sealed partial class ListeningTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string Listens = "0A";
-
-    private readonly DemoProgram lab = shared.Program;
 
     [Fact]
     public async Task Process_WithALab_ListensOnThisMachineOnly()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The kernel's tables are read from /proc.");
-        await lab.DoAsync("""{"kind":"federate"}""");
-        var kubeconfig = await File.ReadAllTextAsync(lab.Kubeconfig, TestContext.Current.CancellationToken);
+        await Lab.DoAsync("""{"kind":"federate"}""");
+        var kubeconfig = await File.ReadAllTextAsync(Lab.Kubeconfig, TestContext.Current.CancellationToken);
         int[] named =
         [
-            lab.Address.Port, .. lab.TestdbPorts,
+            Lab.Address.Port, .. Lab.TestdbPorts,
             .. Server().Matches(kubeconfig).Select(server => int.Parse(server.Groups[1].Value, CultureInfo.InvariantCulture)),
         ];
 
-        var listening = Sockets(lab.Process.Id).ToArray();
+        var listening = Sockets(Lab.Process.Id).ToArray();
 
         Assert.All(listening, socket => Assert.True(socket.IsLocal, $"port {socket.Port} is open to others"));
         var ports = listening.Select(socket => socket.Port).ToHashSet();
@@ -35,16 +34,16 @@ public sealed partial class ListeningTests(SharedLab shared) : IClassFixture<Sha
     public async Task Process_WithClustersOfItsOwn_ListensOnItsOneAddress()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The kernel's tables are read from /proc.");
-        await using var program = await lab.ReplicaAsync();
+        await using var program = await Lab.ReplicaAsync();
         Assert.Equal([program.Address.Port], Sockets(program.Process.Id).Select(socket => socket.Port));
     }
 
-    /// <summary>A watched settings file is a watch on each folder of a checkout: a slower start, and a limit of the kernel's used up.</summary>
+    /// <summary>A watched settings file is a watch on each folder of a checkout, which uses up a limit of the kernel.</summary>
     [Fact]
     public void Process_InACheckout_WatchesNoFolder()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The kernel's tables are read from /proc.");
-        Assert.DoesNotContain("anon_inode:inotify", OpenFiles(lab.Process.Id));
+        Assert.DoesNotContain("anon_inode:inotify", OpenFiles(Lab.Process.Id));
     }
 
     private static IEnumerable<string?> OpenFiles(int process) =>

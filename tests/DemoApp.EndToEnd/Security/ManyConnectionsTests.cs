@@ -8,7 +8,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>Ten thousand who have asked once and stay connected. Both ends in one process would need more files than many systems allow.</summary>
-public sealed class ManyConnectionsTests
+[Collection(Labs.Clusters)]
+public sealed class ManyConnectionsTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const int Connections = 10_000;
     private const int AtOnce = 200;
@@ -20,31 +21,30 @@ public sealed class ManyConnectionsTests
     [Fact]
     public async Task Connections_TenThousandThatStay_TakeLittleAndKeepNobodyOut()
     {
-        await using var program = await DemoProgram.StartAsync();
         // What the first requests have compiled is there for all others.
-        var sockets = new List<Socket>(await ConnectAsync(program.Address, AtOnce));
-        var before = await ResidentAsync(program);
+        var sockets = new List<Socket>(await ConnectAsync(Lab.Address, AtOnce));
+        var before = await ResidentAsync(Lab);
         try
         {
             while (sockets.Count < Connections)
             {
-                sockets.AddRange(await ConnectAsync(program.Address, AtOnce));
+                sockets.AddRange(await ConnectAsync(Lab.Address, AtOnce));
             }
             foreach (var path in new[] { "/", "/sites/demo-clusterb", "/admin", "/api/v1/live", "/readyz" })
             {
-                Assert.Equal(200, await program.StatusAsync(path));
+                Assert.Equal(200, await Lab.StatusAsync(path));
             }
-            var each = (await ResidentAsync(program) - before) / (Connections - AtOnce);
+            var each = (await ResidentAsync(Lab) - before) / (Connections - AtOnce);
             TestContext.Current.SendDiagnosticMessage("{0:0} bytes a connection", each);
-            Assert.InRange(each, 0, Each);
-            Assert.True(await MetricAsync(program, "process_open_fds") > Connections);
+            Assert.True(each < Each, $"{each:0} bytes a connection");
+            Assert.True(await MetricAsync(Lab, "process_open_fds") > Connections);
         }
         finally
         {
             sockets.ForEach(socket => socket.Dispose());
         }
-        await Until.SeenAsync("they are let go", () => MetricAsync(program, "process_open_fds"), open => open < AtOnce + 1_000);
-        Assert.Equal(200, await program.StatusAsync("/"));
+        await Until.SeenAsync("they are let go", () => MetricAsync(Lab, "process_open_fds"), open => open < AtOnce + 1_000);
+        Assert.Equal(200, await Lab.StatusAsync("/"));
     }
 
     private static Task<Socket[]> ConnectAsync(Uri address, int count) => Task.WhenAll(Enumerable.Range(0, count).Select(async n =>

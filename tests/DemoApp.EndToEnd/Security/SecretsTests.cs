@@ -5,7 +5,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>The program is used, broken, asked wrongly and started wrongly, telling all it can; then its secrets are looked for everywhere.</summary>
-public sealed partial class SecretsTests
+[Collection(Labs.Clusters)]
+public sealed partial class SecretsTests(SharedLab shared)
 {
     private const string LogEverything = "--Logging:LogLevel:Default=Trace";
 
@@ -53,12 +54,11 @@ public sealed partial class SecretsTests
     public async Task PasswordOfTestdb_RightOrWronglyWritten_IsNowhere()
     {
         var secrets = new Secrets("redis-s3cret-77");
-        await using var lab = await DemoProgram.StartAsync("0.05");
+        var lab = shared.Program;
         await using var program = DemoProgram.Launch("1", LogEverything, "--Logging:LogLevel:DemoApp=Trace",
             "--Clusters:0:Name=demo-clustera", $"--Clusters:0:Context=demo-clustera", $"--Clusters:0:Kubeconfig={lab.Kubeconfig}",
             $"--Clusters:0:Testdb=127.0.0.1:{lab.TestdbPorts[0]},password=redis-s3cret-77");
         await program.BannerAsync();
-        program.Http.BaseAddress = program.Address;
         await Until.SeenAsync("an answer of the page", () => program.StatusAsync("/"), status => status is 200 or 500);
         await LookAsync(program, secrets, "");
         secrets.MustNotBeIn(program.Output, "output");

@@ -14,10 +14,10 @@ public sealed class SmallHouse : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "prlimit is Linux' own.");
-        program = DemoProgram.LaunchWithin(["prlimit", $"--nofile={Files}:{Files}"], "--Lab:Pace=0.1");
+        program = DemoProgram.LaunchWithin(
+            ["prlimit", $"--nofile={Files}:{Files}"], ["--Lab:Pace=0.1", .. DemoProgram.LongTimeouts]);
         await program.BannerAsync();
-        program.Http.BaseAddress = program.Address;
-        await Until.SeenAsync("200", () => program.StatusAsync("/"), status => status == 200);
+        await program.HealthyAsync();
     }
 
     public ValueTask DisposeAsync() => program?.DisposeAsync() ?? ValueTask.CompletedTask;

@@ -4,42 +4,41 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The manifests of k8s/chaos, applied and deleted by kubectl; what redis-cli and the page see of them.</summary>
-public sealed class ChaosByKubectlTests
+[Collection(Labs.Clients)]
+public sealed class ChaosByKubectlTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
     public async Task Chaos_AppliedAndDeletedByKubectl_ComesAndGoesWithoutATrace()
     {
-        await using var program = await DemoProgram.StartAsync();
-        await using var redis = new RedisWatch(program, 0);
+        await using var redis = new RedisWatch(Lab, 0);
         await Until.TrueAsync("an answer", () => redis.Last == "answered", () => redis.Last);
 
-        await ApplyAsync(program, "testdb-silent");
-        await Until.SeenAsync("504", () => program.StatusAsync("/"), status => status == 504);
+        await ApplyAsync(Lab, "testdb-silent");
+        await Until.SeenAsync("504", () => Lab.StatusAsync("/"), status => status == 504);
         await Until.TrueAsync("silence", () => redis.Last == "hung", () => redis.Last);
-        Assert.Equal(200, await program.StatusAsync("/sites/demo-clusterb"));
-        await DeleteAsync(program, "testdb-silent");
-        await Until.SeenAsync("200", () => program.StatusAsync("/"), status => status == 200);
+        Assert.Equal(200, await Lab.StatusAsync("/sites/demo-clusterb"));
+        await DeleteAsync(Lab, "testdb-silent");
+        await Until.SeenAsync("200", () => Lab.StatusAsync("/"), status => status == 200);
         await Until.TrueAsync("an answer again", () => redis.Last == "answered", () => redis.Last);
         Assert.Equal(["answered", "hung", "answered"], redis.Seen);
 
-        await KillAsync(program);
+        await KillAsync(Lab);
     }
 
     [Fact]
     public async Task LinkCut_HoldsBackWhatIsWrittenHere_AndItsEndBringsItThere()
     {
-        await using var program = await DemoProgram.StartAsync();
-        (await program.RedisAsync(0, "SET", "before", "1")).Succeeded();
-        await SeenAtAsync(program, 1, "before");
+        (await Lab.RedisAsync(0, "SET", "before", "1")).Succeeded();
+        await SeenAtAsync(Lab, 1, "before");
 
-        await ApplyAsync(program, "link-cut");
-        (await program.RedisAsync(0, "SET", "during", "1")).Succeeded();
-        (await program.RedisAsync(1, "SET", "back", "1")).Succeeded();
-        await SeenAtAsync(program, 0, "back");
-        Assert.Equal("", (await program.RedisAsync(1, "GET", "during")).Output.Trim());
+        await ApplyAsync(Lab, "link-cut");
+        (await Lab.RedisAsync(0, "SET", "during", "1")).Succeeded();
+        (await Lab.RedisAsync(1, "SET", "back", "1")).Succeeded();
+        await SeenAtAsync(Lab, 0, "back");
+        Assert.Equal("", (await Lab.RedisAsync(1, "GET", "during")).Output.Trim());
 
-        await DeleteAsync(program, "link-cut");
-        await SeenAtAsync(program, 1, "during");
+        await DeleteAsync(Lab, "link-cut");
+        await SeenAtAsync(Lab, 1, "during");
     }
 
     private static Task SeenAtAsync(DemoProgram program, int cluster, string key) => Until.SeenAsync(

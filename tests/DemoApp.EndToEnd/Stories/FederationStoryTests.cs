@@ -5,21 +5,22 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Act 4 with each product that clusters may have, played by the lab and seen with the real kubectl.</summary>
-public sealed class FederationStoryTests
+[Long]
+public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) : IClassFixture<FederationStoryTests.CalicoLab>
 {
     private const string Federate = """{"kind":"federate"}""";
 
     [Fact]
     public async Task Federate_WithoutAnyProduct_SaysSoAtOnceAndTheGroupServesThePage()
     {
-        await using var program = await DemoProgram.StartAsync("0.1", "--Lab:Federation=none");
+        await using var program = await DemoProgram.StartAsync("0.05", "--Lab:Federation=none");
 
         var refused = await Until.SeenAsync(
             "the refusal", () => program.AskAsync(Federate, "?validateOnly=true"), plan => !plan.Body["allowed"]!.GetValue<bool>());
         Assert.Contains("Use the route group instead", refused.Body["reasons"]![0]!.GetValue<string>(), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await program.AskAsync(Federate)).Status);
 
-        await program.AskAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
+        await program.BeginAsync(Requests.Break);
         await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
         await program.DoAsync("""{"kind":"route","service":"group"}""");
         await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
@@ -35,70 +36,40 @@ public sealed class FederationStoryTests
     [InlineData("linkerd", "Linkerd multicluster", "service/testdb-federated")]
     public async Task Federate_WithEachProduct_LeadsThePageToTheOtherClusterAndLeavesNothingBehind(string product, string name, string made)
     {
-        await using var program = await DemoProgram.StartAsync("0.1", $"--Lab:Federation={product}");
-        var plan = await Until.SeenAsync(
-            $"the plan with {name}", () => program.AskAsync(Federate, "?validateOnly=true"),
-            seen => seen.Body["willHappen"]!.AsArray().Any(line => line!.GetValue<string>().Contains(name, StringComparison.Ordinal)));
+        await using var program = await DemoProgram.StartAsync(
+            "0.05", $"--Lab:DataDirectory={calico.CopyDataDirectory(product)}", $"--Lab:Federation={product}");
+        await Until.SeenAsync(
+            "a plan without Calico's label", async () => (await program.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.ToJsonString(),
+            lines => !lines.Contains("federation=yes", StringComparison.Ordinal));
+
+        // What was made for Calico is neither taken for the new product's nor left behind.
+        await program.BeginAsync(Requests.Break);
+        await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
+        await program.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
+        await program.StatusBecomesAsync("/", 200);
+        await program.DoAsync(Requests.Reset);
+        foreach (var gone in new[] { made, "service/testdb-federated" }.Distinct())
+        {
+            await Until.SeenAsync($"{gone} to be gone", () => ObjectsAsync(program, gone), there => there.Length == 0);
+        }
+
+        await Until.SeenAsync(
+            $"the plan with {name}", async () => (await program.AskAsync(Federate, "?validateOnly=true")).Body["willHappen"]!.ToJsonString(),
+            lines => lines.Contains(name, StringComparison.Ordinal));
 
         // By hand, as the plan shows it, and back by the console: it knows its own.
-        foreach (var line in plan.Body["kubectl"]!.AsArray())
-        {
-            await ShellAsync(program, line!.GetValue<string>());
-        }
+        await FederateByHandAsync(program);
         await Until.SeenAsync("what the product makes of it", () => ObjectsAsync(program, made), there => there == made + "\n");
         await program.DoAsync("""{"kind":"unfederate"}""");
         await Until.SeenAsync("all of it gone", () => ObjectsAsync(program, made), there => there.Length == 0);
-
-        await program.AskAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
-        await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
-        await program.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
-        await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
-
-        await program.DoAsync("""{"kind":"reset"}""");
-        await Until.SeenAsync("all of it gone again", () => ObjectsAsync(program, made), there => there.Length == 0);
     }
 
-    /// <summary>What was made for Calico is neither taken for the new product's nor left behind.</summary>
-    [Theory]
-    [InlineData("mcs")]
-    [InlineData("cilium")]
-    public async Task Federate_InClustersThatHadAnotherProductBefore_UsesTheNewOne(string product)
+    private static async Task FederateByHandAsync(DemoProgram program)
     {
-        var folder = Directory.CreateTempSubdirectory("demoapp-e2e-").FullName;
-        var data = $"--Lab:DataDirectory={Path.Combine(folder, "lab")}";
-        await using (var before = await DemoProgram.StartAsync("0.1", data))
+        foreach (var line in (await program.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.AsArray())
         {
-            // By hand: an operation that ends as its program does may go on after the restart.
-            foreach (var line in (await before.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.AsArray())
-            {
-                await ShellAsync(before, line!.GetValue<string>());
-            }
+            await ShellAsync(program, line!.GetValue<string>());
         }
-        await using (var program = await DemoProgram.StartAsync("0.1", data, $"--Lab:Federation={product}"))
-        {
-            await Until.SeenAsync(
-                "a plan without Calico's label", async () => (await program.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.ToJsonString(),
-                lines => !lines.Contains("federation=yes", StringComparison.Ordinal));
-            await program.AskAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
-            await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
-            await program.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
-            await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
-            await program.DoAsync("""{"kind":"reset"}""");
-            await Until.SeenAsync("nothing left", () => ObjectsAsync(program, "service/testdb-federated"), there => there.Length == 0);
-        }
-        Directory.Delete(folder, recursive: true);
-    }
-
-    [Fact]
-    public async Task Reset_WithAFederatedServiceOfSomebodyElse_LeavesIt()
-    {
-        await using var program = await DemoProgram.StartAsync("0.1");
-        await KubectlAsync(program, "create", "service", "clusterip", "testdb-federated", "--tcp=11069");
-
-        var reset = await program.DoAsync("""{"kind":"reset"}""");
-
-        Assert.Equal("skipped", reset["demo-clustera: delete Service testdb-federated"]);
-        Assert.Equal("service/testdb-federated\n", await KubectlAsync(program, "get", "svc", "testdb-federated", "-o", "name"));
     }
 
     private static Task<string> ObjectsAsync(DemoProgram program, string made) =>
@@ -110,4 +81,28 @@ public sealed class FederationStoryTests
 
     private static async Task<string> KubectlAsync(DemoProgram program, params string[] arguments) =>
         (await program.KubectlAsync(["--context", "demo-clustera", "-n", "redis", .. arguments])).Succeeded().Output;
+
+    /// <summary>The data of a lab that was federated with Calico. Each test starts another product on a copy.</summary>
+    public sealed class CalicoLab : SharedLab
+    {
+        public override async ValueTask InitializeAsync()
+        {
+            await base.InitializeAsync();
+            // By hand: an operation that ends as its program does may go on after the restart.
+            await FederateByHandAsync(Program);
+            await Program.InterruptAsync();
+        }
+
+        internal string CopyDataDirectory(string name)
+        {
+            var copy = Path.Combine(Program.Folder, name);
+            foreach (var file in Directory.EnumerateFiles(Program.DataDirectory, "*", SearchOption.AllDirectories))
+            {
+                var target = Path.Combine(copy, Path.GetRelativePath(Program.DataDirectory, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+                File.Copy(file, target);
+            }
+            return copy;
+        }
+    }
 }

@@ -4,7 +4,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Kubernetes' own JavaScript client, from npm, against the running program. What it must see stands in tests/js-client.</summary>
-public sealed class JavaScriptClientTests
+[Collection(Labs.Clients)]
+public sealed class JavaScriptClientTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-client");
 
@@ -15,8 +16,7 @@ public sealed class JavaScriptClientTests
         {
             Tool.Missing("@kubernetes/client-node is not installed; run npm ci in tests/js-client");
         }
-        await using var program = await DemoProgram.StartAsync();
-        var settings = new Dictionary<string, string> { ["KUBECONFIG"] = program.Kubeconfig, ["HOME"] = program.Folder };
+        var settings = new Dictionary<string, string> { ["KUBECONFIG"] = Lab.Kubeconfig, ["HOME"] = Lab.Folder };
 
         var answer = await Tool.RunAsync("node", ["--test", "--test-reporter=tap", Path.Combine(Folder, "lab.test.mjs")], TimeSpan.FromSeconds(90), settings);
 

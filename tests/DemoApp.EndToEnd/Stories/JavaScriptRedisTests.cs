@@ -5,7 +5,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>ioredis, node-redis and node-redis' own early suite, from npm, against service testdb of the running program: tests/js-redis.</summary>
-public sealed class JavaScriptRedisTests
+[Collection(Labs.Clients)]
+public sealed class JavaScriptRedisTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-redis");
 
@@ -16,10 +17,9 @@ public sealed class JavaScriptRedisTests
         {
             Tool.Missing("ioredis is not installed; run npm ci in tests/js-redis");
         }
-        await using var program = await DemoProgram.StartAsync();
         var settings = new Dictionary<string, string>
         {
-            ["TESTDB_PORT"] = program.TestdbPorts[0].ToString(CultureInfo.InvariantCulture), ["HOME"] = program.Folder,
+            ["TESTDB_PORT"] = Lab.TestdbPorts[0].ToString(CultureInfo.InvariantCulture), ["HOME"] = Lab.Folder,
         };
         var files = Directory.GetFiles(Folder, "*.test.mjs");
 

@@ -8,7 +8,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The HTTP API as a script uses it.</summary>
-public sealed class OperationsApiTests
+[Collection(Labs.Operations)]
+public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string Operations = "/api/v1/operations";
     private const string BreakA = """{"kind":"break","clusters":["demo-clustera"]}""";
@@ -16,9 +17,9 @@ public sealed class OperationsApiTests
     [Fact]
     public async Task Break_ByTheApi_IsGuardedFollowedAndDone()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
-        Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync(program, Operations, BreakA, null)).Status);
-        Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync(program, Operations, BreakA, "wrong")).Status);
+        var before = await Lab.OperationIdsAsync();
+        Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync(Lab, Operations, BreakA, null)).Status);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync(Lab, Operations, BreakA, "wrong")).Status);
         foreach (var (body, status) in new[]
         {
             ("{", 400), ("null", 400), ("[]", 400), ("""{"kind":"break"}""", 400), ("""{"kind":"break","cluster":["x"]}""", 400),
@@ -27,26 +28,26 @@ public sealed class OperationsApiTests
             ("""{"kind":"break","clusters":["demo-clustera","demo-clusterb"]}""", 409),
         })
         {
-            var refused = await PostAsync(program, Operations, body, DemoProgram.Passcode);
+            var refused = await PostAsync(Lab, Operations, body, DemoProgram.Passcode);
             Assert.True((int)refused.Status == status, $"{body}: {(int)refused.Status} {refused.Body}");
             Assert.Equal("application/problem+json", refused.Type);
         }
-        Assert.Empty(Read(await program.Http.GetStringAsync(Operations, TestContext.Current.CancellationToken)).AsArray());
+        Assert.Empty((await Lab.OperationIdsAsync()).Except(before));
 
-        var plan = await PostAsync(program, $"{Operations}?validateOnly=true", BreakA, DemoProgram.Passcode);
+        var plan = await PostAsync(Lab, $"{Operations}?validateOnly=true", BreakA, DemoProgram.Passcode);
         Assert.True(Read(plan.Body)["allowed"]!.GetValue<bool>());
 
-        var begun = await PostAsync(program, Operations, BreakA, DemoProgram.Passcode);
+        var begun = await PostAsync(Lab, Operations, BreakA, DemoProgram.Passcode);
         Assert.Equal(HttpStatusCode.Accepted, begun.Status);
         Assert.NotNull(begun.Location);
-        Assert.Equal(HttpStatusCode.Conflict, (await PostAsync(program, Operations, BreakA, DemoProgram.Passcode)).Status);
+        Assert.Equal(HttpStatusCode.Conflict, (await PostAsync(Lab, Operations, BreakA, DemoProgram.Passcode)).Status);
         var done = await Until.SeenAsync(
-            "the operation's end", () => program.Http.GetStringAsync(begun.Location, TestContext.Current.CancellationToken), body => Read(body)["status"]!.GetValue<string>() != "running");
+            "the operation's end", () => Lab.Http.GetStringAsync(begun.Location, TestContext.Current.CancellationToken), body => Read(body)["status"]!.GetValue<string>() != "running");
         Assert.Equal("succeeded", Read(done)["status"]!.GetValue<string>());
         Assert.All(Read(done)["steps"]!.AsArray(), step => Assert.Contains(step!["status"]!.GetValue<string>(), (string[])["succeeded", "skipped"]));
 
         // Its database is silent now: demo-clusterb is the last, whatever the rec of demo-clustera says.
-        var last = await PostAsync(program, Operations, """{"kind":"break","clusters":["demo-clusterb"]}""", DemoProgram.Passcode);
+        var last = await PostAsync(Lab, Operations, """{"kind":"break","clusters":["demo-clusterb"]}""", DemoProgram.Passcode);
         Assert.Equal(HttpStatusCode.Conflict, last.Status);
         Assert.Contains("last healthy", last.Body, StringComparison.Ordinal);
     }
@@ -54,48 +55,46 @@ public sealed class OperationsApiTests
     [Fact]
     public async Task Route_ByTheApi_IsOverWhenThePageTakesIt()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
-        var begun = await PostAsync(program, Operations, """{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""", DemoProgram.Passcode);
+        var begun = await PostAsync(Lab, Operations, """{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""", DemoProgram.Passcode);
         Assert.Equal(HttpStatusCode.Accepted, begun.Status);
 
         var done = await Until.SeenAsync(
-            "the route", () => program.Http.GetStringAsync(begun.Location, TestContext.Current.CancellationToken), body => Read(body)["status"]!.GetValue<string>() != "running");
+            "the route", () => Lab.Http.GetStringAsync(begun.Location, TestContext.Current.CancellationToken), body => Read(body)["status"]!.GetValue<string>() != "running");
 
         Assert.Equal("succeeded", Read(done)["status"]!.GetValue<string>());
-        var map = await program.KubectlAsync("get", "configmap", "demoapp-route", "-n", "redis", "-o", "jsonpath={.data.service}");
+        var map = await Lab.KubectlAsync("get", "configmap", "demoapp-route", "-n", "redis", "-o", "jsonpath={.data.service}");
         Assert.Equal("testdb-federated", map.Succeeded().Output);
         // A service that is not there yet is a way all the same: the page says what it finds.
-        var cluster = Read(await program.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken));
+        var cluster = Read(await Lab.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken));
         Assert.Equal("testdb-federated", cluster["route"]!["service"]!.GetValue<string>());
+    }
+
+    [Fact]
+    public async Task Route_OfNoSuchService_IsRefusedVerbatimAndThePageStays()
+    {
+        await Lab.KubectlAsync("-n", "redis", "patch", "configmap", "demoapp-route", "--type", "merge", "-p", """{"data":{"service":"testdb-typo"}}""");
+
+        await Until.SeenAsync(
+            "the refusal", () => Lab.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken),
+            json => json.Contains("\"refused\":\"testdb-typo\"", StringComparison.Ordinal));
+        Assert.Equal(200, await Lab.StatusAsync("/"));
+        await Until.TrueAsync("the warning", () => Lab.Output.Contains("names 'testdb-typo'", StringComparison.Ordinal), () => Lab.Output);
+        await Lab.KubectlAsync("-n", "redis", "patch", "configmap", "demoapp-route", "--type", "merge", "-p", """{"data":{"service":"testdb"}}""");
     }
 
     [Fact]
     public async Task Feed_CutAndResumed_MissesNothing()
     {
-        await using var program = await DemoProgram.StartAsync("0.05");
-        var first = await EventsAsync(program, null, events => events.Count >= 1);
+        var first = await EventsAsync(Lab, null, events => events.Count >= 1);
         Assert.Equal("snapshot", first[0].Body["kind"]!.GetValue<string>());
 
-        (await program.BreakByKubectlAsync()).Succeeded();
-        await program.RecRunsAgainAsync();
-        var missed = await EventsAsync(program, first[0].Id, events => events.Count >= 10);
+        (await Lab.BreakByKubectlAsync()).Succeeded();
+        await Lab.RecRunsAgainAsync();
+        var missed = await EventsAsync(Lab, first[0].Id, events => events.Count >= 10);
 
         var sequences = missed.Where(e => e.Body["kind"]!.GetValue<string>() != "heartbeat").Select(e => e.Body["sequence"]!.GetValue<long>()).ToArray();
         var from = first[0].Body["sequence"]!.GetValue<long>();
         Assert.Equal(Enumerable.Range(1, sequences.Length).Select(n => from + n), sequences);
-    }
-
-    [Fact]
-    public async Task Controls_WithTestdbDead_AnswerAsEver()
-    {
-        await using var program = await DemoProgram.StartAsync("0.05");
-        (await program.BreakByKubectlAsync()).Succeeded();
-        await Until.SeenAsync("504", () => program.StatusAsync("/"), status => status == 504);
-        foreach (var path in new[] { "/livez", "/readyz", "/health", "/version", "/metrics", "/admin", "/admin/sign-in", "/api/v1/live", "/api/v1/clusters", "/api/v1/clusters/demo-clustera", Operations, "/api/v1/me", "/swagger/v1/swagger.json" })
-        {
-            Assert.True(await program.StatusAsync(path) == 200, path);
-        }
-        Assert.Equal(404, await program.StatusAsync("/api/v1/clusters/nowhere"));
     }
 
     private static JsonNode Read(string body) => JsonNode.Parse(body)!;

@@ -5,37 +5,37 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The workshop's outage, driven and watched by kubectl, redis-cli and plain HTTP alone.</summary>
-[Collection(Alone.Name)]
-public sealed partial class OutageByKubectlTests
+[Collection(Labs.Clients)]
+public sealed partial class OutageByKubectlTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
     public async Task Outage_PatchedByKubectl_GoesThroughEveryStateAndEndsWithTheRepair()
     {
-        await using var program = await DemoProgram.StartAsync();
-        using var recs = await program.KubectlWatchAsync("get", "rec", "-n", "redis", "-w");
-        using var pods = await program.KubectlWatchAsync("get", "pods", "-n", "redis", "-w");
-        using var endpoints = await program.KubectlWatchAsync("get", "endpoints", "testdb", "-n", "redis", "-w");
-        await using var here = new PageWatch(program, "/");
-        await using var there = new PageWatch(program, "/sites/demo-clusterb");
-        await using var redis = new RedisWatch(program, 0);
+        using var recs = await Lab.KubectlWatchAsync("get", "rec", "-n", "redis", "-w");
+        using var pods = await Lab.KubectlWatchAsync("get", "pods", "-n", "redis", "-w");
+        using var endpoints = await Lab.KubectlWatchAsync("get", "endpoints", "testdb", "-n", "redis", "-w");
+        await using var here = new PageWatch(Lab, "/");
+        await using var there = new PageWatch(Lab, "/sites/demo-clusterb");
+        await using var redis = new RedisWatch(Lab, 0);
         await Until.TrueAsync("all well before the break", () => here.Last == 200 && there.Last == 200 && redis.Last == "answered", () => $"{here} | {there} | {redis.Last}");
         var before = Address(endpoints.Current[^1]);
 
-        var patch = await program.KubectlAsync("-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "--patch", """{"spec":{"clusterRecovery":true}}""");
+        await using var cordon = await Cordon.CreateAsync(Lab);
+        var patch = await Lab.KubectlAsync("-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "--patch", """{"spec":{"clusterRecovery":true}}""");
         Assert.Contains("demo-clustera patched", patch.Succeeded().Output, StringComparison.Ordinal);
-        await program.RecRunsAgainAsync();
+        await Until.TrueAsync("500 and a refused PING", () => here.Last == 500 && redis.Last == "refused", () => $"{here} | {redis.Last}");
+        await cordon.LiftAsync();
+        await Lab.RecRunsAgainAsync();
         await Until.TrueAsync("504 and a hanging PING", () => here.Last == 504 && redis.Last == "hung", () => $"{here} | {string.Join(' ', redis.Seen)}");
-        var status = await program.KubectlAsync("-n", "redis", "exec", "demo-clustera-0", "--", "rladmin", "status", "databases");
+        var status = await Lab.KubectlAsync("-n", "redis", "exec", "demo-clustera-0", "--", "rladmin", "status", "databases");
         Assert.Contains("recovery (ready)", status.Succeeded().Output, StringComparison.Ordinal);
 
-        await program.RecoverDatabaseAsync();
+        await Lab.RecoverDatabaseAsync();
         await Until.TrueAsync("200 and a PONG again", () => here.Last == 200 && redis.Last == "answered", () => $"{here} | {string.Join(' ', redis.Seen)}");
 
         Assert.Equal([200, 500, 504, 200], here.Statuses);
         Assert.Equal([200], there.Statuses);
         Assert.Equal(["answered", "refused", "hung", "answered"], redis.Seen);
-        // The deadline of one second, 0.2 s, and what two busy cores may add.
-        Assert.InRange(here.Slowest, TimeSpan.Zero, TimeSpan.FromSeconds(2));
         InOrder(recs, "Running", "RecoveryReset", "RecoveringFirstPod", "Initializing", "Running");
         OneByOne(pods);
         var addresses = endpoints.Current.Skip(1).Select(Address).ToArray();

@@ -9,6 +9,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>What is left of a story: its report in each form, kept over a restart, and told again where there is no cluster.</summary>
+[Long]
 public sealed class ReportTests : IDisposable
 {
     private const string Latest = "/api/v1/report";
@@ -20,8 +21,7 @@ public sealed class ReportTests : IDisposable
         string id;
         await using (var program = await DemoProgram.StartAsync("0.1", $"--Report:Directory={kept}"))
         {
-            await Until.SeenAsync("the world seen to be well", () => FormAsync(program, Latest, "application/json"),
-                a => a.Body.Contains("Everything is well", StringComparison.Ordinal));
+            await program.ReadyToReportAsync();
             await TellAsync(program);
             var listed = await Until.SeenAsync("the kept run", () => program.Http.GetStringAsync("/api/v1/reports"), list => list != "[]");
             id = JsonNode.Parse(listed)![0]!["id"]!.GetValue<string>();
@@ -32,29 +32,10 @@ public sealed class ReportTests : IDisposable
             "0.1", $"--Report:Directory={kept}", "--Clusters:0:Name=demo-clustera", "--Clusters:0:Testdb=127.0.0.1:1",
             $"--Clusters:0:Kubeconfig={Unreachable()}");
         await away.BannerAsync();
-        away.Http.BaseAddress = away.Address;
         Assert.Contains(id, (await FormAsync(away, "/api/v1/reports", "*/*")).Body, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound,
             (await away.Http.GetAsync("/report/20200101-000000-nobody", TestContext.Current.CancellationToken)).StatusCode);
         await ReplayAsync(away, id);
-    }
-
-    [Fact]
-    public async Task Run_KeptInAConfigMap_IsFoundByKubectlAndByTheNextStart()
-    {
-        await using var program = await DemoProgram.StartAsync("0.05", "--Report:Keep=configmap");
-        await Until.SeenAsync("the world seen to be well", () => FormAsync(program, Latest, "application/json"),
-            a => a.Body.Contains("Everything is well", StringComparison.Ordinal));
-        await program.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
-        await program.DoAsync("""{"kind":"reset"}""");
-        var names = await Until.SeenAsync(
-            "the ConfigMap", async () =>
-            (await program.KubectlAsync("get", "configmap", "-n", "redis", "-l", "demoapp=report,app.kubernetes.io/name=demoapp", "-o", "name")).Output,
-            seen => seen.Contains("demoapp-report-", StringComparison.Ordinal));
-        var id = names.Trim().Split("demoapp-report-")[1];
-        var found = await FormAsync(program, $"/api/v1/reports/{id}", "text/markdown");
-        Assert.Contains("Outage of demo-clustera", found.Body, StringComparison.Ordinal);
-        Assert.Contains("not seen", found.Body, StringComparison.Ordinal);
     }
 
     public void Dispose() => Directory.Delete(kept, recursive: true);
@@ -64,15 +45,16 @@ public sealed class ReportTests : IDisposable
         using var attendee = new HttpClient { BaseAddress = program.Address };
         using var left = new CancellationTokenSource();
         var refreshing = RefreshAsync(attendee, left.Token);
-        await program.AskAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
+        await using var cordon = await Cordon.CreateAsync(program);
+        var broken = await program.BeginAsync(Requests.Break);
+        await program.StatusBecomesAsync("/", 500);
+        await cordon.LiftAsync();
         await Until.SeenAsync("the silence", () => program.StatusAsync("/"), status => status == 504);
         await program.DoAsync("""{"kind":"federate"}""");
         await program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""");
         await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
-        await Until.SeenAsync("what the repair waits for", () => program.AskAsync("""{"kind":"repair","cluster":"demo-clustera"}"""),
-            a => a.Status == HttpStatusCode.Accepted);
-        await Until.SeenAsync("testdb of A", () => program.Http.GetStringAsync("/api/v1/clusters/demo-clustera"),
-            c => c.Contains("\"state\":\"Serving\"", StringComparison.Ordinal));
+        await program.EndedAsync(broken);
+        await program.DoAsync(Requests.Repair);
         await program.DoAsync("""{"kind":"reset"}""");
         await left.CancelAsync();
         await refreshing;

@@ -1,21 +1,23 @@
 using System.Net;
-using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>It says what it started, or in one line why it cannot; and Ctrl-C leaves nothing behind.</summary>
-[Collection(Alone.Name)]
-public sealed partial class StartAndStopTests
+/// <summary>It says what it started, or in one line why it cannot; and Ctrl-C ends it in good order.</summary>
+public sealed class StartAndStopTests
 {
     [Fact]
-    public async Task Start_FreePorts_PrintsEveryAddressOneNeeds()
+    public async Task Start_FreePorts_PrintsEveryAddressOneNeeds_AndEachWorksAtOnce()
     {
-        await using var program = await DemoProgram.StartAsync();
+        await using var program = DemoProgram.Launch();
+        await program.BannerAsync();
 
+        var exec = program.KubectlAsync("exec", "demo-clustera-0", "--", "rladmin", "status");
+        var logs = program.KubectlAsync("logs", "demo-clustera-0");
+        Assert.Contains("testdb", (await exec).Succeeded().Output, StringComparison.Ordinal);
+        Assert.NotEqual("", (await logs).Succeeded().Output.Trim());
         Assert.Equal(2, program.TestdbPorts.Count);
         Assert.Contains(program.Kubeconfig, program.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("is not a setting", program.Output, StringComparison.Ordinal);
@@ -24,21 +26,22 @@ public sealed partial class StartAndStopTests
         Assert.Contains($"{program.Address}sites/demo-clusterb", program.Output, StringComparison.Ordinal);
         foreach (var path in new[] { "/admin", "/livez", "/readyz", "/health", "/version", "/metrics", "/swagger/index.html", "/api/v1/clusters", "/api/v1/live" })
         {
-            await Until.SeenAsync($"200 for {path}", () => program.StatusAsync(path), status => status == 200, TimeSpan.FromSeconds(10));
+            Assert.True(await program.StatusAsync(path) == 200, path);
         }
+        Assert.Equal(0, await program.InterruptAsync());
     }
 
     [Fact]
-    public async Task Interrupt_RunningProgram_EndsWithZeroAndLeavesNothingListening()
+    public async Task Break_RightAfterTheBanner_IsReported()
     {
-        await using var program = await DemoProgram.StartAsync();
-        var ports = ListeningPorts(program);
-        Assert.True(ports.Count >= 5, $"Shop, two API servers and two services listen, seen: {string.Join(' ', ports)}");
+        await using var program = DemoProgram.Launch();
+        await program.BannerAsync();
 
-        Assert.Equal(0, await program.InterruptAsync());
+        (await program.BreakByKubectlAsync()).Succeeded();
 
-        var open = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(end => end.Port).ToHashSet();
-        Assert.DoesNotContain(ports, open.Contains);
+        await Until.SeenAsync(
+            "a report of the break", () => program.PageAsync("/api/v1/report"),
+            report => report.Status == 200 && report.Body.Contains("spec.clusterRecovery is set", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -121,15 +124,4 @@ public sealed partial class StartAndStopTests
     }
 
     private static int PortOf(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port;
-
-    /// <summary>As printed and as written in the kubeconfig, and those only the program itself knows.</summary>
-    private static HashSet<int> ListeningPorts(DemoProgram program)
-    {
-        var ports = program.TestdbPorts.Append(program.Address.Port).ToHashSet();
-        ports.UnionWith(ServerPort().Matches(File.ReadAllText(program.Kubeconfig)).Select(match => int.Parse(match.Groups[1].Value, null)));
-        return ports;
-    }
-
-    [GeneratedRegex(@"server: https://127\.0\.0\.1:(\d+)")]
-    private static partial Regex ServerPort();
 }

@@ -4,17 +4,19 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>What release 22e7004 stored opens whole (tests/data/format-1 says what that is).</summary>
-public sealed class StoredDataTests(StoredDataTests.Format1 data) : IClassFixture<StoredDataTests.Format1>
+/// <summary>What a release stored opens whole. The README of each folder in tests/data says what that is.</summary>
+public abstract class StoredDataTests(StoredData data, string release, string reportId)
 {
+    private DemoProgram Program => data.Program;
+
     [Theory]
-    [InlineData("demo-clustera", "default", "configmap", "{.data.text}", "written by release 22e7004")]
+    [InlineData("demo-clustera", "default", "configmap", "{.data.text}", "written by release RELEASE")]
     [InlineData("demo-clusterb", "default", "configmap", "{.data.text}", "the other site")]
     [InlineData("demo-clustera", "redis", "secret", "{.data.word}", "a2VwdA==")]
-    public async Task Objects_OfFormat1_AreThere(string cluster, string ns, string kind, string field, string value)
+    public async Task Objects_AreThere(string cluster, string ns, string kind, string field, string value)
     {
-        var seen = await data.Program.KubectlAsync("--context", cluster, "-n", ns, "get", kind, "notes", "-o", $"jsonpath={field}");
-        Assert.Equal(value, seen.Succeeded().Output);
+        var seen = await Program.KubectlAsync("--context", cluster, "-n", ns, "get", kind, "notes", "-o", $"jsonpath={field}");
+        Assert.Equal(value.Replace("RELEASE", release, StringComparison.Ordinal), seen.Succeeded().Output);
     }
 
     [Theory]
@@ -23,52 +25,104 @@ public sealed class StoredDataTests(StoredDataTests.Format1 data) : IClassFixtur
     [InlineData("written to the log after the snapshot", "GET", "last")]
     [InlineData("46", "GET", "counter")]
     [InlineData("expires in 95 years", "GET", "far")]
+    [InlineData("4797770348", "EXPIRETIME", "far")]
     [InlineData("1", "GETBIT", "bits", "7")]
     [InlineData("a\n7", "HMGET", "hash", "field", "number")]
     [InlineData("1\n1\n1\n0", "SMISMEMBER", "set", "one", "two", "three", "four")]
     [InlineData("low\n1.5\nhigh\n3", "ZRANGE", "sorted", "0", "-1", "WITHSCORES")]
     [InlineData("3", "PFCOUNT", "visitors")]
     [InlineData("0", "EXISTS", "removed")]
-    public async Task Keys_OfFormat1_AreThereAtBothSites(string value, params string[] command)
+    public async Task Keys_AreThereAtBothSites(string value, params string[] command)
     {
         foreach (var site in (int[])[0, 1])
         {
-            Assert.Equal(value, (await data.Program.RedisAsync(site, command)).Succeeded().Output.TrimEnd());
+            Assert.Equal(value, (await Program.RedisAsync(site, command)).Succeeded().Output.TrimEnd());
         }
     }
 
     [Fact]
-    public async Task Expiry_OfFormat1_IsKept() =>
-        Assert.Equal("4797770348", (await data.Program.RedisAsync(0, "EXPIRETIME", "far")).Succeeded().Output.TrimEnd());
-
-    [Fact]
-    public async Task Report_OfFormat1_IsListedAndOpens()
+    public async Task Report_IsListedAndOpens()
     {
-        const string id = "20261220-123912-demo-clustera";
-        var kept = JsonNode.Parse(await data.Program.Http.GetStringAsync("/api/v1/reports", TestContext.Current.CancellationToken))!.AsArray();
-        Assert.Contains(kept, report => report!["id"]!.GetValue<string>() == id);
-        var report = JsonNode.Parse(await data.Program.Http.GetStringAsync($"/api/v1/reports/{id}", TestContext.Current.CancellationToken))!;
-        Assert.Equal(("ended", "healthy again"), (report["status"]!.GetValue<string>(), report["ended"]!.GetValue<string>()));
+        Assert.Contains((await JsonAsync("/api/v1/reports")).AsArray(), report => report!.Id() == reportId);
+        var report = await ReportAsync();
+        Assert.Equal(("ended", "healthy again"), (report.Status(), $"{report["ended"]}"));
         Assert.True(report["events"]!.AsArray().Count > 20 && report["seconds"]!["at"]!.AsArray().Count > 10, report.ToJsonString());
-        foreach (var (form, words) in new[] { ("md", "Outage of demo-clustera"), ("html", "<svg class=\"chart\""), ("csv", "break of demo-clustera started") })
+        foreach (var (form, words) in new[]
         {
-            Assert.Contains(
-                words, await data.Program.Http.GetStringAsync($"/api/v1/reports/{id}?format={form}", TestContext.Current.CancellationToken), StringComparison.Ordinal);
+            ("md", "Outage of demo-clustera"), ("html", "<svg class=\"chart\""), ("csv", "break of demo-clustera started"),
+        })
+        {
+            Assert.Contains(words, (await Program.PageAsync($"/api/v1/reports/{reportId}?format={form}")).Body, StringComparison.Ordinal);
         }
     }
 
     [Fact]
-    public async Task Route_OfFormat1_IsTakenAgain() => await Until.SeenAsync(
-        "the route of demo-clusterb",
-        async () => JsonNode.Parse(await data.Program.Http.GetStringAsync("/api/v1/clusters/demo-clusterb"))!["route"]!["service"]!.GetValue<string>(),
+    public Task Route_IsTakenAgain() => Until.SeenAsync(
+        "the route of demo-clusterb", async () => $"{(await JsonAsync("/api/v1/clusters/demo-clusterb"))["route"]!["service"]}",
         service => service == "group");
 
     [Fact]
-    public async Task Operations_OfFormat1_AreListed() => await Until.SeenAsync(
-        "the operations",
-        async () => string.Join(' ', JsonNode.Parse(await data.Program.Http.GetStringAsync(OperationCalls.Address))!.AsArray()
-            .Select(operation => $"{operation!["kind"]}:{operation["status"]}")),
+    public Task Operations_AreListed() => Until.SeenAsync(
+        "the operations", async () => string.Join(' ', (await Program.OperationsAsync()).Select(one => $"{one!["kind"]}:{one["status"]}")),
         seen => seen == "route:succeeded repair:succeeded break:succeeded");
 
-    public sealed class Format1() : StoredData("format-1");
+    private Task<JsonNode> ReportAsync() => JsonAsync($"/api/v1/reports/{reportId}");
+
+    private async Task<JsonNode> JsonAsync(string path) =>
+        JsonNode.Parse(await Program.Http.GetStringAsync(path, TestContext.Current.CancellationToken))!;
+
+    public sealed class Release22e7004(Release22e7004.Data stored)
+        : StoredDataTests(stored, "22e7004", "20261220-123912-demo-clustera"), IClassFixture<Release22e7004.Data>
+    {
+        public sealed class Data() : StoredData("format-1");
+    }
+
+    public sealed class Release1f35338(Release1f35338.Data stored)
+        : StoredDataTests(stored, "1f35338", "20261225-233852-demo-clustera"), IClassFixture<Release1f35338.Data>
+    {
+        private const string Folder = "release-1f35338";
+
+        [Theory]
+        [InlineData("first\nsecond\nthird\nfourth", "LRANGE", "list", "0", "-1")]
+        [InlineData("by a script", "GET", "scripted")]
+        [InlineData("one\ntwo", "LRANGE", "scripted-list", "0", "-1")]
+        public Task ListsAndWritesOfScripts_AreThereAtBothSites(string value, params string[] command) =>
+            Keys_AreThereAtBothSites(value, command);
+
+        [Fact]
+        public async Task Cart_IsShownForItsCookie()
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, "/api/v1/sites/demo-clustera/shop");
+            request.Headers.Add("Cookie", "cart=448bfcb9e3861022be80af7894ef4c70");
+            using var answer = await Program.Http.SendAsync(request, TestContext.Current.CancellationToken);
+
+            var shop = JsonNode.Parse(await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!;
+            Assert.Equal(["2 mug"], shop["cart"]!["lines"]!.AsArray().Select(line => $"{line!["quantity"]} {line["product"]}"));
+        }
+
+        [Fact]
+        public async Task Findings_AreInTheReportWithTheirVerdicts()
+        {
+            var findings = (await ReportAsync())["events"]!.AsArray().Where(one => $"{one!["kind"]}" == "Finding").ToArray();
+
+            Assert.Equal(["right", "wrong"], findings.Select(one => $"{one!["value"]}"));
+            Assert.Contains("All pods were deleted.", $"{findings[0]!["text"]}", StringComparison.Ordinal);
+        }
+
+        /// <summary>No cookie of that release is valid any more. A file that cannot be read is replaced, with a new secret.</summary>
+        [Fact]
+        public async Task Sessions_KeepTheirSecret()
+        {
+            using var signedIn = await Program.Http.GetAsync(Program.SignInLink, TestContext.Current.CancellationToken);
+
+            Assert.True(signedIn.Headers.Contains("Set-Cookie"));
+            Assert.Equal(Secret(Path.Combine(Repository.Root, "tests", "data", Folder)), Secret(Program.DataDirectory));
+            Assert.DoesNotContain("sessions.json", Program.Output, StringComparison.Ordinal);
+
+            static string Secret(string folder) =>
+                JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "sessions.json")))!["secret"]!.GetValue<string>();
+        }
+
+        public sealed class Data() : StoredData(Folder);
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using DemoApp.EndToEnd.Stories.Pictures;
 using Microsoft.Playwright;
@@ -16,12 +15,16 @@ public sealed class StoryInPicturesTests
         element => { const range = document.createRange(); range.selectNodeContents(element); return range.getClientRects().length; }
         """;
 
+    private const string StageAddress = "--Stage:Address=http://demo.example/";
     private const int Heaviest = 150 * 1024;
 
     [Fact]
     public async Task Story_ToldFromTheConsole_IsSeenByTheRoomActByAct()
     {
-        await using var program = await DemoProgram.StartAsync("0.5", "--Stage:Address=http://demo.example/");
+        await using var program = await (Gallery.Rewrite
+            // The guide's pictures show the product's own timeouts, and an outage that is long enough for its charts.
+            ? DemoProgram.Launch("0.5", StageAddress).WhenHealthyAsync()
+            : DemoProgram.StartAsync("0.05", StageAddress));
         await using var browsers = await Browsers.StartAsync();
         var console = await browsers.OpenAsync(program.SignInLink);
         var stage = await browsers.OpenAsync($"{program.Address}stage", 1920, 1080);
@@ -33,6 +36,8 @@ public sealed class StoryInPicturesTests
         await Expect(console.Locator(".badge")).ToHaveTextAsync("LAB");
         await scene.ActIsAsync("Healthy");
         await scene.SitesAreAsync("Serving", "Serving");
+        var column = console.Locator(".cluster").First;
+        await Expect(column.Locator("td", new() { HasTextString = "demo-clustera-2" })).ToBeVisibleAsync();
         await console.GetByLabel("Attendees' pages refresh").SelectOptionAsync("every second");
         await Task.WhenAll(ada.ReloadAsync(), ben.ReloadAsync(), cleo.ReloadAsync());
         await Expect(ada.Locator("#served")).ToContainTextAsync("demo-clustera via testdb");
@@ -44,10 +49,12 @@ public sealed class StoryInPicturesTests
 
         await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
         await Expect(console.Locator(".act-kubectl")).ToContainTextAsync("clusterRecovery");
-        // New pods wait for a node, so that the 500s last until every screen was looked at.
-        (await program.KubectlAsync("cordon", "--selector", "kubernetes.io/hostname")).Succeeded();
+        await using var cordon = await Cordon.CreateAsync(program);
         await scene.PressAsync("Break demo-clustera");
         await scene.SitesAreAsync("Down", "Down");
+        await Expect(console.Locator(".glance .state").First).ToHaveTextAsync("Down");
+        await Expect(column.Locator(".database-words")).ToContainTextAsync("refused");
+        await Expect(column).ToContainTextAsync("RecoveringFirstPod");
         await Expect(ada.Locator("main")).ToContainTextAsync("500");
         await Expect(ben.Locator("main")).ToContainTextAsync("500");
         await Expect(ben.Locator(".calm")).ToHaveTextAsync("This is the demo: your network is fine.");
@@ -55,9 +62,10 @@ public sealed class StoryInPicturesTests
         await scene.KeepAsync("2-break");
         await LastHealthyClusterAsksForItsNameAsync(console);
 
-        (await program.KubectlAsync("uncordon", "--selector", "kubernetes.io/hostname")).Succeeded();
+        await cordon.LiftAsync();
         await scene.ActIsAsync("Watch");
         await scene.SitesAreAsync("Silent", "Silent");
+        await Expect(column.Locator(".cluster-next")).ToContainTextAsync("rladmin recover all");
         await Expect(ada.Locator("main")).ToContainTextAsync("504");
         await Expect(ben.Locator("main")).ToContainTextAsync("504");
         await Expect(cleo.Locator("#state")).ToHaveTextAsync("Serving");

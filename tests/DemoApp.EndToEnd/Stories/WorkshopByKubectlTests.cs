@@ -23,6 +23,7 @@ public sealed partial class WorkshopByKubectlTests
             await step.PageAsync("/", Served);
         });
 
+        await using var cordon = await Cordon.CreateAsync(program);
         await StepAsync(program, "2-break", async step =>
         {
             await step.KubectlAsync("-n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'");
@@ -30,6 +31,7 @@ public sealed partial class WorkshopByKubectlTests
             await step.PageAsync("/", Served);
         });
 
+        await cordon.LiftAsync();
         await program.RecRunsAgainAsync();
         await Until.SeenAsync("504", () => program.StatusAsync("/"), status => status == 504);
         await StepAsync(program, "3-running-again", async step =>
@@ -63,26 +65,13 @@ public sealed partial class WorkshopByKubectlTests
         {
             await step.KubectlAsync("-n redis exec demo-clustera-0 -c redis-enterprise-node -- rladmin recover all");
             await step.KubectlAsync("-n redis exec demo-clustera-0 -c redis-enterprise-node -- rladmin status databases");
-            await Until.SeenAsync("PONG", () => program.RedisAsync(0, "PING"), answer => answer.Output.Trim() == "PONG");
+            await Until.SeenAsync("testdb to answer", program.ClusterAsync, cluster => $"{cluster["database"]!["status"]}" == "Serving");
+            Assert.Equal("PONG", (await program.RedisAsync(0, "PING")).Output.Trim());
             await step.KubectlAsync($"-n redis patch configmap demoapp-route --type merge -p {Own}");
             await Until.SeenAsync("the way back", () => program.PageAsync("/"), now => Served(now.Body).EndsWith("via testdb", StringComparison.Ordinal));
             await step.PageAsync("/", Served);
         });
         Assert.Equal([200], page.Statuses);
-    }
-
-    [Fact]
-    public async Task Route_OfNoSuchService_IsRefusedVerbatimAndThePageStays()
-    {
-        await using var program = await DemoProgram.StartAsync();
-
-        await program.KubectlAsync("-n", "redis", "patch", "configmap", "demoapp-route", "--type", "merge", "-p", """{"data":{"service":"testdb-typo"}}""");
-
-        await Until.SeenAsync(
-            "the refusal", () => program.Http.GetStringAsync("/api/v1/clusters/demo-clustera", TestContext.Current.CancellationToken),
-            json => json.Contains("\"refused\":\"testdb-typo\"", StringComparison.Ordinal));
-        Assert.Equal(200, await program.StatusAsync("/"));
-        await Until.TrueAsync("the warning", () => program.Output.Contains("names 'testdb-typo'", StringComparison.Ordinal), () => program.Output);
     }
 
     private static async Task StepAsync(DemoProgram program, string name, Func<Transcript, Task> type)

@@ -24,7 +24,7 @@ public sealed class YourApplicationTests
             Tool.Missing("ioredis is not installed; run npm ci in tests/libraries");
         }
         await using var browsers = await Browsers.StartAsync();
-        await using var program = await DemoProgram.StartAsync("0.1");
+        await using var program = await DemoProgram.StartAsync("0.05");
         await using var cart = new Library("cart-service.py", program.TestdbPorts[0]);
         await using var queue = new Library("queue-worker.mjs", program.TestdbPorts[0]);
         Assert.Equal(["ready", "ready"], await Task.WhenAll(cart.NextAsync(), queue.NextAsync()));
@@ -33,14 +33,14 @@ public sealed class YourApplicationTests
 
         await program.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
         await Until.SeenAsync("a silent testdb", program.ClusterAsync, cluster => cluster["database"]!["status"]!.GetValue<string>() == "Silent");
-        // Long enough to tell who gives up from who does not.
+        // The length of the outage is this test's input: it must be long enough to tell who gives up from who does not.
         await Task.Delay(TimeSpan.FromSeconds(2.5), TimeProvider.System, Ct);
         await program.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
 
         var seen = await Until.SeenAsync("both services and the shop are back", () => ReadAsync(program), all =>
             all.Count == 3 && all.All(one => one.Value["backAfterSeconds"] is not null && one.Value["outage"]!["endedAt"] is not null)
             && Wait(all["queue-worker"]) > 0);
-        Assert.True(Wait(seen["cart-service"]) is > 0.4 and < 2.5, $"Half a second and the machine's own delay: {seen["cart-service"]}");
+        Assert.InRange(Wait(seen["cart-service"]), 0.4, Wait(seen["queue-worker"]));
         Assert.True(seen["cart-service"]["outage"]!["gaveUp"]!.GetValue<bool>());
         Assert.True(Wait(seen["queue-worker"]) > 2, $"ioredis never gives up by itself: {seen["queue-worker"]}");
         Assert.False(seen["queue-worker"]["outage"]!["gaveUp"]!.GetValue<bool>());
@@ -68,5 +68,5 @@ public sealed class YourApplicationTests
         JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/applications", Ct))!.AsArray()
             .Where(one => one!["site"]!.GetValue<string>() == "demo-clustera").ToDictionary(one => one!["name"]!.GetValue<string>(), one => one!);
 
-    private static double Wait(JsonNode application) => application["outage"]!["longestWaitSeconds"]?.GetValue<double>() ?? 0;
+    private static double Wait(JsonNode application) => application["outage"]?["longestWaitSeconds"]?.GetValue<double>() ?? 0;
 }

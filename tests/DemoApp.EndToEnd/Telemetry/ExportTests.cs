@@ -8,13 +8,15 @@ namespace DemoApp.EndToEnd.Telemetry;
 public sealed class ExportTests
 {
     [Fact]
-    public async Task Collector_ThatIsNamed_GetsPagesOperationsMetricsAndLogs()
+    public async Task Operation_WithACollectorAndJsonLogs_IsExportedAndLoggedWithItsTrace()
     {
         await using var collector = new Collector();
         await using var program = await DemoProgram.StartAsync("0.1", $"--Telemetry:Otlp={collector.Address}",
             "--OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf", "--OTEL_BSP_SCHEDULE_DELAY=200", "--OTEL_METRIC_EXPORT_INTERVAL=500",
-            "--OTEL_BLRP_SCHEDULE_DELAY=200", "--Logging:LogLevel:DemoApp=Information");
-        await program.DoAsync("""{"kind":"route","service":"group"}""");
+            "--OTEL_BLRP_SCHEDULE_DELAY=200", "--Logging:LogLevel:DemoApp=Information", "--Logging:Console:FormatterName=json");
+        Assert.Equal(200, await program.StatusAsync("/readyz"));
+        var begun = await program.AskAsync("""{"kind":"route","service":"group"}""");
+        var (id, trace) = (begun.Body.Id(), $"{begun.Body["traceId"]}");
 
         foreach (var (signal, words) in new[]
         {
@@ -30,16 +32,8 @@ public sealed class ExportTests
         }
         Assert.DoesNotContain(DemoProgram.Passcode, collector.Told("traces") + collector.Told("logs"), StringComparison.Ordinal);
         Assert.DoesNotContain("/readyz", collector.Told("traces"), StringComparison.Ordinal);
-    }
 
-    [Fact]
-    public async Task Log_AsJson_IsALineAnEvent_WithTheOperationAndTheTraceOfItsRequest()
-    {
-        await using var program = await DemoProgram.StartAsync(
-            "0.1", "--Logging:Console:FormatterName=json", "--Logging:LogLevel:DemoApp=Information");
-        var begun = await program.AskAsync("""{"kind":"route","service":"group"}""");
-        var (id, trace) = ($"{begun.Body["id"]}", $"{begun.Body["traceId"]}");
-
+        // The console has one JSON line for each event, with the operation and the trace of its request.
         Assert.Matches("^[0-9a-f]{32}$", trace);
         await Until.TrueAsync(
             "its end in the log", () => EventsOf(program).Any(each => Of(each, "Word") == "Succeeded"), () => program.Output);

@@ -5,15 +5,15 @@ using Xunit;
 namespace DemoApp.EndToEnd.Telemetry;
 
 /// <summary>docs/metrics.md and a running program name the same metrics, of the same types, with the same labels.</summary>
-public sealed partial class MetricsDocumentTests
+[Collection(Labs.Clusters)]
+public sealed partial class MetricsDocumentTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
     public async Task Metrics_OfARunningProgram_AreThoseOfTheDocument()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
         var document = await File.ReadAllTextAsync(
             Path.Combine(Repository.Root, "docs", "metrics.md"), TestContext.Current.CancellationToken);
-        var text = (await program.PageAsync("/metrics")).Body;
+        var text = (await Lab.PageAsync("/metrics")).Body;
 
         string[] documented = [.. Row().Matches(document).Select(row => $"{row.Groups[1]} {row.Groups[2]}").Order(StringComparer.Ordinal)];
         string[] told = [.. Type().Matches(text).Select(type => $"{type.Groups[1]} {type.Groups[2]}").Order(StringComparer.Ordinal)];

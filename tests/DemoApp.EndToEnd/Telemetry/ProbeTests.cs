@@ -4,25 +4,35 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Telemetry;
 
-public sealed class ProbeTests
+[Collection(Labs.Operations)]
+public sealed class ProbeTests(SharedLab shared) : SharedLabTests(shared)
 {
-    [Fact]
-    public async Task Health_DuringABreak_SaysWhichDependencyIsNotWell_AndReadinessStays()
-    {
-        await using var program = await DemoProgram.StartAsync("0.2");
-        await Until.SeenAsync("all well", () => HealthAsync(program), health => $"{health["status"]}" == "pass");
+    private static readonly string[] Controls =
+    [
+        "/livez", "/readyz", "/version", "/metrics", "/admin", "/admin/sign-in", "/api/v1/live", "/api/v1/clusters",
+        "/api/v1/clusters/demo-clustera", "/api/v1/operations", "/api/v1/me", "/swagger/v1/swagger.json",
+    ];
 
-        (await program.BreakByKubectlAsync()).Succeeded();
+    [Fact]
+    public async Task Health_DuringABreak_SaysWhichDependencyIsNotWell_AndTheControlsAnswer()
+    {
+        await Until.SeenAsync("all well", () => HealthAsync(Lab), health => $"{health["status"]}" == "pass");
+
+        (await Lab.BreakByKubectlAsync()).Succeeded();
         var health = await Until.SeenAsync(
-            "a silent testdb", () => HealthAsync(program), health => $"{health["checks"]!["testdb:status"]![0]!["observedValue"]}" == "Silent");
+            "a silent testdb", () => HealthAsync(Lab), health => $"{health["checks"]!["testdb:status"]![0]!["observedValue"]}" == "Silent");
 
         Assert.Equal("warn", $"{health["status"]}");
         var testdb = health["checks"]!["testdb:status"]!.AsArray();
         Assert.Equal("fail", $"{testdb[0]!["status"]}");
         Assert.Equal("pass", $"{testdb[1]!["status"]}");
         Assert.All(health["checks"]!["kubernetes:connected"]!.AsArray(), check => Assert.Equal("pass", $"{check!["status"]}"));
-        Assert.Equal(200, await program.StatusAsync("/readyz"));
-        Assert.Equal(200, await program.StatusAsync("/livez"));
+        await Lab.StatusBecomesAsync("/", 504);
+        foreach (var path in Controls)
+        {
+            Assert.True(await Lab.StatusAsync(path) == 200, path);
+        }
+        Assert.Equal(404, await Lab.StatusAsync("/api/v1/clusters/nowhere"));
     }
 
     private static async Task<JsonNode> HealthAsync(DemoProgram program)

@@ -14,7 +14,7 @@ public sealed class PrometheusTests
     [Fact]
     public async Task Alert_OfABrokenDatabase_GoesPending_Fires_AndResolvesWithTheRepair()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
+        await using var program = await DemoProgram.StartAsync("0.05");
         using var prometheus = await Prometheus.StartAsync(program.Address);
         Assert.Equal("inactive", await prometheus.StateAsync("TestdbDown", Site));
 

@@ -7,6 +7,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Clusters;
 
 /// <summary>Credentials as real kubeconfigs have them: those that change are read again, and one that fails is a cluster that is away for a while.</summary>
+[Long]
 public sealed class CredentialTests(SharedLab shared) : IClassFixture<SharedLab>
 {
     private readonly DemoProgram lab = shared.Program;
@@ -92,7 +93,6 @@ public sealed class CredentialTests(SharedLab shared) : IClassFixture<SharedLab>
         var program = DemoProgram.Launch(
             "1", "--Clusters:0:Name=demo-clustera", $"--Clusters:0:Kubeconfig={own.File}", $"--Clusters:0:Testdb=127.0.0.1:{lab.TestdbPorts[0]}");
         await program.BannerAsync();
-        program.Http.BaseAddress = program.Address;
         return program;
     }
 

@@ -40,7 +40,6 @@ internal sealed class Pod : IDisposable
             ],
             ["--Clusters:0:Name=demo-clustera", $"--Clusters:0:Testdb=127.0.0.1:{lab.TestdbPorts[0]}", .. settings]);
         await program.BannerAsync();
-        program.Http.BaseAddress = program.Address;
         return program;
     }
 

@@ -6,14 +6,14 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Clusters;
 
 /// <summary>Without any kubeconfig: the account of the pod, with the rights that k8s/base gives it.</summary>
-public sealed class PodAccountTests
+[Collection(Labs.Clusters)]
+public sealed class PodAccountTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
     public async Task Program_InAPod_KnowsItsClusterByItsAccount_AndFollowsTheTokenAsItIsExchanged()
     {
-        await using var lab = await DemoProgram.StartAsync("0.1");
-        (await lab.KubectlAsync("apply", "-k", Rendered.Folder("overlays/single-cluster"))).Succeeded();
-        using var pod = await Pod.CreateAsync(lab, "demoapp");
+        (await Lab.KubectlAsync("apply", "-k", Rendered.Folder("overlays/single-cluster"))).Succeeded();
+        using var pod = await Pod.CreateAsync(Lab, "demoapp");
         await using var program = await pod.StartAsync();
 
         var seen = await SeenAsync(program, cluster => cluster["rec"] is not null && cluster["pods"]!.AsArray().Count > 0);

@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Manifests;
 
 /// <summary>What is committed can be applied as it is, and applied again it changes nothing.</summary>
-public sealed partial class ApplyTests
+public sealed partial class ApplyTests(SharedLab shared) : IClassFixture<SharedLab>
 {
     private const string Versions =
         """{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {.metadata.generation} {.metadata.labels} {.metadata.annotations} {.spec} {.data} {.rules}{"\n"}{end}""";
@@ -13,7 +13,7 @@ public sealed partial class ApplyTests
     [Fact]
     public async Task Overlays_AppliedTwice_AreUnchangedTheSecondTime_AlsoFromOneToTheOther()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
+        var lab = shared.Program;
 
         foreach (var overlay in KustomizeTests.Overlays.Select(row => row.Data))
         {
@@ -24,7 +24,7 @@ public sealed partial class ApplyTests
     [Fact]
     public async Task Components_WithoutTheirDefinitions_SayWhatIsMissing_AndWithThemApply()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
+        var lab = shared.Program;
         using var overlay = new OwnOverlay("base", "components/ingress", "components/gateway", "components/monitoring", "components/autoscaling");
 
         var refused = await lab.KubectlAsync("apply", "-k", overlay.Folder);

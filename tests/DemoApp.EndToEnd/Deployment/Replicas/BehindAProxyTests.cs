@@ -6,36 +6,18 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Replicas;
 
 /// <summary>Three replicas behind haproxy against one lab: any of them serves anyone, and one may go.</summary>
-public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLab>, IAsyncLifetime
+[Long]
+public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClassFixture<BehindAProxyTests.ReplicaSet>, IAsyncDisposable
 {
-    private static readonly string[] Settings =
-        ["--DataProtection:Key=a-key-of-at-least-thirty-two-characters", "--Hosting:Drain=00:00:03", "--ForwardedHeaders:KnownNetworks=127.0.0.1/32"];
-
-    private readonly DemoProgram lab = shared.Program;
-    private readonly List<DemoProgram> replicas = [];
+    private readonly List<DemoProgram> replicas = set.Replicas;
     private Haproxy proxy = null!;
 
-    public async ValueTask InitializeAsync()
-    {
-        replicas.AddRange(await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => lab.ReplicaAsync(null, Settings))));
-        proxy = await Haproxy.StartAsync(replicas);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        if (proxy is not null)
-        {
-            await proxy.DisposeAsync();
-        }
-        foreach (var replica in replicas)
-        {
-            await replica.DisposeAsync();
-        }
-    }
+    public ValueTask DisposeAsync() => proxy?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     [Fact]
     public async Task SignIn_AtOneReplica_IsOneAtAll_AndSoIsItsEnd()
     {
+        proxy = await set.StartProxyAsync();
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
         using var form = new FormUrlEncodedContent(new Dictionary<string, string> { ["passcode"] = DemoProgram.Passcode });
         using var answer = await http.PostAsync(new Uri(proxy.Retrying, "/admin/sign-in"), form, TestContext.Current.CancellationToken);
@@ -58,7 +40,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
         {
             await Until.SeenAsync("the sign-out", () => IsPresenterAsync(replica), presenter => !presenter);
         }
-        await using var later = await lab.ReplicaAsync(null, Settings);
+        await using var later = await set.StartReplicaAsync();
         await Until.SeenAsync("the sign-out from before its start", () => IsPresenterAsync(later), presenter => !presenter);
 
         async Task<bool> IsPresenterAsync(DemoProgram replica)
@@ -72,6 +54,9 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     [Fact]
     public async Task Replica_Killed_CostsNoPage_AndTheFeedGoesOnAtAnother()
     {
+        // New replicas are still compiling their code, which keeps the machine busy.
+        await set.StopAllAsync();
+        proxy = await set.StartProxyAsync();
         var hubs = await Task.WhenAll(replicas.Select(_ => HubSocket.OpenAsync(proxy.Retrying)));
         Assert.Equal(3, hubs.Select(hub => hub.Snapshot["epoch"]!.GetValue<string>()).Distinct().Count());
 
@@ -93,6 +78,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     [Fact]
     public async Task Hub_NegotiatedAtOneReplica_IsOpenedAtAnyOther()
     {
+        proxy = await set.StartProxyAsync();
         using var answer = await replicas[0].Http.PostAsync(new Uri(replicas[0].Address, "/hubs/live/negotiate?negotiateVersion=1"), null, TestContext.Current.CancellationToken);
         var id = JsonNode.Parse(await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!["connectionToken"]!.GetValue<string>();
 
@@ -106,6 +92,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     [Fact]
     public async Task Replicas_EndedOneAfterAnother_LoseNoRequest_AlsoNoneThatCannotBeAskedTwice()
     {
+        proxy = await set.StartProxyAsync();
         await using var load = new PageLoad(proxy.Strict, 4, buys: true);
         await Until.TrueAsync("pages", () => load.Answered > 100);
         foreach (var replica in replicas.Take(2))
@@ -125,6 +112,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     [Fact]
     public async Task Console_OpenedThroughTheProxy_NegotiatesNothing_AndComesBackWhenItsReplicaIsGone()
     {
+        proxy = await set.StartProxyAsync();
         await using var browsers = await Browsers.StartAsync();
         var page = await browsers.OpenAsync("about:blank");
         var (sockets, negotiations) = (0, 0);
@@ -140,7 +128,48 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
         }
         await replicas[2].DoAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
         await page.Locator(".route-service").GetByText("group").First.WaitForAsync();
+        await replicas[2].DoAsync(Requests.Reset);
 
         Assert.Equal(0, negotiations);
+    }
+
+    /// <summary>Keeps replicas from test to test, and replaces those that a test has ended. They have the product's own timeouts.</summary>
+    public sealed class ReplicaSet : SharedLab
+    {
+        private static readonly string[] ReplicaSettings =
+        [
+            "--DataProtection:Key=a-key-of-at-least-thirty-two-characters", "--Hosting:Drain=00:00:03",
+            "--ForwardedHeaders:KnownNetworks=127.0.0.1/32",
+        ];
+
+        internal List<DemoProgram> Replicas { get; } = [];
+
+        public override async ValueTask DisposeAsync()
+        {
+            await StopAllAsync();
+            await base.DisposeAsync();
+        }
+
+        internal Task<DemoProgram> StartReplicaAsync() =>
+            DemoProgram.Launch("1", [.. Program.AsClusters(), .. ReplicaSettings]).WhenHealthyAsync();
+
+        internal async Task<Haproxy> StartProxyAsync()
+        {
+            await RemoveAsync(replica => replica.Process.HasExited);
+            Replicas.AddRange(await Task.WhenAll(Enumerable.Range(0, 3 - Replicas.Count).Select(_ => StartReplicaAsync())));
+            return await Haproxy.StartAsync(Replicas);
+        }
+
+        internal Task StopAllAsync() => RemoveAsync(_ => true);
+
+        private async Task RemoveAsync(Func<DemoProgram, bool> which)
+        {
+            foreach (var replica in Replicas.Where(which).ToArray())
+            {
+                Replicas.Remove(replica);
+                await replica.KillAsync();
+                await replica.DisposeAsync();
+            }
+        }
     }
 }

@@ -7,7 +7,8 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Deployment.Replicas;
 
 /// <summary>The whole program below a path of somebody else's host, behind nginx.</summary>
-public sealed class BelowAPathTests
+public sealed class BelowAPathTests(BelowAPathTests.LabBelowAPath shared)
+    : SharedLabTests(shared), IClassFixture<BelowAPathTests.LabBelowAPath>
 {
     /// <summary>
     /// A slash behind the address has nginx take the prefix away. By default it sends its upstream's name as Host: then the live feed comes
@@ -18,16 +19,15 @@ public sealed class BelowAPathTests
     [InlineData("/", "proxy_set_header Host $http_host;")]
     public async Task Program_OfferedBelowAPath_ShopsSignsInAndOperates(string slash, string host)
     {
-        await using var program = await DemoProgram.StartAsync("0.1", "--Hosting:PathBase=/demo");
         await using var nginx = await Nginx.StartAsync(
-            $$"""location /demo/ { proxy_pass http://127.0.0.1:{{program.Address.Port}}{{slash}}; proxy_http_version 1.1; {{host}} proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $connection_upgrade; }""",
+            $$"""location /demo/ { proxy_pass http://127.0.0.1:{{Lab.Address.Port}}{{slash}}; proxy_http_version 1.1; {{host}} proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $connection_upgrade; }""",
             "/demo/livez");
-        await using var browsers = await Browsers.StartAsync();
+        var browsers = await BrowsersAsync();
 
         // A browser that has a file asks whether it is still the same.
-        using var first = await program.Http.GetAsync(new Uri(nginx.Address, "/demo/css/base.css"), TestContext.Current.CancellationToken);
+        using var first = await Lab.Http.GetAsync(new Uri(nginx.Address, "/demo/css/base.css"), TestContext.Current.CancellationToken);
         using var known = new HttpRequestMessage(HttpMethod.Get, new Uri(nginx.Address, "/demo/css/base.css")) { Headers = { IfNoneMatch = { first.Headers.ETag! } } };
-        using var same = await program.Http.SendAsync(known, TestContext.Current.CancellationToken);
+        using var same = await Lab.Http.SendAsync(known, TestContext.Current.CancellationToken);
         Assert.Equal(HttpStatusCode.NotModified, same.StatusCode);
 
         var shop = await browsers.OpenAsync(new Uri(nginx.Address, "/demo/").ToString(), 390, 844);
@@ -46,9 +46,18 @@ public sealed class BelowAPathTests
 
         var stage = await browsers.OpenAsync(new Uri(nginx.Address, "/demo/stage").ToString(), 1920, 1080);
         await Expect(stage.Locator("#act")).ToHaveTextAsync("Watch");
+
+        // Nobody reloads: the fail page returns to the shop by itself.
+        await Lab.DoAsync(Requests.Reset);
+        await Expect(shop.Locator("#state")).ToHaveTextAsync("Serving");
         if (host.Length > 0)
         {
             browsers.AssertNoComplaints();
         }
+    }
+
+    public sealed class LabBelowAPath : SharedLab
+    {
+        protected override string[] Settings => ["--Hosting:PathBase=/demo"];
     }
 }

@@ -10,7 +10,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Rights;
 
 /// <summary>Bearer tokens of the cluster beside the passcode: who may do something by kubectl may do it here, and nothing else.</summary>
-public sealed class CallerRightsTests
+[Collection(Labs.Clusters)]
+public sealed class CallerRightsTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string Break = """{"kind":"break","clusters":["demo-clustera"],"confirm":"demo-clustera"}""";
     private const string Kill = """{"kind":"killPods","cluster":"demo-clustera","pods":1}""";
@@ -18,23 +19,22 @@ public sealed class CallerRightsTests
     [Fact]
     public async Task Token_OfTheCluster_GivesTheRightsItHasThere_AndNoOthers()
     {
-        await using var lab = await DemoProgram.StartAsync("0.05");
         using var overlay = new OwnOverlay("base", "components/cluster-tokens");
-        (await lab.KubectlAsync("apply", "-k", overlay.Folder)).Succeeded();
-        using var pod = await Pod.CreateAsync(lab, "demoapp");
+        (await Lab.KubectlAsync("apply", "-k", overlay.Folder)).Succeeded();
+        using var pod = await Pod.CreateAsync(Lab, "demoapp");
         await using var program = await pod.StartAsync("--Presenter:ClusterTokens=true", "--Presenter:TokenAudience=demoapp");
         await Until.SeenAsync("the rec", () => program.Http.GetStringAsync("/api/v1/clusters"), text => text.Contains("\"Running\"", StringComparison.Ordinal));
 
-        await KubectlAsync(lab, "create", "serviceaccount", "anna");
-        var anna = await TokenAsync(lab, "--audience=demoapp");
+        await KubectlAsync(Lab, "create", "serviceaccount", "anna");
+        var anna = await TokenAsync(Lab, "--audience=demoapp");
         var may = await AskAsync(program, anna, Break);
         Assert.Equal(
             (HttpStatusCode.Forbidden,
                 "Not allowed for system:serviceaccount:redis:anna: patch redisenterpriseclusters/demo-clustera in namespace redis of demo-clustera (verb missing: patch)."),
             (may.Status, may.Body["detail"]!.GetValue<string>()));
 
-        await KubectlAsync(lab, "create", "role", "breaker", "--verb=patch", "--resource=redisenterpriseclusters.app.redislabs.com", "--resource-name=demo-clustera");
-        await KubectlAsync(lab, "create", "rolebinding", "breaker", "--role=breaker", "--serviceaccount=redis:anna");
+        await KubectlAsync(Lab, "create", "role", "breaker", "--verb=patch", "--resource=redisenterpriseclusters.app.redislabs.com", "--resource-name=demo-clustera");
+        await KubectlAsync(Lab, "create", "rolebinding", "breaker", "--role=breaker", "--serviceaccount=redis:anna");
         Assert.Equal(HttpStatusCode.OK, (await AskAsync(program, anna, Break, "?validateOnly=true")).Status);
         var kill = await AskAsync(program, anna, Kill);
         Assert.Equal(HttpStatusCode.Forbidden, kill.Status);
@@ -44,9 +44,9 @@ public sealed class CallerRightsTests
         Assert.Equal((HttpStatusCode.Accepted, "system:serviceaccount:redis:anna"), (begun.Status, begun.Body["by"]?.GetValue<string>()));
 
         // Meant for the API server, and not for this program.
-        Assert.Equal(HttpStatusCode.Unauthorized, (await AskAsync(program, await TokenAsync(lab), Break)).Status);
-        await KubectlAsync(lab, "delete", "clusterrolebinding", "demoapp-tokenreviews");
-        Assert.Equal(HttpStatusCode.Unauthorized, (await AskAsync(program, await TokenAsync(lab, "--audience=demoapp"), Break)).Status);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await AskAsync(program, await TokenAsync(Lab), Break)).Status);
+        await KubectlAsync(Lab, "delete", "clusterrolebinding", "demoapp-tokenreviews");
+        Assert.Equal(HttpStatusCode.Unauthorized, (await AskAsync(program, await TokenAsync(Lab, "--audience=demoapp"), Break)).Status);
         await Until.TrueAsync("the reason in the log", () => program.Output.Contains("the cluster could not check it", StringComparison.Ordinal));
         Assert.DoesNotContain(anna, program.Output, StringComparison.Ordinal);
     }

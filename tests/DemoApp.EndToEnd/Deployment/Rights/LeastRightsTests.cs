@@ -1,9 +1,11 @@
+using System.Net;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.Rights;
 
 /// <summary>The Role grants what the program asks for while it does all it can, and nothing beside that.</summary>
+[Long]
 public sealed class LeastRightsTests
 {
     private static readonly string RoleFile = Path.Combine(Repository.Root, "k8s", "base", "role.yaml");
@@ -68,8 +70,9 @@ public sealed class LeastRightsTests
 
     private static async Task DoAllAsync(DemoProgram lab, DemoProgram replica)
     {
-        await Until.SeenAsync(
-            "the world seen to be well", async () => (await replica.PageAsync("/api/v1/report")).Body, body => body.Contains("Everything is well", StringComparison.Ordinal));
+        await replica.ReadyToReportAsync();
+        var plan = (await replica.AskAsync(Requests.Reset, "?validateOnly=true")).Body;
+        Assert.All(plan["steps"]!.AsArray(), step => Assert.Contains(step!["access"]?.GetValue<string>(), (string?[])["allowed", null]));
         await replica.DoAsync("""{"kind":"federate"}""");
         await replica.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
         await replica.DoAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");
@@ -86,11 +89,20 @@ public sealed class LeastRightsTests
         await replica.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb"}""");
         await replica.DoAsync("""{"kind":"reset"}""");
         await replica.DoAsync("""{"kind":"unfederate"}""");
-        await replica.AskAsync("", "/stop");
-        await replica.AskAsync("", "/stop", HttpMethod.Delete);
-        await Until.SeenAsync(
-            "a report kept", async () => (await lab.KubectlAsync("--context", "demo-clustera", "-n", "redis", "get", "configmaps", "-l", "demoapp=report", "-o", "name")).Output,
-            names => names.Contains("configmap/demoapp-report-", StringComparison.Ordinal));
+        var operations = await replica.OperationsAsync();
+        Assert.All(operations, one => Assert.True(one!["kept"]!.GetValue<bool>()));
+        Assert.Equal(["OperationStarted", "OperationSucceeded"], await lab.EventReasonsAsync(operations[0]!.Id()));
+        Assert.Equal(HttpStatusCode.OK, (await replica.AskAsync("", "/stop")).Status);
+        Assert.Equal(HttpStatusCode.OK, (await replica.AskAsync("", "/stop", HttpMethod.Delete)).Status);
+
+        // The report is found by its labels. Nobody asked for a page during its outage, so some of its times were not seen.
+        var report = await Until.SeenAsync("a report in a ConfigMap", async () =>
+        {
+            var name = (await lab.KubectlAsync(
+                "-n", "redis", "get", "configmaps", "-l", "demoapp=report,app.kubernetes.io/name=demoapp", "-o", "name")).Output.Trim();
+            return (await replica.PageAsync($"/api/v1/reports/{name.Split("demoapp-report-")[^1]}?format=md")).Body;
+        }, markdown => markdown.Contains("Outage of demo-clustera", StringComparison.Ordinal));
+        Assert.Contains("not seen", report, StringComparison.Ordinal);
         Assert.Equal(200, await replica.StatusAsync("/api/v1/reports"));
     }
 

@@ -14,15 +14,15 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>ASP.NET Core applications of two replicas, whose keys and messages go through testdb.</summary>
-public sealed class AspNetCoreTests
+[Collection(Labs.Clients)]
+public sealed class AspNetCoreTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task KeysAndMessages_OfTwoReplicas_MeetBeforeABreakAndAfterItsRepair()
     {
-        await using var program = await DemoProgram.StartAsync("0.1");
-        var port = program.TestdbPorts[0].ToString(CultureInfo.InvariantCulture);
+        var port = Lab.TestdbPorts[0].ToString(CultureInfo.InvariantCulture);
         await using var one = await ReplicaAsync(port);
         var secret = one.Services.GetDataProtectionProvider().CreateProtector("cookies").Protect("ada");
         await using var other = await ReplicaAsync(port);
@@ -35,9 +35,9 @@ public sealed class AspNetCoreTests
         var hub = one.Services.GetRequiredService<IHubContext<Room>>();
         await HearsAsync("hello");
 
-        await program.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
+        await Lab.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
         await Assert.ThrowsAnyAsync<Exception>(() => hub.Clients.All.SendAsync("said", "lost", Ct));
-        await program.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
+        await Lab.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
 
         await HearsAsync("again");
 
@@ -62,7 +62,7 @@ public sealed class AspNetCoreTests
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
-        var redis = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{port},abortConnect=false,asyncTimeout=1000,syncTimeout=1000");
+        var redis = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{port},abortConnect=false,asyncTimeout=3000,syncTimeout=3000");
         builder.Services.AddDataProtection().SetApplicationName("shop").PersistKeysToStackExchangeRedis(redis, "keys");
         builder.Services.AddSignalR().AddStackExchangeRedis(options => options.ConnectionFactory = _ => Task.FromResult<IConnectionMultiplexer>(redis));
         var app = builder.Build();

@@ -4,7 +4,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>What applications use Redis through, unmodified: before, during and after a break.</summary>
-public sealed class LibraryTests
+[Collection(Labs.Clients)]
+public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string[] Files = ["connect-redis.mjs", "rate-limit-redis.mjs", "redlock.mjs", "redis-py-lock.py", "celery-app.py", "sidekiq.rb"];
 
@@ -17,16 +18,15 @@ public sealed class LibraryTests
         {
             Tool.Missing("redlock is not installed; run npm ci in tests/libraries");
         }
-        await using var program = await DemoProgram.StartAsync("0.1");
-        var libraries = Files.Select(file => new Library(file, program.TestdbPorts[0])).ToList();
+        var libraries = Files.Select(file => new Library(file, Lab.TestdbPorts[0])).ToList();
         try
         {
             await AllAsync(libraries, library => library.NextAsync(), "before");
 
-            await program.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
+            await Lab.DoAsync("""{"kind":"break","clusters":["demo-clustera"]}""");
             await AllAsync(libraries, library => library.TellAsync("broken"), "failed");
 
-            await program.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
+            await Lab.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
             await AllAsync(libraries, library => library.TellAsync("healed"), "after");
         }
         finally

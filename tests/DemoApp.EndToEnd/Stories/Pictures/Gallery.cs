@@ -5,13 +5,12 @@ using Microsoft.Playwright;
 namespace DemoApp.EndToEnd.Stories.Pictures;
 
 /// <summary>
-/// The story in pictures: each moment, each screen, each theme, under test-output/screenshots. With REWRITE_PICTURES=1 those that the
-/// guide shows are written to docs/pictures as well, small.
+/// The story in pictures: each moment, each screen, each theme. SCREENSHOTS=1 keeps them all. With REWRITE_PICTURES=1 those that the
+/// guide shows are written to docs/pictures, small.
 /// </summary>
 internal static class Gallery
 {
     private const string ForTheGuide = "REWRITE_PICTURES";
-    private static readonly bool Rewrite = Environment.GetEnvironmentVariable(ForTheGuide) == "1";
     private static readonly string Guide = Path.Combine(Repository.Root, "docs", "pictures");
 
     /// <summary>What docs/workshop.md shows: every act, light and dark, as its reader prefers.</summary>
@@ -27,6 +26,8 @@ internal static class Gallery
            select $"{screen}-{theme}",
         "3-watch-stage-contrast",
     ];
+
+    public static bool Rewrite { get; } = Environment.GetEnvironmentVariable(ForTheGuide) == "1";
 
     /// <summary>By the browser's preference; a page in every theme it has by that.</summary>
     public static async Task KeepAsync(IPage page, string name)
@@ -60,7 +61,7 @@ internal static class Gallery
     private static async Task TakeAsync(IPage page, string name)
     {
         await page.EvaluateAsync("scrollTo(0, 0)");
-        await page.ScreenshotAsync(new() { Path = Repository.Output("screenshots", $"story-{name}.png"), FullPage = true });
+        await Browsers.KeepAsync(page, $"story-{name}");
         if (Rewrite && Chosen.Contains(name))
         {
             Directory.CreateDirectory(Guide);

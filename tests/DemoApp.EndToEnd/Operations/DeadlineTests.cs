@@ -1,0 +1,30 @@
+using DemoApp.EndToEnd.Running;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace DemoApp.EndToEnd.Operations;
+
+[Collection(Labs.Clusters)]
+public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
+{
+    [Fact]
+    public async Task Operation_PastItsDeadline_HasFailedAtItsStep_AndItsButtonSaysWhatToTry()
+    {
+        await using var replica = await Lab.ReplicaAsync(null, "--Operations:Deadline=00:00:05");
+        await using var browsers = await Browsers.StartAsync();
+        var presenter = await browsers.SignInAsync(replica);
+        await using var cordon = await Cordon.CreateAsync(Lab);
+
+        await Browsers.PressAsync(presenter, "Break demo-clustera");
+
+        var result = presenter.Locator(".act-choose .result");
+        await Expect(result).ToContainTextAsync("Failed: timed out after 5 seconds");
+        await Expect(result).ToContainTextAsync("Try again");
+        var ended = (await replica.OperationsAsync())[0]!;
+        Assert.Equal("failed", ended.Status());
+        var steps = ended["steps"]!.AsArray().Select(step => (Status: step!.Status(), Detail: $"{step!["detail"]}")).ToArray();
+        Assert.Equal("succeeded", steps[0].Status);
+        Assert.Equal(("failed", "timed out after 5 seconds"), Assert.Single(steps, step => step.Status == "failed"));
+        Assert.Equal("skipped", steps[^1].Status);
+    }
+}

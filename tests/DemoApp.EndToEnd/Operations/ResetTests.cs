@@ -1,0 +1,68 @@
+using System.Net;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Operations;
+
+/// <summary>A reset heals from any state, and touches only what needs it.</summary>
+[Collection(Labs.Operations)]
+public sealed class ResetTests(SharedLab shared) : SharedLabTests(shared)
+{
+    [Fact]
+    public async Task Reset_FromTheMiddleOfABreakOfBothClusters_HealsAll()
+    {
+        await Lab.DoAsync("""{"kind":"federate","clusters":["demo-clustera","demo-clusterb"]}""");
+        await Lab.BeginAsync("""{"kind":"break","clusters":["demo-clustera","demo-clusterb"],"confirm":"demo-clusterb"}""");
+        await Until.SeenAsync("the outage", () => Lab.StatusAsync("/"), status => status is 500 or 504);
+
+        await Lab.DoAsync(Requests.Reset);
+
+        Assert.Equal((200, 200), (await Lab.StatusAsync("/"), await Lab.StatusAsync("/sites/demo-clusterb")));
+    }
+
+    [Fact]
+    public async Task Reset_WithTheMajorityLost_BringsAllBackAndTwiceChangesNothing()
+    {
+        await Lab.DoAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");
+        var tooMany = await Lab.AskAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":4}""");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, tooMany.Status);
+        await Lab.DoAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":3}""");
+        (await Lab.KubectlAsync("apply", "-f", Path.Combine(Repository.Root, "k8s", "chaos", "link-cut.yaml"))).Succeeded();
+        Assert.NotEqual(200, await Lab.StatusAsync("/"));
+
+        Assert.Contains("succeeded", (await Lab.DoAsync(Requests.Reset)).Values);
+        Assert.Equal(200, await Lab.StatusAsync("/"));
+
+        var objects = await ObjectsAsync();
+        var writes = (await Lab.DoAsync(Requests.Reset))
+            .Where(step => step.Key.Contains("patch", StringComparison.Ordinal) || step.Key.Contains("delete", StringComparison.Ordinal));
+        Assert.Equal(["skipped"], writes.Select(step => step.Value).Distinct());
+        Assert.Equal(objects, await ObjectsAsync());
+    }
+
+    [Fact]
+    public async Task Reset_WithAFederatedServiceOfSomebodyElse_LeavesIt()
+    {
+        (await Lab.KubectlAsync("-n", "redis", "create", "service", "clusterip", "testdb-federated", "--tcp=11069")).Succeeded();
+
+        var reset = await Lab.DoAsync(Requests.Reset);
+
+        // The deletion fails if the service is gone.
+        (await Lab.KubectlAsync("-n", "redis", "delete", "service", "testdb-federated")).Succeeded();
+        Assert.Equal("skipped", reset["demo-clustera: delete Service testdb-federated"]);
+    }
+
+    /// <summary>Leaves out the resource versions, which change when a controller writes a status.</summary>
+    private async Task<string> ObjectsAsync()
+    {
+        const string Fields = "jsonpath={range .items[*]}{.metadata.uid}:{.metadata.generation}:{.metadata.labels}:{.data.service} {end}";
+        var seen = "";
+        foreach (var cluster in new[] { "demo-clustera", "demo-clusterb" })
+        {
+            seen += (await Lab.KubectlAsync(
+                "--context", cluster, "-n", "redis", "get", "rec,pods,svc,configmaps", "-l", "demoapp/record!=operation", "-o", Fields))
+                .Succeeded().Output;
+        }
+        return seen;
+    }
+}
