@@ -13,7 +13,6 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>One cluster's control plane: its API server and the controllers that work through it, on its node.</summary>
 internal sealed class LabCluster : IAsyncDisposable
 {
-    private readonly string name;
     private readonly double pace;
     private readonly LabFederation federation;
     private readonly TimeProvider time;
@@ -29,7 +28,7 @@ internal sealed class LabCluster : IAsyncDisposable
     public LabCluster(LabPlan plan, int index, LabNode node, PodNetwork network, TimeProvider time, ILoggerFactory loggers)
     {
         var address = plan.Addresses.Clusters[index];
-        (name, pace, federation) = (address.Name, plan.Options.Pace, plan.Options.Federation);
+        (Name, pace, federation) = (address.Name, plan.Options.Pace, plan.Options.Federation);
         (this.node, this.time, this.loggers) = (node, time, loggers);
         logs = new(time);
         containers = new(logs, node.Pods, network) { TakenOver = TakenOver };
@@ -43,6 +42,8 @@ internal sealed class LabCluster : IAsyncDisposable
             _ => throw new ArgumentException("no API server is planned", nameof(plan)),
         };
     }
+
+    public string Name { get; }
 
     /// <inheritdoc cref="LabControllers.TakenOver"/>
     public Task TakenOver => takenOver.Task.Unwrap();
@@ -64,7 +65,7 @@ internal sealed class LabCluster : IAsyncDisposable
         await DiskFullRetry.RunAsync(
             async () =>
             {
-                remotes = await new LabObjects(api.Client, KubeconfigFile.Namespace, name, time, api.Node, federation).ApplyAsync(ct);
+                remotes = await new LabObjects(api.Client, KubeconfigFile.Namespace, Name, time, api.Node, federation).ApplyAsync(ct);
                 invitation = await api.InviteAsync(ct);
             },
             time, ct);
@@ -77,12 +78,12 @@ internal sealed class LabCluster : IAsyncDisposable
     public async Task StartAsync(IReadOnlyDictionary<string, string> others, CancellationToken ct)
     {
         var known = new LabRemoteClusters(api.Client, KubeconfigFile.Namespace, others, remotes);
-        var shared = new ReaadbInstaller(api.Client, KubeconfigFile.Namespace, name, others.Keys);
+        var shared = new ReaadbInstaller(api.Client, KubeconfigFile.Namespace, Name, others.Keys);
         await DiskFullRetry.RunAsync(
             () => Task.WhenAll(federation == LabFederation.Calico ? known.ApplyAsync(ct) : Task.CompletedTask, shared.ApplyAsync(ct)),
             time, ct);
         var context = new ClusterContext(
-            api.Client, KubeconfigFile.Namespace, name, time, new Pace(pace),
+            api.Client, KubeconfigFile.Namespace, Name, time, new Pace(pace),
             new EventRecorder(api.Client, time, loggers.CreateLogger<EventRecorder>()), logs, loggers)
         {
             Node = api.Node,

@@ -24,9 +24,24 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
         clusters = [.. nodes.All.Select((node, index) => new LabCluster(plan, index, node, nodes.Network, time, loggers))];
         // No cluster is changed until all of them are claimed.
         await Task.WhenAll(clusters.Select(cluster => cluster.ClaimAsync(ct)));
-        await Task.WhenAll(clusters.Select(cluster => cluster.OpenAsync(ct)));
-        var kubeconfigs = await Task.WhenAll(clusters.Select(cluster => cluster.PrepareAsync(ct)));
-        await Task.WhenAll(clusters.Select((cluster, n) => cluster.StartAsync(Others(kubeconfigs, n), ct)));
+
+        // One cluster at a time: in parallel they would occupy the whole thread pool of a small machine, and pages would time out.
+        foreach (var cluster in clusters)
+        {
+            await cluster.OpenAsync(ct);
+        }
+
+        var kubeconfigs = new Dictionary<string, string>();
+        foreach (var cluster in clusters)
+        {
+            kubeconfigs[cluster.Name] = await cluster.PrepareAsync(ct);
+        }
+
+        foreach (var cluster in clusters)
+        {
+            await cluster.StartAsync(kubeconfigs.Where(other => other.Key != cluster.Name).ToDictionary(), ct);
+        }
+
         ready.SetResult(Task.WhenAll(clusters.Select(cluster => cluster.TakenOver)));
     }
 
@@ -48,7 +63,4 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
             await nodes.DisposeAsync();
         }
     }
-
-    private Dictionary<string, string> Others(string[] kubeconfigs, int own) => plan.Addresses.Clusters.Zip(kubeconfigs)
-        .Where((_, n) => n != own).ToDictionary(other => other.First.Name, other => other.Second);
 }

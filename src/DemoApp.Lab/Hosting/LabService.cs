@@ -7,13 +7,15 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Lab.Hosting;
 
 /// <summary>
-/// Runs the lab with the host. The databases start before any hosted service that was registered later. The control planes start
-/// alongside those services, and the host counts as started only when the controllers run.
+/// Starts the lab in three steps. The databases start before the host's other services. The control planes start after those and the web
+/// server, because a page needs only a database. The host counts as started when the controllers run.
 /// </summary>
 internal sealed partial class LabService(
     LabPlan plan, LabClusters clusters, TimeProvider time, ILogger<LabService> logger, IHostApplicationLifetime lifetime)
     : BackgroundService, IHostedLifecycleService, IAsyncDisposable
 {
+    private readonly TaskCompletionSource servicesStarted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>
     /// How long the host's start waits for the controllers. A given API server may be slow or away, and the lab's own waits while its
     /// disk is full. After this time the lab goes on starting in the background.
@@ -45,6 +47,7 @@ internal sealed partial class LabService(
 
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
+        servicesStarted.SetResult();
         try
         {
             await clusters.Ready.WaitAsync(ReadyTimeout, time, cancellationToken);
@@ -78,6 +81,7 @@ internal sealed partial class LabService(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        await servicesStarted.Task.WaitAsync(stoppingToken);
         try
         {
             await clusters.StartControlPlanesAsync(stoppingToken);

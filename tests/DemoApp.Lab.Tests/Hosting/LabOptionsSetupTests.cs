@@ -1,0 +1,61 @@
+using DemoApp.Lab.Hosting;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
+using Xunit;
+
+namespace DemoApp.Lab.Tests.Hosting;
+
+public sealed class LabOptionsSetupTests
+{
+    private static readonly string Root = Path.GetTempPath();
+
+    [Fact]
+    public void Settings_InAnyAcceptedSpelling_AreBound()
+    {
+        var options = Create(
+            ("clusters", " +3 "), ("PACE", "5e-2"), ("Reset", "TRUE"), ("Federation", "LINKERD"), ("TestdbMemory", "0.5gb"),
+            ("KubernetesPort", "65533"), ("TestdbPort", "0"), ("DataDirectory", "data"), ("NodeAddress", "::1"));
+
+        Assert.Equivalent(
+            new LabOptions
+            {
+                Clusters = 3,
+                Pace = 0.05,
+                Reset = true,
+                Federation = LabFederation.Linkerd,
+                TestdbMemory = "0.5gb",
+                KubernetesPort = 65533,
+                TestdbPort = 0,
+                DataDirectory = Path.Combine(Root, "data"),
+                NodeAddress = "::1",
+            },
+            options);
+    }
+
+    [Fact]
+    public void Settings_EmptyNullOrUnknown_LeaveTheDefaults() => Assert.Equivalent(
+        new LabOptions { DataDirectory = Path.Combine(Root, ".lab") },
+        Create(("Kubeconfig", ""), ("NodeAddress", ""), ("Clusters", null), ("DataDirectory", null), ("Weather", "fine")));
+
+    [Theory]
+    [InlineData("Clusters", "9", "a whole number from 2 to 8")]
+    [InlineData("Clusters", "", "a whole number from 2 to 8")]
+    [InlineData("Clusters", "99999999999", "a whole number from 2 to 8")]
+    [InlineData("Pace", "0,5", "a number from 0.01 to 10")]
+    [InlineData("Pace", "NaN", "a number from 0.01 to 10")]
+    [InlineData("DataDirectory", " ", "a folder")]
+    [InlineData("Kubeconfig", " ", "a file")]
+    [InlineData("Reset", "yes", "true or false")]
+    [InlineData("Bootstrap", "", "true or false")]
+    [InlineData("TestdbMemory", "", "a size from 1MB to 1GB, such as 256MB")]
+    [InlineData("Federation", "", "calico, mcs, cilium, linkerd or none")]
+    [InlineData("Federation", "1", "calico, mcs, cilium, linkerd or none")]
+    [InlineData("Federation", "mcs,cilium", "calico, mcs, cilium, linkerd or none")]
+    [InlineData("KubernetesPort", "65535", "a port from 1 to 65534, or 0 for free ports")]
+    [InlineData("TestdbPort", "-1", "a port from 1 to 64534, or 0 for free ports")]
+    public void Setting_Invalid_IsNamedWithItsValueAndWhatIsAllowed(string key, string value, string allowed) => Assert.Equal(
+        [$"Lab:{key} is '{value}'. Use {allowed}."], Assert.Throws<OptionsValidationException>(() => Create((key, value))).Failures);
+
+    private static LabOptions Create(params (string Key, string? Value)[] settings) => LabOptionsSetup.Create(
+        new ConfigurationBuilder().AddInMemoryCollection(settings.ToDictionary(s => $"Lab:{s.Key}", s => s.Value)).Build(), Root);
+}

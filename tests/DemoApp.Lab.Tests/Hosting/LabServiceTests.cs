@@ -1,0 +1,145 @@
+using System.Net;
+using System.Net.Sockets;
+using DemoApp.Lab.Hosting;
+using DemoApp.Lab.Hosting.Data;
+using DemoApp.Lab.Tests.Database;
+using k8s;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+using StackExchange.Redis;
+using Xunit;
+
+namespace DemoApp.Lab.Tests.Hosting;
+
+public sealed class LabServiceTests : IDisposable
+{
+    private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-start-");
+    private readonly LogLines log = new();
+    private readonly TcpListener[] silentServers = [new(IPAddress.Loopback, 0), new(IPAddress.Loopback, 0)];
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        Array.ForEach(silentServers, server => server.Dispose());
+        log.Dispose();
+        directory.Delete(true);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task Host_Started_HasTestdbAndControllers()
+    {
+        var builder = Builder();
+        var lab = builder.AddLab();
+        using var host = builder.Build();
+
+        await host.StartAsync(Ct);
+
+        Assert.True(host.Services.GetRequiredService<LabClusters>().Ready.IsCompletedSuccessfully);
+        await using var redis = await ConnectionMultiplexer.ConnectAsync($"{lab.Clusters[1].Testdb}");
+        Assert.Equal(1, await redis.GetDatabase().StringIncrementAsync("visits"));
+        using var client = new Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
+        using var podLog = new StreamReader(
+            await client.CoreV1.ReadNamespacedPodLogAsync("demo-clustera-0", "redis", "redis-enterprise-node", cancellationToken: Ct));
+        Assert.Contains("redis-enterprise-node started", await podLog.ReadToEndAsync(Ct), StringComparison.Ordinal);
+        await host.StopAsync(Ct);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task Host_StoppedBetweenTwoServices_ReleasesThePortsAndTheDirectory()
+    {
+        var builder = Builder();
+        var lab = builder.AddLab();
+        builder.Services.AddHostedService<Interrupter>();
+        using (var host = builder.Build())
+        {
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => host.StartAsync(Ct));
+        }
+
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await Assert.ThrowsAsync<SocketException>(() => socket.ConnectAsync(lab.Clusters[0].Testdb, Ct).AsTask());
+        LabDirectory.Open(new() { DataDirectory = Path.GetDirectoryName(lab.Kubeconfig)! }).Dispose();
+    }
+
+    [Fact]
+    public async Task GivenServers_ThatNeverAnswer_DelayTheStartByTenSeconds()
+    {
+        var time = new FakeTimeProvider();
+        var builder = Builder(("Kubeconfig", SilentKubeconfig()));
+        builder.Services.AddSingleton<TimeProvider>(time);
+        builder.AddLab();
+        using var host = builder.Build();
+
+        var start = host.StartAsync(Ct);
+        using var connection = await silentServers[0].AcceptSocketAsync(Ct);
+        time.Advance(TimeSpan.FromSeconds(9));
+        Assert.False(start.IsCompleted);
+        time.Advance(TimeSpan.FromSeconds(1));
+        await start;
+
+        Assert.Single(log.With("the clusters are not ready after 10 s"));
+        await host.StopAsync(Ct);
+    }
+
+    [Fact]
+    public async Task Host_StoppedWhileItWaitsForGivenServers_EndsWithoutAnError()
+    {
+        var builder = Builder(("Kubeconfig", SilentKubeconfig()));
+        builder.Services.AddSingleton<TimeProvider>(new FakeTimeProvider());
+        builder.AddLab();
+        using var host = builder.Build();
+
+        var run = host.RunAsync(Ct);
+        using var connection = await silentServers[0].AcceptSocketAsync(Ct);
+        host.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
+        await run;
+
+        Assert.StartsWith("Lab: starting", Assert.Single(log.With("Lab:")), StringComparison.Ordinal);
+    }
+
+    private HostApplicationBuilder Builder(params (string Key, string Value)[] settings)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new() { ContentRootPath = directory.FullName });
+        builder.Configuration.AddInMemoryCollection([new("Lab:KubernetesPort", "0"), new("Lab:TestdbPort", "0")]);
+        builder.Configuration.AddInMemoryCollection(settings.ToDictionary(s => $"Lab:{s.Key}", s => (string?)s.Value));
+        builder.Services.AddSingleton<ILoggerFactory>(log);
+        return builder;
+    }
+
+    /// <summary>Writes a kubeconfig whose two servers accept connections and never answer.</summary>
+    private string SilentKubeconfig()
+    {
+        Array.ForEach(silentServers, server => server.Start());
+        var path = Path.Combine(directory.FullName, "given.kubeconfig");
+        File.WriteAllText(path, $$$"""
+            apiVersion: v1
+            kind: Config
+            clusters:
+            - {name: a, cluster: {server: "http://{{{silentServers[0].LocalEndpoint}}}"}}
+            - {name: b, cluster: {server: "http://{{{silentServers[1].LocalEndpoint}}}"}}
+            contexts:
+            - {name: a, context: {cluster: a, user: me}}
+            - {name: b, context: {cluster: b, user: me}}
+            users:
+            - {name: me, user: {token: t}}
+            """);
+        return path;
+    }
+
+    /// <summary>Acts as Ctrl-C does when it arrives before the web server has bound its port.</summary>
+    private sealed class Interrupter(IHostApplicationLifetime lifetime) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken)
+        {
+            lifetime.StopApplication();
+            return Task.FromCanceled(cancellationToken);
+        }
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+}
