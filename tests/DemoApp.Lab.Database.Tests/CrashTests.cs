@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database;
 
+[FullTier]
 public sealed class CrashTests
 {
     private const int Writers = 6;

@@ -3,6 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database;
 
+[FullTier]
 public sealed class FullDiskTests
 {
     private const string Refusal = "MISCONF Errors writing to the AOF file: No space left on device";
@@ -17,6 +18,8 @@ public sealed class FullDiskTests
         await using var sites = await Sites.StartAsync(2, nodes: 3, Path.Combine(disk.Folder, "sites"), log);
         IDatabase[] clients = [await sites.ClientAsync(0), await sites.ClientAsync(1)];
         await clients[0].HashSetAsync("h", "f", "v");
+        // A full disk also refuses replicated writes, so the hash must reach the second site first.
+        await Sites.UntilAsync(sites.AgreeAsync);
         var done = new long[2];
         await Task.WhenAll(clients.Select((db, n) => IncrementUntilRefusedAsync(db, n, done, fill: disk.Fill)));
 
@@ -33,11 +36,12 @@ public sealed class FullDiskTests
 
         disk.MakeRoom();
         await Task.WhenAll(clients.Select((db, n) => Sites.UntilAsync(() => WritesAsync(db, $"n{n}"))));
+        // A site accepts writes as soon as one volume has caught up; the others may need another probe.
+        await Sites.UntilAsync(() => Task.FromResult(sites.All.All(site => site.DiskProblem is null)));
         await Sites.UntilAsync(sites.AgreeAsync);
         for (var n = 0; n < 2; n++)
         {
             Assert.Equal(done[n] + 1, (long)await clients[1 - n].StringGetAsync($"n{n}"));
-            Assert.Null(sites[n].DiskProblem);
             Assert.Contains("aof_last_write_status:ok", $"{await clients[n].ExecuteAsync("INFO", "persistence")}", StringComparison.Ordinal);
             Assert.Single(log.With($"site{n}: testdb rejects writes"));
             Assert.Single(log.With($"site{n}: the disk has room again"));

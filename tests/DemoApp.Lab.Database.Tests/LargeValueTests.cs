@@ -85,19 +85,19 @@ public sealed class LargeValueTests
         var (a, b, other) = (await sites.ClientAsync(0), await sites.ClientAsync(1), await sites.ClientAsync(0));
         using var done = new CancellationTokenSource();
         var counting = CountAsync(other, done.Token);
-        var appended = Enumerable.Range(0, 20).Select(i => other.StringAppendAsync("k", $"{i % 10}")).ToList();
+        var pending = Enumerable.Range(0, 20).Select(i => other.StringAppendAsync("k", $"{i % 10}")).ToList<Task>();
         for (var i = 0; i < 8; i++)
         {
             var value = Random(i);
             await a.StringSetAsync("k", value);
-            appended.Add(other.StringAppendAsync("k", "x"));
-            _ = b.StringSetAsync("k", "from the peer");
-            _ = other.KeyExpireAsync("k", TimeSpan.FromHours(1));
+            pending.Add(other.StringAppendAsync("k", "x"));
+            pending.Add(b.StringSetAsync("k", "from the peer"));
+            pending.Add(other.KeyExpireAsync("k", TimeSpan.FromHours(1)));
             var now = (byte[])(await a.StringGetAsync("k"))!;
             Assert.True(now.Length < 100 || now.AsSpan(0, Length).SequenceEqual(value), $"{i}: {now.Length} bytes that nobody wrote");
         }
 
-        await Task.WhenAll(appended);
+        await Task.WhenAll(pending);
         await done.CancelAsync();
         var count = await counting;
         await Sites.UntilAsync(sites.AgreeAsync);
@@ -113,6 +113,7 @@ public sealed class LargeValueTests
     }
 
     [Fact]
+    [FullTier]
     public async Task Process_KilledWhileItWritesLargeValues_HasTheLastThatWasAcknowledged()
     {
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");
@@ -120,7 +121,10 @@ public sealed class LargeValueTests
         for (var life = 0; life < 3; life++)
         {
             await using var sites = await SiteProcess.StartAsync(directory.FullName, 1, 2, Ct);
-            await using var client = await ConnectionMultiplexer.ConnectAsync($"{sites.EndPoints[0]},asyncTimeout=60000");
+            var options = Sites.ClientOptions(sites.EndPoints[0]);
+            // Otherwise a write after the kill waits for a reconnect until it times out.
+            options.BacklogPolicy = BacklogPolicy.FailFast;
+            await using var client = await ConnectionMultiplexer.ConnectAsync(options);
             if (acknowledged >= 0)
             {
                 var seed = (int)await client.GetDatabase().HashGetAsync("h", "seed");
@@ -157,6 +161,7 @@ public sealed class LargeValueTests
 
     /// <summary>Both sites, each with the state and a node, are in one process here.</summary>
     [Fact]
+    [FullTier]
     public async Task Value_OfManyMegabytes_CostsASmallMultipleAtItsPeak()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The peak of a process is read from /proc.");
@@ -164,8 +169,8 @@ public sealed class LargeValueTests
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");
         await using (var sites = await SiteProcess.StartAsync(directory.FullName, 2, 1, Ct))
         {
-            await using var a = await ConnectionMultiplexer.ConnectAsync($"{sites.EndPoints[0]},asyncTimeout=60000");
-            await using var b = await ConnectionMultiplexer.ConnectAsync($"{sites.EndPoints[1]},asyncTimeout=60000");
+            await using var a = await ConnectionMultiplexer.ConnectAsync(Sites.ClientOptions(sites.EndPoints[0]));
+            await using var b = await ConnectionMultiplexer.ConnectAsync(Sites.ClientOptions(sites.EndPoints[1]));
             await a.GetDatabase().StringSetAsync("k", "v");
             var before = Peak(sites.Id);
             await a.GetDatabase().StringSetRangeAsync("k", (megabytes << 20) - 1, "x");

@@ -1,4 +1,6 @@
+using DemoApp.Lab.Database.Endpoint;
 using DemoApp.Lab.Tests.Database.Endpoint;
+using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -113,7 +115,9 @@ public sealed class OutOfMemoryTests
     [Fact]
     public async Task Node_HoldsMuchThatIsNoMore_IsMadeAnewWithAllThatIs()
     {
-        await using var sites = await Sites.StartAsync(1);
+        // The clock stands still while the test writes, so the node is not recreated under the client.
+        var time = new FakeTimeProvider();
+        await using var sites = await Sites.StartAsync(1, time: time);
         sites[0].Memory = Limit;
         var db = await sites.ClientAsync(0);
         await db.StringSetAsync("kept", "v");
@@ -125,9 +129,12 @@ public sealed class OutOfMemoryTests
             Assert.Equal(keys.Length, await db.KeyDeleteAsync(keys));
         }
 
-        await Sites.UntilAsync(() => Task.FromResult(sites[0].Live is { } live && live != before));
-        await Sites.UntilAsync(() => Task.FromResult(db.Multiplexer.IsConnected));
-        Assert.Equal("v", await db.StringGetAsync("kept"));
+        await Sites.UntilAsync(() =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return Task.FromResult(sites[0].Live is { } live && live != before && sites[0].Mode is EndpointMode.Serving);
+        });
+        Assert.Equal("v", await (await sites.ClientAsync(0)).StringGetAsync("kept"));
         Assert.InRange(sites[0].Live!.Writer.Primary.Node.UsedBytes(), 0, Limit);
     }
 

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Database.Endpoint;
+using DemoApp.Lab.Tests.Database.Endpoint;
 using StackExchange.Redis;
 using Xunit;
 
@@ -28,13 +29,11 @@ public sealed class SiteDatabaseTests
     {
         await using var sites = await Sites.StartAsync(1);
         await sites[0].SetModeAsync(EndpointMode.Silent, Ct);
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(sites[0].EndPoint, Ct);
-        await socket.SendAsync("PING\r\n"u8.ToArray(), Ct);
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMilliseconds(300));
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await socket.ReceiveAsync(new byte[64], deadline.Token));
+        using var client = await RawClient.ConnectAsync(sites[0]);
+        await client.SendUntilReadAsync("PING\r\n");
+        Assert.Equal(0, client.UnreadBytes);
         await sites[0].SetModeAsync(EndpointMode.Serving, Ct);
-        await Assert.ThrowsAsync<SocketException>(async () => await socket.ReceiveAsync(new byte[64], Ct));
+        await client.ExpectEndAsync();
         Assert.Equal("+PONG\r\n", await AskRawAsync(sites[0], "PING\r\n", 7));
     }
 
@@ -106,7 +105,7 @@ public sealed class SiteDatabaseTests
         await socket.SendAsync(Encoding.ASCII.GetBytes(commands), Ct);
         var buffer = new byte[length];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(TimeSpan.FromSeconds(5));
+        limit.CancelAfter(Sites.Timeout);
         for (var got = 0; got < length;)
         {
             var read = await socket.ReceiveAsync(buffer.AsMemory(got), limit.Token);

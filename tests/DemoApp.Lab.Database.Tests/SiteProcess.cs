@@ -14,6 +14,16 @@ internal sealed class SiteProcess : IAsyncDisposable
 
     public int Id => process.Id;
 
+    /// <summary>The memory that the process has allocated, including pages that it has not touched yet.</summary>
+    public long PrivateBytes
+    {
+        get
+        {
+            process.Refresh();
+            return process.PrivateMemorySize64;
+        }
+    }
+
     public static async Task<SiteProcess> StartAsync(string directory, int sites, int nodes, CancellationToken ct)
     {
         var program = Path.Combine(AppContext.BaseDirectory, "DemoApp.Lab.Site.dll");

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Runtime.CompilerServices;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Database.Links;
 using Microsoft.Extensions.Logging;
@@ -10,13 +12,17 @@ namespace DemoApp.Lab.Tests.Database;
 /// <summary>Some sites on a directory of their own, connected with each other, each with nodes pod-0, pod-1…</summary>
 internal sealed class Sites : IAsyncDisposable
 {
+    /// <summary>Bounds every wait, only so that a broken test ends. It is far longer than a starved machine needs.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
+
     private readonly List<ConnectionMultiplexer> clients = [];
     private readonly List<SiteDatabase> all;
     private readonly ILoggerFactory loggers;
+    private readonly TimeProvider? time;
 
-    private Sites(List<SiteDatabase> all, string directory, ILoggerFactory loggers)
+    private Sites(List<SiteDatabase> all, string directory, ILoggerFactory loggers, TimeProvider? time)
     {
-        (this.all, this.loggers) = (all, loggers);
+        (this.all, this.loggers, this.time) = (all, loggers, time);
         Directory = directory;
     }
 
@@ -32,10 +38,12 @@ internal sealed class Sites : IAsyncDisposable
     /// <param name="nodes">Of each site; pod-0 serves.</param>
     /// <param name="directory">Where their files are; null: in a new folder.</param>
     /// <param name="loggers">Null: nothing is logged.</param>
-    public static async Task<Sites> StartAsync(int count, int nodes = 1, string? directory = null, ILoggerFactory? loggers = null)
+    /// <param name="time">The sites' clock; null means the system's.</param>
+    public static async Task<Sites> StartAsync(
+        int count, int nodes = 1, string? directory = null, ILoggerFactory? loggers = null, TimeProvider? time = null)
     {
         directory ??= System.IO.Directory.CreateTempSubdirectory("demoapp-db-").FullName;
-        var sites = new Sites([], directory, loggers ?? NullLoggerFactory.Instance);
+        var sites = new Sites([], directory, loggers ?? NullLoggerFactory.Instance, time);
         for (var i = 0; i < count; i++)
         {
             await sites.AddAsync(nodes);
@@ -47,7 +55,7 @@ internal sealed class Sites : IAsyncDisposable
     /// <summary>One more site, connected with those that are there.</summary>
     public async Task<SiteDatabase> AddAsync(int nodes = 1)
     {
-        var site = Create($"site{all.Count}", Directory, loggers: loggers);
+        var site = Create($"site{all.Count}", Directory, loggers: loggers, time: time);
         foreach (var other in all)
         {
             other.ConnectPeers([site]);
@@ -64,16 +72,28 @@ internal sealed class Sites : IAsyncDisposable
         return site;
     }
 
-    public static SiteDatabase Create(string name, string directory, string? password = null, ILoggerFactory? loggers = null) => new(
+    public static SiteDatabase Create(
+        string name, string directory, string? password = null, ILoggerFactory? loggers = null, TimeProvider? time = null) => new(
         new SiteDatabaseOptions { Site = name, Directory = Path.Combine(directory, name), Password = password },
-        TimeProvider.System,
+        time ?? TimeProvider.System,
         loggers ?? NullLoggerFactory.Instance);
 
     public SiteLink Link(int from, int to) => this[from].Links.Single(link => link.Target == this[to]);
 
-    public async Task<IDatabase> ClientAsync(int index)
+    /// <summary>Replaces StackExchange.Redis' timeouts of 5 seconds, which a busy machine exceeds.</summary>
+    public static ConfigurationOptions ClientOptions(EndPoint endPoint) => new()
     {
-        var options = new ConfigurationOptions { EndPoints = { this[index].EndPoint }, AbortOnConnectFail = true, AllowAdmin = true };
+        EndPoints = { endPoint },
+        AllowAdmin = true,
+        ConnectTimeout = (int)Timeout.TotalMilliseconds,
+        SyncTimeout = (int)Timeout.TotalMilliseconds,
+        AsyncTimeout = (int)Timeout.TotalMilliseconds,
+    };
+
+    public async Task<IDatabase> ClientAsync(int index, RedisProtocol? protocol = null)
+    {
+        var options = ClientOptions(this[index].EndPoint);
+        options.Protocol = protocol;
         var client = await ConnectionMultiplexer.ConnectAsync(options);
         clients.Add(client);
         return client.GetDatabase();
@@ -91,14 +111,14 @@ internal sealed class Sites : IAsyncDisposable
         return digests.Distinct().Count() == 1;
     }
 
-    /// <summary>Waits until the condition holds; the test's own time limit is the deadline.</summary>
-    public static async Task UntilAsync(Func<Task<bool>> condition)
+    /// <summary>Polls until the condition holds, and fails with its source text after <see cref="Timeout"/>.</summary>
+    public static async Task UntilAsync(Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string source = "")
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(TimeSpan.FromSeconds(30));
+        var started = TimeProvider.System.GetTimestamp();
         while (!await condition())
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, limit.Token);
+            Assert.True(TimeProvider.System.GetElapsedTime(started) < Timeout, $"Timed out waiting for: {source}");
+            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Ct);
         }
     }
 

@@ -7,21 +7,19 @@ namespace DemoApp.Lab.Tests.Database.Commands;
 public sealed class CommandTableTests
 {
     [Fact]
-    public async Task Table_EveryCommandOfTheNode_IsThere()
+    public void Table_EveryCommandOfTheNode_IsThere()
     {
-        var ct = TestContext.Current.CancellationToken;
-        await using var node = await MemoryNode.StartAsync(ct);
-        var commands = (await node.AskAsync(ct, "COMMAND"u8.ToArray())).Items!;
+        using var node = new MemoryNode();
+        var commands = node.Ask("COMMAND"u8.ToArray()).Items!;
         Assert.True(commands.Length > 200);
         Assert.All(commands, command => Assert.NotEqual(CommandKind.Unknown, CommandTable.Find(command.Items![0].Bytes!).Kind));
     }
 
     [Fact]
-    public async Task Table_WhatTheNodeCallsAWrite_IsNeverPassedAsARead()
+    public void Table_WhatTheNodeCallsAWrite_IsNeverPassedAsARead()
     {
-        var ct = TestContext.Current.CancellationToken;
-        await using var node = await MemoryNode.StartAsync(ct);
-        var commands = (await node.AskAsync(ct, "COMMAND"u8.ToArray())).Items!;
+        using var node = new MemoryNode();
+        var commands = node.Ask("COMMAND"u8.ToArray()).Items!;
         var writes = commands.Where(command => command.Items![2].Items!.Any(flag => flag.Text == "write")).ToList();
         Assert.True(writes.Count > 80);
         Assert.All(writes, command =>

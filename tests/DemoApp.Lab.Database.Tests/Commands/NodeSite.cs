@@ -3,6 +3,7 @@ using System.Text;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.Commands;
+using Xunit;
 using CommandTable = DemoApp.Lab.Database.Commands.CommandTable;
 using Effect = DemoApp.Lab.Database.ActiveActive.Effect;
 using StampClock = DemoApp.Lab.Database.ActiveActive.StampClock;
@@ -10,16 +11,15 @@ using StampClock = DemoApp.Lab.Database.ActiveActive.StampClock;
 namespace DemoApp.Lab.Tests.Database.Commands;
 
 /// <summary>A site with a real node: commands are executed on it and become effects, effects of others become commands.</summary>
-internal sealed class NodeSite : IAsyncDisposable
+internal sealed class NodeSite : IDisposable
 {
-    private readonly MemoryNode node;
+    private readonly MemoryNode node = new();
     private readonly ArrayBufferWriter<byte> toNode = new();
     private readonly NodeView view;
     private readonly Author author;
 
-    private NodeSite(string name, MemoryNode node)
+    public NodeSite(string name)
     {
-        this.node = node;
         view = new NodeView(toNode);
         Replica = new Replica(ReplicaId.Of(name, "node"), new StampClock(TimeProvider.System));
         author = new Author(Replica, view);
@@ -30,12 +30,9 @@ internal sealed class NodeSite : IAsyncDisposable
     /// <summary>Effects that the other site has not yet.</summary>
     public List<Effect> Unsent { get; } = [];
 
-    public static async Task<NodeSite> StartAsync(string name, CancellationToken ct) => new(name, await MemoryNode.StartAsync(ct));
+    public RespValue Do(params string[] words) => Do(words.Select(Encoding.UTF8.GetBytes).ToArray());
 
-    public Task<RespValue> DoAsync(CancellationToken ct, params string[] words) =>
-        DoAsync(words.Select(Encoding.UTF8.GetBytes).ToArray(), ct);
-
-    public async Task<RespValue> DoAsync(byte[][] command, CancellationToken ct)
+    public RespValue Do(byte[][] command)
     {
         var info = CommandTable.Find(command);
         if (info.Kind == CommandKind.Refused)
@@ -45,32 +42,21 @@ internal sealed class NodeSite : IAsyncDisposable
 
         if (info.Rule is not { } rule)
         {
-            return await node.AskAsync(ct, command);
+            return node.Ask(command);
         }
 
-        var finds = rule.Search(command) is { } search && await node.AskAsync(ct, search) is not { Items: [] };
+        var finds = rule.Search(command) is { } search && node.Ask(search) is not { Items: [] };
         if (!finds && rule.Waits(command, Replica) && rule.Answer(command, author) is { } answer)
         {
             Unsent.AddRange(author.Take());
-            await FlushAsync(ct);
+            Flush();
             return answer;
         }
 
         var before = rule.Before(command);
         var after = rule.After(command);
         byte[][][] all = [.. before, command, .. after];
-        foreach (var one in all)
-        {
-            node.Write(one);
-        }
-
-        await node.FlushAsync(ct);
-        var replies = new RespValue[all.Length];
-        for (var i = 0; i < replies.Length; i++)
-        {
-            replies[i] = await node.ReadAsync(ct);
-        }
-
+        var replies = Array.ConvertAll(all, node.Ask);
         var reply = replies[before.Count];
         if (!reply.IsError)
         {
@@ -82,11 +68,11 @@ internal sealed class NodeSite : IAsyncDisposable
         }
 
         Unsent.AddRange(author.Take());
-        await FlushAsync(ct);
+        Flush();
         return reply;
     }
 
-    public async Task ReceiveAsync(List<Effect> effects, CancellationToken ct)
+    public void Receive(List<Effect> effects)
     {
         foreach (var effect in effects)
         {
@@ -94,11 +80,11 @@ internal sealed class NodeSite : IAsyncDisposable
         }
 
         effects.Clear();
-        await FlushAsync(ct);
+        Flush();
     }
 
     /// <summary>Every key as the node tells it, in order.</summary>
-    public Task<string> DumpAsync(CancellationToken ct) => DumpAsync(async question => await node.AskAsync(ct, question));
+    public Task<string> DumpAsync() => DumpAsync(question => Task.FromResult(node.Ask(question)));
 
     public static async Task<string> DumpAsync(Func<byte[][], Task<RespValue>> ask)
     {
@@ -128,7 +114,7 @@ internal sealed class NodeSite : IAsyncDisposable
         return string.Join('\n', lines.Order(StringComparer.Ordinal));
     }
 
-    public ValueTask DisposeAsync() => node.DisposeAsync();
+    public void Dispose() => node.Dispose();
 
     private static string Show(string type, RespValue value)
     {
@@ -149,20 +135,11 @@ internal sealed class NodeSite : IAsyncDisposable
             register > 0).ToArray()) : value.Bytes!.Any(b => b is < 32 or > 126) ? Convert.ToHexString(value.Bytes!) : value.Text;
     }
 
-    private async Task FlushAsync(CancellationToken ct)
+    private void Flush()
     {
-        if (view.Commands == 0)
-        {
-            return;
-        }
-
-        node.WriteEncoded(toNode.WrittenSpan);
-        await node.FlushAsync(ct);
-        for (var left = view.Commands; left > 0; left--)
-        {
-            (await node.ReadAsync(ct)).ThrowIfError();
-        }
-
+        var replies = node.Run(toNode.WrittenSpan);
+        Assert.Equal(view.Commands, replies.Count);
+        replies.ForEach(reply => reply.ThrowIfError());
         view.Reset();
         toNode.ResetWrittenCount();
     }

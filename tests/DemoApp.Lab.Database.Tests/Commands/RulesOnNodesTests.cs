@@ -6,8 +6,6 @@ namespace DemoApp.Lab.Tests.Database.Commands;
 /// <summary>The rules against real nodes: what a command did at one site, its effects do at the other.</summary>
 public sealed class RulesOnNodesTests
 {
-    private static CancellationToken Ct => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -15,18 +13,18 @@ public sealed class RulesOnNodesTests
     [InlineData(4)]
     public async Task Commands_OfOneSite_HaveTheSameOutcomeAtTheOther(int seed)
     {
-        await using var a = await NodeSite.StartAsync("a", Ct);
-        await using var b = await NodeSite.StartAsync("b", Ct);
+        using var a = new NodeSite("a");
+        using var b = new NodeSite("b");
         var commands = new RandomCommands(new Random(seed));
         var story = new List<string>();
         for (var i = 0; i < 600; i++)
         {
             var command = commands.Next();
-            var reply = await a.DoAsync(Ct, command);
+            var reply = a.Do(command);
             story.Add($"{string.Join(' ', command)} -> {(reply.IsNull ? "nil" : reply.Text)}");
-            await b.ReceiveAsync(a.Unsent, Ct);
-            var expected = await a.DumpAsync(Ct);
-            var actual = await b.DumpAsync(Ct);
+            b.Receive(a.Unsent);
+            var expected = await a.DumpAsync();
+            var actual = await b.DumpAsync();
             Assert.True(expected == actual, $"{string.Join('\n', About(story, expected, actual))}\n{Difference(expected, actual)}");
         }
     }
@@ -38,8 +36,8 @@ public sealed class RulesOnNodesTests
     [InlineData(8)]
     public async Task Commands_OfBothSites_LeaveBothNodesAlike(int seed)
     {
-        await using var a = await NodeSite.StartAsync("a", Ct);
-        await using var b = await NodeSite.StartAsync("b", Ct);
+        using var a = new NodeSite("a");
+        using var b = new NodeSite("b");
         var random = new Random(seed);
         var commands = new RandomCommands(random);
         for (var round = 0; round < 150; round++)
@@ -49,14 +47,14 @@ public sealed class RulesOnNodesTests
             {
                 var (name, site) = random.Next(2) == 0 ? ("a", a) : ("b", b);
                 var command = commands.Next();
-                var reply = await site.DoAsync(Ct, command);
+                var reply = site.Do(command);
                 story.Add($"{name}: {string.Join(' ', command)} -> {(reply.IsNull ? "nil" : reply.Text)}");
             }
 
-            await b.ReceiveAsync(a.Unsent, Ct);
-            await a.ReceiveAsync(b.Unsent, Ct);
-            var one = await a.DumpAsync(Ct);
-            var other = await b.DumpAsync(Ct);
+            b.Receive(a.Unsent);
+            a.Receive(b.Unsent);
+            var one = await a.DumpAsync();
+            var other = await b.DumpAsync();
             Assert.True(one == other, $"{string.Join('\n', story)}\n{Difference(one, other)}");
             Assert.Equal(a.Replica.ContentDigest(), b.Replica.ContentDigest());
         }

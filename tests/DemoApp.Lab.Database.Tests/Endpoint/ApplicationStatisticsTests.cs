@@ -2,11 +2,12 @@ using System.Net;
 using System.Text.RegularExpressions;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Database.Endpoint;
+using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Endpoint;
 
-/// <summary>While the database is silent nobody else sees who asks: it tells afterwards.</summary>
+/// <summary>Only the database sees who sends requests while it is silent, so it reports them afterwards.</summary>
 public sealed partial class ApplicationStatisticsTests
 {
     private const string Named = "HELLO 3 SETNAME cart\r\nGET k\r\n";
@@ -14,21 +15,22 @@ public sealed partial class ApplicationStatisticsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Applications_ThatAskedASilentDatabase_AreToldOfAfterwards_EachByItsName()
+    public async Task Applications_ThatAskedASilentDatabase_AreReportedAfterwards_EachByItsName()
     {
-        await using var sites = await Sites.StartAsync(1);
+        // The clock advances whenever it is read, so every wait has a length.
+        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(1) };
+        await using var sites = await Sites.StartAsync(1, time: time);
         var site = sites[0];
         using var known = await RawClient.ConnectAsync(site);
         await known.AskAsync("CLIENT SETNAME ledger", "+OK\r\n");
         await site.SetModeAsync(EndpointMode.Silent, Ct);
-        await known.SendAsync("GET k\r\n");
+        await known.SendUntilReadAsync("GET k\r\n");
         await AskInVainAsync(site, Named);
         await AskInVainAsync(site, "*3\r\n$6\r\nCLIENT\r\n$7\r\nSETNAME\r\n$4\r\ncart\r\n");
         await AskInVainAsync(site, "GET k\r\n");
         await AskInVainAsync(site, "PING\r\n");
         using var patient = await RawClient.ConnectAsync(site);
-        await patient.SendAsync("CLIENT SETINFO LIB-NAME ioredis\r\nGET k\r\n");
-        await Task.Delay(TimeSpan.FromMilliseconds(30), TimeProvider.System, Ct);
+        await patient.SendUntilReadAsync("CLIENT SETINFO LIB-NAME ioredis\r\nGET k\r\n");
 
         await site.ServeAsync("pod-0", Ct);
 
@@ -36,12 +38,13 @@ public sealed partial class ApplicationStatisticsTests
         await check.AskAsync("PING", "+PONG\r\n");
         using var back = await RawClient.ConnectAsync(site);
         await back.SendAsync(Named);
-        List<Told> told = [];
-        await Sites.UntilAsync(async () => (told = await TellAsync(site)).Sum(one => one.Held) == 2 && told.Any(one => one is { Name: "cart", Back: >= 0 }));
+        List<Row> rows = [];
+        await Sites.UntilAsync(async () =>
+            (rows = await ReadRowsAsync(site)).Sum(one => one.Held) == 2 && rows.Any(one => one is { Name: "cart", Back: >= 0 }));
         // Connections that gave up, and those that still waited when the database returned.
-        Assert.Equal([("", 1, 0), ("cart", 2, 0), ("ioredis", 1, 1), ("ledger", 1, 1)], told.Select(one => (one.Name, one.Unanswered, one.Held)));
-        Assert.Equal(["cart"], told.Where(one => one is { Back: >= 0, Name.Length: > 0 }).Select(one => one.Name));
-        Assert.All(told, one => Assert.True(one.Wait > 0, $"{one}"));
+        Assert.Equal([("", 1, 0), ("cart", 2, 0), ("ioredis", 1, 1), ("ledger", 1, 1)], rows.Select(one => (one.Name, one.Unanswered, one.Held)));
+        Assert.Equal(["cart"], rows.Where(one => one is { Back: >= 0, Name.Length: > 0 }).Select(one => one.Name));
+        Assert.All(rows, one => Assert.True(one.Wait > 0, $"{one}"));
     }
 
     [Fact]
@@ -53,7 +56,7 @@ public sealed partial class ApplicationStatisticsTests
         await client.SendAsync("SET k v\r\nINCR k\r\nEVALSHA ffffffffffffffffffffffffffffffffffffffff 0\r\nECHO end\r\n");
         await client.ReadUntilAsync("end\r\n");
 
-        await Sites.UntilAsync(async () => (await TellAsync(sites[0])).Any(one => one is { Name: "cart", Errors: 1 }));
+        await Sites.UntilAsync(async () => (await ReadRowsAsync(sites[0])).Any(one => one is { Name: "cart", Errors: 1 }));
     }
 
     [Theory]
@@ -62,50 +65,49 @@ public sealed partial class ApplicationStatisticsTests
     [InlineData(9000, "longest_wait_ms=9000,held=1")]
     public void Wait_CutShortByTheReturn_IsHeldOnlyFarBeyondTheClientsTimeout(int milliseconds, string expected)
     {
-        var tallies = new ApplicationStatistics(TimeProvider.System);
-        tallies.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(501), held: false);
-        tallies.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(milliseconds), held: true);
-        Assert.Contains(expected, tallies.FormatInfoSection(), StringComparison.Ordinal);
+        var statistics = new ApplicationStatistics(TimeProvider.System);
+        statistics.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(501), held: false);
+        statistics.RecordWait("cart", IPAddress.Loopback, TimeSpan.FromMilliseconds(milliseconds), held: true);
+        Assert.Contains(expected, statistics.FormatInfoSection(), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Names_WithoutEnd_TakeNoRoomWithoutEnd()
     {
-        var tallies = new ApplicationStatistics(TimeProvider.System);
+        var statistics = new ApplicationStatistics(TimeProvider.System);
         for (var i = 0; i < 1000; i++)
         {
-            tallies.RecordWait($"worker-{i}", IPAddress.Loopback, TimeSpan.FromSeconds(1), held: false);
+            statistics.RecordWait($"worker-{i}", IPAddress.Loopback, TimeSpan.FromSeconds(1), held: false);
         }
 
-        var lines = Line().Matches(tallies.FormatInfoSection());
+        var lines = Line().Matches(statistics.FormatInfoSection());
         Assert.Equal(100, lines.Count);
         Assert.Contains(lines, line => line.Groups["name"].Value == "worker-999");
     }
 
-    /// <summary>Gives up once the database has had the time to hear it.</summary>
+    /// <summary>Sends a request and gives up. The database reads the request before it sees the end of the stream.</summary>
     private static async Task AskInVainAsync(SiteDatabase site, string request)
     {
         using var client = await RawClient.ConnectAsync(site);
         await client.SendAsync(request);
-        await Task.Delay(TimeSpan.FromMilliseconds(30), TimeProvider.System, Ct);
         client.EndSending();
         await client.ExpectEndAsync();
     }
 
-    private static async Task<List<Told>> TellAsync(SiteDatabase site)
+    private static async Task<List<Row>> ReadRowsAsync(SiteDatabase site)
     {
         using var client = await RawClient.ConnectAsync(site);
         await client.SendAsync("INFO applications\r\nECHO end\r\n");
         var lines = Line().Matches(await client.ReadUntilAsync("end\r\n"));
-        return [.. lines.Select(Told.Of).OrderBy(one => one.Name, StringComparer.Ordinal)];
+        return [.. lines.Select(Row.Parse).OrderBy(one => one.Name, StringComparer.Ordinal)];
     }
 
     [GeneratedRegex(@"application:(?<fields>[^\r]*),address=127.0.0.1,name=(?<name>[^\r]*)\r")]
     private static partial Regex Line();
 
-    private sealed record Told(string Name, int Unanswered, int Held, int Errors, int Back, int Wait)
+    private sealed record Row(string Name, int Unanswered, int Held, int Errors, int Back, int Wait)
     {
-        public static Told Of(Match line)
+        public static Row Parse(Match line)
         {
             var fields = line.Groups["fields"].Value.Split(',').Select(field => field.Split('=')).ToDictionary(field => field[0], field => int.Parse(field[1], null));
             return new(line.Groups["name"].Value, fields["unanswered"], fields["held"], fields["errors"], fields["back_ms"], fields["longest_wait_ms"]);

@@ -15,11 +15,9 @@ public sealed class ClientTests
     public async Task StackExchangeRedis_EachProtocol_WritesReadsAndSubscribes(RedisProtocol protocol)
     {
         await using var sites = await Sites.StartAsync(1);
-        var options = new ConfigurationOptions { EndPoints = { sites[0].EndPoint }, Protocol = protocol };
-        await using var client = await ConnectionMultiplexer.ConnectAsync(options);
+        var db = await sites.ClientAsync(0, protocol);
         var heard = new TaskCompletionSource<string?>();
-        await client.GetSubscriber().SubscribeAsync(RedisChannel.Literal("news"), (_, message) => heard.TrySetResult(message));
-        var db = client.GetDatabase();
+        await db.Multiplexer.GetSubscriber().SubscribeAsync(RedisChannel.Literal("news"), (_, message) => heard.TrySetResult(message));
         await db.HashSetAsync("h", [new("a", 1), new("b", 2)]);
         await db.SortedSetAddAsync("z", "m", 1.5);
         Assert.Equal(2.75, await db.SortedSetIncrementAsync("z", "m", 1.25));
@@ -30,10 +28,11 @@ public sealed class ClientTests
         Assert.True(await transaction.ExecuteAsync());
         Assert.Equal(42, await incremented);
         await db.PublishAsync(RedisChannel.Literal("news"), "hello");
-        Assert.Equal("hello", await heard.Task.WaitAsync(TimeSpan.FromSeconds(10), Ct));
+        Assert.Equal("hello", await heard.Task.WaitAsync(Sites.Timeout, Ct));
     }
 
     [Fact]
+    [FullTier]
     public async Task RedisCli_Commands_AreAnsweredAsByRedis()
     {
         await using var sites = await Sites.StartAsync(2);
@@ -41,13 +40,15 @@ public sealed class ClientTests
         Assert.Equal("hello world", await CliAsync(sites[0], "GET", "greeting"));
         Assert.Equal("3", await CliAsync(sites[0], "SADD", "s", "a", "b", "c"));
         Assert.Contains("greeting", await CliAsync(sites[0], "--scan"), StringComparison.Ordinal);
-        Assert.Contains("peer0:site=site1,link=up", await CliAsync(sites[0], "INFO", "active-active"), StringComparison.Ordinal);
+        await Sites.UntilAsync(async () =>
+            (await CliAsync(sites[0], "INFO", "active-active")).Contains("peer0:site=site1,link=up", StringComparison.Ordinal));
         Assert.Contains("# Active-Active", await CliAsync(sites[0], "INFO"), StringComparison.Ordinal);
         Assert.StartsWith("ERR", await CliAsync(sites[0], "WAIT", "1", "0"), StringComparison.Ordinal);
         Assert.Contains("greeting", await CliAsync(sites[0], "-3", "--scan"), StringComparison.Ordinal);
     }
 
     [Fact]
+    [FullTier]
     public async Task Password_IsSet_NothingIsAnsweredBeforeIt()
     {
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");

@@ -70,7 +70,7 @@ public sealed class DangerousCommandTests
             await killer.SendAsync("CLIENT KILL TYPE normal SKIPME yes\r\nCLIENT KILL TYPE pubsub\r\nCLIENT KILL TYPE replica\r\nECHO done\r\n");
             await victim.ExpectEndAsync();
             // The last of them are over too, before others connect.
-            Assert.EndsWith("$4\r\ndone\r\n", await killer.ReadUntilAsync("$4\r\ndone\r\n"), StringComparison.Ordinal);
+            await killer.ReadUntilAsync("$4\r\ndone\r\n");
         }
 
         var here = await sites.ClientAsync(0);

@@ -56,7 +56,7 @@ public sealed class ListTests
         }
 
         await db.ListRightPushAsync("jobs", [.. workers.Select(_ => (RedisValue)"end;")]);
-        await Task.WhenAll(workers).WaitAsync(TimeSpan.FromSeconds(60), Ct);
+        await Task.WhenAll(workers).WaitAsync(Sites.Timeout, Ct);
         Assert.Equal(jobs.Order(), got.Order());
     }
 

@@ -25,23 +25,30 @@ public sealed class ManyClientsTests
     }
 
     [Fact]
+    [FullTier]
     public async Task Header_OfTheLargestValueAndNoValue_HoldsNoMemory()
     {
-        await using var sites = await Sites.StartAsync(1);
-        var clients = new List<RawClient>();
-        var before = GC.GetTotalMemory(forceFullCollection: true);
-        for (var i = 0; i < 20; i++)
+        // The database has its own process, because large buffers are unmanaged and other tests allocate in this one.
+        var directory = Directory.CreateTempSubdirectory("demoapp-db-");
+        await using (var sites = await SiteProcess.StartAsync(directory.FullName, 1, 1, Sites.Ct))
         {
-            clients.Add(await RawClient.ConnectAsync(sites[0]));
-            await clients[i].SendAsync("PING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$536870912\r\nabc");
-            await clients[i].ExpectAsync("+PONG\r\n");
+            var clients = new List<RawClient>();
+            var before = sites.PrivateBytes;
+            for (var i = 0; i < 20; i++)
+            {
+                clients.Add(await RawClient.ConnectAsync(sites.EndPoints[0]));
+                await clients[i].SendAsync("PING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$536870912\r\nabc");
+                await clients[i].ExpectAsync("+PONG\r\n");
+            }
+
+            using var other = await RawClient.ConnectAsync(sites.EndPoints[0]);
+            await other.AskAsync("SET k v", "+OK\r\n");
+            var growth = sites.PrivateBytes - before;
+            Assert.True(growth < 1L << 30, $"Headers that announce 10 GB in all made the process grow by {growth >> 20} MB.");
+            clients.ForEach(client => client.Dispose());
         }
 
-        // 20 of 512 MB would be 10 GB; other tests run meanwhile.
-        Assert.InRange(GC.GetTotalMemory(forceFullCollection: true) - before, long.MinValue, 400L * 1024 * 1024);
-        using var other = await RawClient.ConnectAsync(sites[0]);
-        await other.AskAsync("SET k v", "+OK\r\n");
-        clients.ForEach(client => client.Dispose());
+        directory.Delete(true);
     }
 
     [Fact]

@@ -12,12 +12,11 @@ public sealed class PipelinedQueueTests
     public async Task Bursts_AtBothEnds_AreAnsweredOneByOne_AndReachThePeer(RedisProtocol protocol)
     {
         await using var sites = await Sites.StartAsync(2);
-        await using var client = await ConnectionMultiplexer.ConnectAsync(
-            new ConfigurationOptions { EndPoints = { sites[0].EndPoint }, Protocol = protocol, AsyncTimeout = 30_000 });
+        var here = await sites.ClientAsync(0, protocol);
         var (there, random, model) = (await sites.ClientAsync(1), new Random(7), new List<string>());
         for (var burst = 0; burst < 120; burst++)
         {
-            var (batch, replies, expected) = (client.GetDatabase().CreateBatch(), new List<Task<RedisResult>>(), new List<string?>());
+            var (batch, replies, expected) = (here.CreateBatch(), new List<Task<RedisResult>>(), new List<string?>());
             var (pushes, atFront) = (random.Next(2) == 0, random.Next(2) == 0);
             for (var left = random.Next(1, burst < 60 ? 4 : 150); left > 0; left--)
             {

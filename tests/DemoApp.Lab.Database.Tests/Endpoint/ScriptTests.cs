@@ -27,28 +27,27 @@ public sealed class ScriptTests
         await using var sites = await Sites.StartAsync(2);
         var (writer, clients) = (await sites.ClientAsync(0), new[] { await sites.ClientAsync(0), await sites.ClientAsync(1) });
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        var looks = clients.Select(client => Task.Run(async () =>
+        var reads = new int[clients.Length];
+        var readers = clients.Select((client, n) => Task.Run(async () =>
         {
-            var count = 0;
-            for (; !stop.IsCancellationRequested; count++)
+            for (; !stop.IsCancellationRequested; Interlocked.Increment(ref reads[n]))
             {
                 // The first is read first and written first: the second is never behind it.
                 var first = client.StringGetAsync("first");
                 var second = client.StringGetAsync("second");
                 Assert.True((int)await first <= (int)await second, $"{await first}, then {await second}");
             }
-
-            return count;
         }, Ct)).ToArray();
         const string script = "redis.call('incr', 'first') for i = 1, 20 do redis.call('set', 'other' .. i, i) end return redis.call('incr', 'second')";
-        for (var i = 1; i <= 500; i++)
+        // The scripts go on until each reader has overlapped with them, or has failed.
+        for (var i = 1; (i <= 500 || reads.Min() < 50) && !readers.Any(reader => reader.IsCompleted); i++)
         {
             Assert.Equal(i, (int)await writer.ScriptEvaluateAsync(script));
         }
 
         await Sites.UntilAsync(sites.AgreeAsync);
         await stop.CancelAsync();
-        Assert.All(await Task.WhenAll(looks), count => Assert.True(count > 10));
+        await Task.WhenAll(readers);
     }
 
     [Fact]
@@ -77,6 +76,7 @@ public sealed class ScriptTests
     }
 
     [Fact]
+    [FullTier]
     public async Task Script_ThatDoesNotEnd_CanBeKilledUnlessItHasWritten()
     {
         await using var sites = await Sites.StartAsync(1);
@@ -94,7 +94,7 @@ public sealed class ScriptTests
         await running.SendAsync(Eval("redis.call('set', 'k', 1) redis.call('publish', 'news', 'wrote') while true do end"));
         await listening.ReadUntilAsync("wrote\r\n");
         await other.AskAsync("SCRIPT KILL", "-UNKILLABLE ");
-        // The end of the node does not wait for it.
+        // Disposing the site waits until the script times out.
     }
 
     private static string Eval(string source) => $"*3\r\n$4\r\nEVAL\r\n${source.Length}\r\n{source}\r\n$1\r\n0\r\n";

@@ -21,7 +21,8 @@ public sealed class VolumeFormatTests
     [InlineData("log-")]
     public async Task Volume_OfANewerProgram_IsRefusedByNameAndStaysAsItIs(string kind)
     {
-        await using var sites = await Sites.StartAsync(1);
+        var root = Directory.CreateTempSubdirectory("demoapp-db-").FullName;
+        await using var sites = await Sites.StartAsync(1, directory: Path.Combine(root, "clusters"));
         var db = await sites.ClientAsync(0);
         await db.StringSetAsync("in-snapshot", "v");
         await sites[0].SnapshotAsync(Ct);
@@ -38,8 +39,6 @@ public sealed class VolumeFormatTests
         Assert.StartsWith($"A newer DemoApp wrote {file}: it has format {Newer}, and this one reads up to {VolumeFormat.CurrentVersion}.", refused.Message);
         await Assert.ThrowsAsync<NewerFormatException>(() => sites[0].ServeAsync("pod-0", Ct));
         // A start looks before it writes anything anywhere.
-        var root = Directory.CreateDirectory(Path.Combine(sites.Directory, "lab")).FullName;
-        Directory.CreateSymbolicLink(Path.Combine(root, "clusters"), sites.Directory);
         Assert.Contains($"has format {Newer}", Assert.Throws<LabConfigurationException>(() => DirectoryFormat.Check(root)).Message, StringComparison.Ordinal);
         Assert.Equal(before, await ContentAsync(volume));
     }

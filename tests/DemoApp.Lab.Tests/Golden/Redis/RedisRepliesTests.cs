@@ -8,6 +8,7 @@ namespace DemoApp.Lab.Tests.Golden.Redis;
 /// Runs every command of tests/golden/redis by redis-cli against a genuine redis-server and against testdb, and compares. What differs
 /// needs its reason, and stands in docs/lab-fidelity.md.
 /// </summary>
+[FullTier]
 public sealed class RedisRepliesTests
 {
     [Fact]
@@ -48,6 +49,14 @@ public sealed class RedisRepliesTests
         Assert.True(wrong.Length == 0, $"{same} of {compared} are the same; these differ without a reason:\n{wrong}");
         Assert.Empty(differences.Unused);
         await FidelityDocument.CheckAsync(Document(files.ToString(), rows.ToString(), same, compared));
+    }
+
+    [Fact]
+    public async Task Reply_ThatIsSlow_IsComparedWithoutRedisClisTimingLine()
+    {
+        await using var redis = await RedisServer.StartAsync();
+        var replies = await new RedisTranscript("slow", [RedisLine.Parse("BLPOP empty 0.6")]).RunAsync("-s", redis.Socket);
+        Assert.Equal(["(nil)\n"], replies);
     }
 
     private static string Document(string files, string rows, int same, int compared) => $"""

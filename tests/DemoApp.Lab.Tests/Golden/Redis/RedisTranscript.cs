@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using System.Text.RegularExpressions;
+using DemoApp.Lab.Tests.Database;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Golden.Redis;
@@ -33,7 +34,7 @@ internal sealed partial record RedisTranscript(string Name, IReadOnlyList<RedisL
         };
         using var cli = Process.Start(start)!;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(TimeSpan.FromSeconds(30));
+        limit.CancelAfter(Sites.Timeout);
         try
         {
             var output = cli.StandardOutput.ReadToEndAsync(limit.Token);
@@ -41,13 +42,17 @@ internal sealed partial record RedisTranscript(string Name, IReadOnlyList<RedisL
             cli.StandardInput.Close();
             var replies = (await output).Split(Separated);
             Assert.Equal(Lines.Count + 1, replies.Length);
-            return replies[..^1];
+            return [.. replies[..^1].Select(reply => TimingLine().Replace(reply, ""))];
         }
         finally
         {
             cli.Kill();
         }
     }
+
+    /// <summary>redis-cli adds a line such as "(0.52s)" to a reply that was slow to arrive.</summary>
+    [GeneratedRegex(@"^\(\d+\.\d+s\)\n", RegexOptions.Multiline)]
+    private static partial Regex TimingLine();
 }
 
 /// <summary>A command and how its reply is compared.</summary>
