@@ -12,6 +12,7 @@ using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -24,7 +25,6 @@ static async Task ServeAsync(StartOptions start)
     builder.AddSettings(start);
     var mode = builder.Configuration.GetMode();
     builder.AddEdge();
-    builder.AddLabIfNeeded();
     builder.Services.AddClusters(builder.Configuration);
     builder.Services.AddTestdb(builder.Configuration);
     builder.Services.AddFailures();
@@ -32,15 +32,18 @@ static async Task ServeAsync(StartOptions start)
     builder.Services.AddShop(builder.Configuration);
     builder.Services.AddOperations(builder.Configuration);
     builder.Services.AddStrategies();
+    builder.Services.AddStage(builder.Configuration);
     builder.Services.AddLive(mode);
     builder.Services.AddTimeline(builder.Configuration, mode, builder.Environment.ContentRootPath);
     builder.Services.AddAuth(builder.Configuration);
     builder.Services.AddMcpTools(builder.Configuration);
+    builder.Services.AddDrain(builder.Configuration);
     builder.Services.AddHosting(mode);
     builder.AddTelemetry();
+    builder.ValidateSettings();
+    builder.AddLabIfNeeded();
 
     var app = builder.Build();
-    app.Services.CheckOptions();
     app.UseRequestPipeline();
     app.MapCompressedAssets();
     app.MapShop();

@@ -9,6 +9,11 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>Adds the lab to a host.</summary>
 public static class LabHostBuilderExtensions
 {
+    /// <summary>Validates section <c>Lab</c> and changes nothing.</summary>
+    /// <exception cref="OptionsValidationException">Settings are invalid; each failure names one.</exception>
+    public static void ValidateLab(this IHostApplicationBuilder builder) =>
+        LabOptionsSetup.Create(builder.Configuration, builder.Environment.ContentRootPath);
+
     /// <summary>
     /// Validates section <c>Lab</c>, locks the data directory, chooses the ports and writes the kubeconfig. The clusters start with the
     /// host: once it has started, their API servers answer and their controllers run.

@@ -1,5 +1,6 @@
 using DemoApp.Auth.Issuer;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
@@ -15,10 +16,12 @@ internal static class AuthServices
     private const string Bearer = "PresenterBearer";
 
     /// <summary>Adds the presenter: cookie for the console, passcode as bearer token for scripts, one policy for both.</summary>
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">Section <c>Presenter</c> cannot be used so.</exception>
     public static IServiceCollection AddAuth(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddSingleton(PresenterOptions.Read(configuration));
+        services.AddOptions<PresenterOptions>()
+            .BindAndValidate(configuration.GetSection("Presenter"))
+            .Validate(options => options.FindErrors(ListenAddresses.Read(configuration)))
+            .ValidateOnStart();
         services.AddSingleton<PresenterKeys>();
         services.AddSingleton<GuessLimit>();
         services.AddSingleton<KnownBrowsers>();
@@ -41,10 +44,10 @@ internal static class AuthServices
                 o.Events.OnRedirectToLogin = c => c.HttpContext.ChallengeAsync(Bearer);
                 o.Events.OnRedirectToAccessDenied = c => c.HttpContext.ForbidAsync(Bearer);
             });
-        if (IssuerOptions.Read(configuration) is { } issuer)
+        if (configuration.GetSection(IssuerOptions.Section) is var issuer && issuer.Exists())
         {
-            services.AddSingleton(issuer);
-            authentication.AddIssuer(issuer);
+            services.AddOptions<IssuerOptions>().BindAndValidate(issuer).Validate(options => options.FindErrors()).ValidateOnStart();
+            authentication.AddIssuer();
         }
         services.AddAuthorizationBuilder().AddPolicy(
             Presenter.Policy,

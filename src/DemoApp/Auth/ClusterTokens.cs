@@ -1,8 +1,6 @@
 using System.Security.Claims;
 using DemoApp.Kubernetes;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Auth;
 
@@ -10,17 +8,14 @@ namespace DemoApp.Auth;
 /// Bearer tokens of the home cluster, where they are let in (<c>Presenter:ClusterTokens</c>): who may break the rec by kubectl is a
 /// presenter here. What each operation needs is asked for that one again.
 /// </summary>
-internal sealed partial class ClusterTokens(ClusterWatchers clusters, IConfiguration configuration, ILogger<ClusterTokens> logger)
+internal sealed partial class ClusterTokens(ClusterWatchers clusters, PresenterOptions options, ILogger<ClusterTokens> logger)
 {
-    private const string Setting = "Presenter:ClusterTokens";
-    private readonly string? audience = configuration["Presenter:TokenAudience"]?.Trim() is { Length: > 0 } named ? named : null;
-
-    public bool AreLetIn { get; } = Read(configuration);
+    public bool AreLetIn => options.ClusterTokens;
 
     /// <returns>Whose it is, a presenter or not; null: nobody's that is known, or nobody could say.</returns>
     public async Task<ClaimsPrincipal?> FindAsync(string text, string scheme, CancellationToken ct)
     {
-        var (home, token) = (clusters.Home, new ClusterToken(text, audience));
+        var (home, token) = (clusters.Home, new ClusterToken(text, options.TokenAudience));
         var users = clusters.Users(home.Name);
         try
         {
@@ -40,14 +35,6 @@ internal sealed partial class ClusterTokens(ClusterWatchers clusters, IConfigura
             return null;
         }
     }
-
-    /// <exception cref="OptionsValidationException">It is neither true nor false.</exception>
-    private static bool Read(IConfiguration configuration) => configuration[Setting]?.Trim() switch
-    {
-        null or "" => false,
-        var text when bool.TryParse(text, out var value) => value,
-        var text => throw new OptionsValidationException(Setting, typeof(ClusterTokens), [$"{Setting} is '{text}'. Use true or false."]),
-    };
 
     private static partial class Log
     {

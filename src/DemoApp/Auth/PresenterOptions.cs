@@ -1,49 +1,42 @@
 using System.Security.Cryptography;
 using DemoApp.Platform.Edge;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Auth;
 
-/// <summary>How the presenter is known.</summary>
-/// <param name="Passcode">Also the bearer token of the API.</param>
-/// <param name="IsOwn">Whether the configuration names it; else it was made up for this run.</param>
-internal sealed record PresenterOptions(string Passcode, bool IsOwn)
+/// <summary>Section <c>Presenter</c>: how a presenter authenticates.</summary>
+internal sealed class PresenterOptions
 {
-    /// <summary>Asks for one that is made at start and printed, also where others can reach the program: a container's default.</summary>
-    private const string Made = "random";
-    private const int Shortest = 8;
+    /// <summary>This value asks for a generated passcode even where others can reach the program. It is the container's default.</summary>
+    private const string Random = "random";
+    private const int MinLength = 8;
     private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
 
-    /// <exception cref="OptionsValidationException">
-    /// The passcode is too short to keep 300 people out, or missing where others can reach the program.
-    /// </exception>
-    public static PresenterOptions Read(IConfiguration configuration)
+    private readonly string generated = string.Join('-', Enumerable.Range(0, 4).Select(_ => RandomNumberGenerator.GetString(Letters, 4)));
+    private readonly string configured = "";
+
+    /// <summary>The configured passcode, or else one generated for this run. It is also the API's bearer token.</summary>
+    public string Passcode { get => IsOwn ? configured : generated; init => configured = value.Trim(); }
+
+    /// <summary>Whether the user chose the passcode.</summary>
+    public bool IsOwn => configured is not ("" or Random);
+
+    /// <summary>Whether bearer tokens of the first cluster are accepted too.</summary>
+    public bool ClusterTokens { get; init; }
+
+    /// <summary>The audience that those tokens must have; null for the API server's own.</summary>
+    public string? TokenAudience { get; init => field = string.IsNullOrWhiteSpace(value) ? null : value.Trim(); }
+
+    public IEnumerable<string> FindErrors(IEnumerable<ListenAddress> addresses)
     {
-        var passcode = configuration["Presenter:Passcode"]?.Trim() ?? "";
-        if (passcode == Made)
+        if (IsOwn && configured.Length < MinLength)
         {
-            return Random();
+            yield return $"Presenter:Passcode has {configured.Length} characters. Use at least {MinLength}, or leave it empty to have one "
+                + "generated at startup.";
         }
-        if (passcode.Length > 0)
+        if (configured == "" && addresses.FirstOrDefault(address => address.Uri is { IsLoopback: false }) is { } open)
         {
-            return passcode.Length >= Shortest
-                ? new(passcode, true)
-                : throw Mistake(
-                    $"Presenter:Passcode has {passcode.Length} characters. Use at least {Shortest}, or leave it empty to have one "
-                        + "generated at startup.");
+            yield return $"Presenter:Passcode is empty, but others can reach {open.Url}. "
+                + $"Set Presenter:Passcode (random: generated and printed at startup), or set {open.Setting} to a localhost address.";
         }
-        if (ListenAddresses.Read(configuration).FirstOrDefault(address => !address.IsLocal) is { } open)
-        {
-            throw Mistake(
-                $"Presenter:Passcode is empty, but others can reach {open.Url}. "
-                + $"Set Presenter:Passcode (random: generated and printed at startup), or set {open.Setting} to a localhost address.");
-        }
-        return Random();
     }
-
-    private static PresenterOptions Random() =>
-        new(string.Join('-', Enumerable.Range(0, 4).Select(_ => RandomNumberGenerator.GetString(Letters, 4))), false);
-
-    private static OptionsValidationException Mistake(string text) => new("Presenter", typeof(PresenterOptions), [text]);
 }

@@ -1,26 +1,85 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using System.CommandLine.Invocation;
+using DemoApp.Platform;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Cli;
 
-/// <summary>Runs the command that the arguments name. Without one, it starts the demo.</summary>
+/// <summary>Defines the command line and runs the command that it names. Without one, it starts the demo.</summary>
 internal static class Commands
 {
     /// <returns>The exit code.</returns>
-    public static async Task<int> RunAsync(string[] args, Func<StartOptions, Task> serve)
+    public static Task<int> RunAsync(string[] args, Func<StartOptions, Task> serve, TextWriter? output = null, TextWriter? error = null)
     {
         var folders = AppFolders.Find(AppContext.BaseDirectory);
-        var typed = Arguments.Read(args);
-        if (OtherCommands.Answer(typed, folders) is { } answer)
+        var (room, force, version) = (Switch("--room"), Switch("--force"), Switch("--version"));
+        var help = new HelpOption("--help", "-h", "-?", "/?") { Action = new HelpAction(folders) };
+        var unknownCommand = new Argument<string[]>("command");
+        var root = new Command("demoapp") { room, force, help, version, unknownCommand };
+        var arguments = Arguments.Split(args, [.. root.Options.SelectMany(option => option.Aliases.Prepend(option.Name))]);
+        var manifests = new ManifestsCommand(force, hasSettings: arguments.Settings.Count > 0);
+        root.Add(manifests);
+        root.Add(new Command("help") { Action = help.Action, TreatUnmatchedTokensAsErrors = false });
+        root.Add(new Command("version") { TreatUnmatchedTokensAsErrors = false });
+        root.Subcommands[^1].SetAction(PrintVersion);
+        root.SetAction(async (result, _) =>
         {
-            Console.WriteLine(answer);
-            return 0;
-        }
-        foreach (var ignored in typed.Ignored)
+            if (result.GetValue(version))
+            {
+                return PrintVersion(result);
+            }
+            arguments.Unknown.ForEach(message => result.InvocationConfiguration.Error.WriteLine($"Ignored: {message}"));
+            await serve(new(folders, arguments.Settings, result.GetValue(room)));
+            return Environment.ExitCode;
+        });
+
+        var parsed = root.Parse(arguments.Words, new() { ResponseFileTokenReplacer = null });
+        // The host handles Ctrl-C and SIGTERM, and the caller reports exceptions.
+        var invocation = parsed.InvocationConfiguration;
+        (invocation.ProcessTerminationTimeout, invocation.EnableDefaultExceptionHandler) = (null, false);
+        (invocation.Output, invocation.Error) = (output ?? Console.Out, error ?? Console.Error);
+        var command = parsed.CommandResult.Command;
+        if (parsed.GetValue(force) && command != manifests)
         {
-            await Console.Error.WriteLineAsync($"Ignored: {ignored}");
+            arguments.Unknown.Add($"{force.Name} belongs to the command {manifests.Name}.");
         }
-        await serve(new(folders, typed.Settings, typed.ToRoom));
-        return Environment.ExitCode;
+        List<string> errors = [.. arguments.Unknown];
+        if (parsed.GetValue(unknownCommand) is [var word, ..])
+        {
+            errors.Insert(0, $"'{word}' is not a command. There are: {string.Join(", ", root.Subcommands.Select(known => known.Name))}. "
+                + "Without one, the demo starts; --help tells more.");
+        }
+        // Unknown options do not stop the demo's start, because the first release started with them.
+        var starts = command == root && !parsed.GetValue(version) && parsed.GetValue(unknownCommand) is null or [];
+        return errors.Count == 0 || starts || parsed.GetResult(help) is not null
+            ? parsed.InvokeAsync(invocation) : Task.FromResult(parsed.Fail(errors));
+    }
+
+    /// <returns>The exit code 0.</returns>
+    public static int Print(this ParseResult result, string text)
+    {
+        result.InvocationConfiguration.Output.WriteLine(text);
+        return 0;
+    }
+
+    /// <returns>The exit code 1.</returns>
+    public static int Fail(this ParseResult result, params IEnumerable<string> errors)
+    {
+        result.InvocationConfiguration.Error.WriteLine(string.Join(Environment.NewLine, errors));
+        return 1;
+    }
+
+    private static Option<bool> Switch(string name) => new(name) { Arity = ArgumentArity.Zero, Recursive = true };
+
+    private static int PrintVersion(ParseResult result) => result.Print($"DemoApp {VersionInfo.Own.Version}");
+
+    /// <summary>Replaces the library's help, which cannot list the settings.</summary>
+    private sealed class HelpAction(AppFolders folders) : SynchronousCommandLineAction
+    {
+        public override bool ClearsParseErrors => true;
+
+        public override int Invoke(ParseResult parseResult) => parseResult.Print(Help.GetText(folders));
     }
 }
 

@@ -6,13 +6,13 @@ using DemoApp.Platform.Settings;
 
 namespace DemoApp.Cli;
 
-/// <summary>The commands, the folders, and the settings as docs/settings.md tells them.</summary>
+/// <summary>Builds the text of <c>--help</c>: the commands, the folders, and the tables of docs/settings.md.</summary>
 internal static partial class Help
 {
     private const int Width = 100;
     private const string Indent = "      ";
 
-    public static string Text(AppFolders folders)
+    public static string GetText(AppFolders folders)
     {
         var text = new StringBuilder($"""
             DemoApp {VersionInfo.Own.Version}: the database outage you can click
@@ -29,26 +29,28 @@ internal static partial class Help
 
             """);
         var heading = "";
-        foreach (var line in SettingNames.Manual().Split('\n'))
+        foreach (var line in SettingNames.ReadManual().Split('\n'))
         {
             if (line.StartsWith("## ", StringComparison.Ordinal))
             {
                 heading = $"\n{line[3..]}\n";
             }
-            else if (line.StartsWith("| `", StringComparison.Ordinal) && Cells().Split(line.Trim('|', ' ')) is [var names, var value, var about])
+            else if (line.StartsWith("| `", StringComparison.Ordinal)
+                && CellSeparator().Split(line.Trim('|', ' ')) is [var names, var value, var description])
             {
-                text.Append(heading).Append($"  {Plain(names)}").Append(value.Trim() is "none" or "" ? "\n" : $"   ({Plain(value)})\n");
-                Wrap(text, Plain(about));
+                text.Append(heading).Append($"  {StripMarkdown(names)}")
+                    .Append(value.Trim() is "none" or "" ? "\n" : $"   ({StripMarkdown(value)})\n");
+                Wrap(text, StripMarkdown(description));
                 heading = "";
             }
         }
         return text.ToString();
     }
 
-    private static void Wrap(StringBuilder text, string about)
+    private static void Wrap(StringBuilder text, string description)
     {
         var column = Width;
-        foreach (var word in about.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var word in description.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
             if (column + word.Length >= Width)
             {
@@ -66,12 +68,12 @@ internal static partial class Help
         text.Append('\n');
     }
 
-    /// <summary>Without the marks of Markdown; of a link its words stay.</summary>
-    private static string Plain(string cell) => Marks().Replace(cell, "$1").Trim();
+    /// <summary>Keeps the text of a link, unless the link stands alone in parentheses.</summary>
+    private static string StripMarkdown(string cell) => Markup().Replace(cell, "$1").Trim();
 
     [GeneratedRegex(@"\s*(?<!\\)\|\s*")]
-    private static partial Regex Cells();
+    private static partial Regex CellSeparator();
 
     [GeneratedRegex(@"\s*\(\[[^\]]*\]\([^)]*\)\)|\[([^\]]*)\]\([^)]*\)|[`*]")]
-    private static partial Regex Marks();
+    private static partial Regex Markup();
 }

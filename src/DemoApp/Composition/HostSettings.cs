@@ -1,10 +1,12 @@
 using DemoApp.Cli;
+using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
+using Microsoft.Extensions.Options;
 
 namespace DemoApp.Composition;
 
-/// <summary>Assembles the host's configuration from the command line, the settings files and the defaults.</summary>
+/// <summary>Assembles the host's configuration from the command line, the settings files and the defaults, and validates it.</summary>
 internal static class HostSettings
 {
     public static WebApplicationOptions ToHostOptions(this StartOptions start) => new()
@@ -20,10 +22,51 @@ internal static class HostSettings
         builder.WebHost.UseStaticWebAssets();
         builder.Configuration.AddUserSettings(start.Folders);
         builder.Configuration.CompletePaths(start.Folders);
+        builder.Configuration.UseDefaultUrl();
         if (start.Room)
         {
             builder.Configuration.OpenToRoom();
         }
-        builder.Configuration.CheckUrls();
+        builder.Services.AddFormerLogCategories();
+    }
+
+    /// <summary>
+    /// Runs the validations of <c>ValidateOnStart</c> early, along with those of the addresses and the lab. The host would run them only
+    /// after the lab has prepared its data directory, which <c>Lab:Reset</c> empties.
+    /// </summary>
+    /// <exception cref="OptionsValidationException">Has one failure for each invalid setting.</exception>
+    public static void ValidateSettings(this WebApplicationBuilder builder)
+    {
+        var configuration = builder.Configuration;
+        // This provider creates nothing but options. Disposing it would dispose the configuration, which the host still needs.
+        var validator = builder.Services.BuildServiceProvider().GetRequiredService<IStartupValidator>();
+        string[] errors =
+        [
+            .. UrlCheck.FindErrors(configuration),
+            .. CertificateCheck.FindErrors(configuration),
+            .. configuration.NamesClusters() ? [] : CatchFailures(builder.ValidateLab),
+            .. CatchFailures(validator.Validate),
+        ];
+        if (errors.Length > 0)
+        {
+            throw new OptionsValidationException(Options.DefaultName, typeof(HostSettings), errors);
+        }
+    }
+
+    private static IEnumerable<string> CatchFailures(Action validate)
+    {
+        try
+        {
+            validate();
+            return [];
+        }
+        catch (OptionsValidationException e)
+        {
+            return e.Failures;
+        }
+        catch (AggregateException e)
+        {
+            return e.InnerExceptions.Cast<OptionsValidationException>().SelectMany(inner => inner.Failures).Distinct();
+        }
     }
 }

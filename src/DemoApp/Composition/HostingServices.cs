@@ -1,17 +1,10 @@
 using System.Text.Json.Serialization;
-using DemoApp.Auth;
 using DemoApp.Auth.Keys;
 using DemoApp.Composition.Probes;
 using DemoApp.Composition.Telemetry;
-using DemoApp.Features.Audience;
-using DemoApp.Features.Shop;
-using DemoApp.Kubernetes;
-using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.OpenApi;
-using DemoApp.Redis;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Composition;
 
@@ -35,7 +28,6 @@ internal static class HostingServices
         services.AddHostedService<ClusterFollower>();
         services.AddHostedService<DatabaseFollower>();
         services.AddHostedService<StopFollower>();
-        services.AddDrain();
         services.AddSingleton(s => Sessions(s, mode));
         services.AddCookieProtection();
         services.AddOpenApiDocument();
@@ -49,19 +41,6 @@ internal static class HostingServices
         return new(
             mode == "lab" ? Path.Combine(folder, SessionFile.Name) : null, configuration.GetValue("Lab:Reset", false),
             services.GetService<TimeProvider>() ?? TimeProvider.System, services.GetRequiredService<ILogger<SessionFile>>());
-    }
-
-    /// <summary>Reads what is otherwise read when first used, so that a mistake ends the start and not a request.</summary>
-    public static void CheckOptions(this IServiceProvider services)
-    {
-        services.GetRequiredService<TestdbOptions>();
-        services.GetRequiredService<ShopOptions>();
-        services.GetRequiredService<AudienceOptions>();
-        services.GetRequiredService<ClusterWatchers>();
-        services.GetRequiredService<ClusterTokens>();
-        services.GetRequiredService<Drain>();
-        services.GetRequiredService<IStartupValidator>().Validate();
-        services.GetServices<IStartupFilter>();
     }
 
     public static void MapHosting(this WebApplication app)

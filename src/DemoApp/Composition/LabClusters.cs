@@ -17,7 +17,14 @@ internal static class LabClusters
         {
             return;
         }
+        var count = builder.Services.Count;
         var lab = builder.AddLab();
+        // Hosted services start in the order of their registration, and the application's need the lab's databases.
+        foreach (var service in builder.Services.Skip(count).Where(s => s.ServiceType == typeof(IHostedService)).Reverse().ToList())
+        {
+            builder.Services.Remove(service);
+            builder.Services.Insert(0, service);
+        }
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         builder.Configuration.AddInMemoryCollection(lab.Clusters.SelectMany((cluster, n) => new Dictionary<string, string?>
         {

@@ -3,37 +3,41 @@ using DemoApp.Redis.Connections;
 
 namespace DemoApp.Composition;
 
-/// <summary>Completes the settings that name files and folders, so that whoever reads them need not know where the program was started.</summary>
+/// <summary>Turns the settings that name files and folders into full paths, so that no reader depends on the working directory.</summary>
 internal static class SettingPaths
 {
-    private const string Data = LabFolder.Setting;
     private const string Reports = "Report:Directory";
-    private static readonly string[] Own = [Data, Reports, "Lab:Kubeconfig"];
-    private static readonly string[] OfACertificate = ["Path", "KeyPath"];
-    private static readonly string[] OfACluster =
+    private static readonly string[] CertificateKeys = ["Path", "KeyPath"];
+    private static readonly string[] ClusterKeys =
     [
-        "Kubeconfig", AccessFiles.UserSetting, AccessFiles.PasswordSetting, AccessFiles.CaSetting, AccessFiles.CertificateSetting, AccessFiles.KeySetting,
+        "Kubeconfig", AccessFiles.UserSetting, AccessFiles.PasswordSetting, AccessFiles.CaSetting, AccessFiles.CertificateSetting,
+        AccessFiles.KeySetting,
     ];
 
     public static void CompletePaths(this IConfiguration configuration, AppFolders folders)
     {
-        configuration[Data] ??= folders.Data;
+        configuration[LabFolder.Setting] ??= folders.Data;
         if (!folders.IsCheckout && configuration.NamesClusters())
         {
-            configuration[Reports] ??= folders.ReportsAlone;
+            configuration[Reports] ??= folders.ReportsWithoutLab;
         }
-        var certificates = configuration.GetSection("Kestrel:Certificates").GetChildren()
-            .Concat(configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint.GetSection("Certificate")));
-        foreach (var name in Own.Concat(Below(certificates, OfACertificate)).Concat(Below(configuration.GetSection("Clusters").GetChildren(), OfACluster)).ToList())
+        string[] keys =
+        [
+            LabFolder.Setting, Reports, "Lab:Kubeconfig",
+            .. InEach("Kestrel:Certificates", CertificateKeys),
+            .. InEach("Kestrel:Endpoints", CertificateKeys.Select(key => $"Certificate:{key}")),
+            .. InEach("Clusters", ClusterKeys),
+        ];
+        foreach (var key in keys)
         {
-            // What cannot be a path is left to those who say so.
-            if (configuration[name] is { } path && !string.IsNullOrWhiteSpace(path) && !path.Contains('\0'))
+            // An invalid path stays as it is, for its validation to report.
+            if (configuration[key] is { } path && !string.IsNullOrWhiteSpace(path) && !path.Contains('\0'))
             {
-                configuration[name] = folders.Full(path);
+                configuration[key] = folders.GetFullPath(path);
             }
         }
-    }
 
-    private static IEnumerable<string> Below(IEnumerable<IConfigurationSection> sections, string[] names) =>
-        sections.SelectMany(section => names.Select(name => $"{section.Path}:{name}"));
+        IEnumerable<string> InEach(string section, IEnumerable<string> names) =>
+            configuration.GetSection(section).GetChildren().SelectMany(child => names.Select(name => $"{child.Path}:{name}"));
+    }
 }

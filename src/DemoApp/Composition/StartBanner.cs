@@ -19,7 +19,8 @@ internal static class StartBanner
             // A start that was interrupted, or whose lab failed, ends with this event too.
             if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
             {
-                var room = HostNetwork.RoomAddressOf(app.Services.GetRequiredService<IServer>(), app.Configuration, start.Room);
+                var room = HostNetwork.RoomAddressOf(
+                    app.Services.GetRequiredService<IServer>(), app.Services.GetRequiredService<StageOptions>(), start.Room);
                 Console.WriteLine(Text(app, room));
             }
         });

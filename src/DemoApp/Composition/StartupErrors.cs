@@ -31,7 +31,7 @@ internal static class StartupErrors
     {
         OptionsValidationException invalid => invalid.Failures,
         LabConfigurationException => [error.Message],
-        InvalidDataException or UnauthorizedAccessException => [SettingsFile.Mistake(error)],
+        InvalidDataException or UnauthorizedAccessException => [SettingsFile.DescribeError(error)],
         IOException { InnerException: AddressInUseException } => [$"Urls: {error.Message} Stop the other program or set Urls."],
         _ => null,
     };

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Options;
-
 namespace DemoApp.Kubernetes;
 
 /// <summary>One entry of the section <c>Clusters</c>, as far as Kubernetes goes.</summary>
@@ -29,22 +25,12 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     public string Kubectl =>
         ShellCommand.Of([.. Context is null ? ["kubectl"] : (string[])["kubectl", "--context", Context], "-n", Namespace]);
 
-    public static ImmutableArray<ClusterConfig> ReadAll(IConfiguration configuration)
+    public static ClusterConfig From(IConfigurationSection entry)
     {
-        var mistakes = new List<string>();
-        var all = configuration.GetSection("Clusters").GetChildren().Select(entry =>
-        {
-            var name = entry["Name"] ?? "";
-            var kubeconfig = Blank(entry["Kubeconfig"]);
-            if (kubeconfig is not null && !File.Exists(kubeconfig))
-            {
-                mistakes.Add($"{entry.Path}:Kubeconfig is '{kubeconfig}', but there is no such file.");
-            }
-            return new ClusterConfig(
-                name, kubeconfig, Blank(entry["Context"]), Blank(entry["Namespace"]) ?? "redis", Blank(entry["Rec"]) ?? name, Own);
-        }).ToImmutableArray();
-        return mistakes.Count == 0 ? all : throw new OptionsValidationException("Clusters", typeof(ClusterConfig), mistakes);
+        var name = entry["Name"] ?? "";
+        return new(
+            name, Trim(entry["Kubeconfig"]), Trim(entry["Context"]), Trim(entry["Namespace"]) ?? "redis", Trim(entry["Rec"]) ?? name, Own);
     }
 
-    private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+    private static string? Trim(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

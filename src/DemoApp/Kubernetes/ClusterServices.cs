@@ -1,21 +1,48 @@
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
+using System.Collections.Immutable;
+using DemoApp.Platform.Settings;
+using k8s.Exceptions;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace DemoApp.Kubernetes;
 
 internal static class ClusterServices
 {
-    /// <summary>Adds the watchers of every cluster in section <c>Clusters</c>.</summary>
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in the section.</exception>
+    /// <summary>Adds a watcher for each cluster of section <c>Clusters</c>.</summary>
     public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration)
     {
-        var clusters = ClusterConfig.ReadAll(configuration);
+        var section = configuration.GetSection("Clusters");
+        services.AddOptions<ClusterOptions>()
+            .Configure(options => options.Clusters = [.. section.GetChildren().Select(ClusterConfig.From)])
+            .Validate(options => section.GetChildren().Zip(options.Clusters, FindError).OfType<string>())
+            .ValidateOnStart();
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(s => new ClusterWatchers(
-            clusters, s.GetRequiredService<TimeProvider>(), s.GetRequiredService<ILogger<ClusterWatcher>>()));
+        services.AddSingleton(s =>
+            ActivatorUtilities.CreateInstance<ClusterWatchers>(s, s.GetRequiredService<IOptions<ClusterOptions>>().Value.Clusters));
         services.AddHostedService(s => s.GetRequiredService<ClusterWatchers>());
         return services;
+    }
+
+    private static string? FindError(IConfigurationSection entry, ClusterConfig cluster)
+    {
+        if (cluster.Kubeconfig is { } file && !File.Exists(file))
+        {
+            return $"{entry.Path}:Kubeconfig is '{file}', but there is no such file.";
+        }
+        try
+        {
+            // Creating a client reads the kubeconfig and its certificates. It does not connect.
+            new ClusterClient(cluster).Dispose();
+            return null;
+        }
+        catch (KubeConfigException e)
+        {
+            return $"{entry.Path} ({cluster.Name}) cannot be reached: {e.Message}.";
+        }
+    }
+
+    private sealed class ClusterOptions
+    {
+        public ImmutableArray<ClusterConfig> Clusters { get; set; } = [];
     }
 }

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Kubernetes.Federation;
-using k8s.Exceptions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Kubernetes;
 
@@ -14,33 +12,13 @@ internal sealed class ClusterWatchers : BackgroundService
     private readonly TaskCompletionSource looked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TimeProvider time;
 
-    /// <exception cref="OptionsValidationException">A kubeconfig is not there, is none, or has no such context.</exception>
     public ClusterWatchers(ImmutableArray<ClusterConfig> clusters, TimeProvider time, ILogger<ClusterWatcher> logger)
     {
         this.time = time;
-        var mistakes = new List<string>();
-        watchers = [.. clusters.SelectMany((cluster, n) => Create(cluster, n))];
-        if (mistakes.Count > 0)
-        {
-            Array.ForEach([.. watchers], watcher => watcher.Dispose());
-            throw new OptionsValidationException("Clusters", typeof(ClusterConfig), mistakes);
-        }
+        watchers = [.. clusters.Select((cluster, n) => new ClusterWatcher(cluster, time, logger, keeps: n == 0))];
         foreach (var watcher in watchers)
         {
             watcher.Changed += snapshot => Changed?.Invoke(snapshot);
-        }
-
-        IEnumerable<ClusterWatcher> Create(ClusterConfig cluster, int n)
-        {
-            try
-            {
-                return [new ClusterWatcher(cluster, time, logger, keeps: n == 0)];
-            }
-            catch (KubeConfigException e)
-            {
-                mistakes.Add($"Clusters:{n} ({cluster.Name}) cannot be reached: {e.Message}.");
-                return [];
-            }
         }
     }
 

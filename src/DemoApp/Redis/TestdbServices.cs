@@ -1,3 +1,4 @@
+using DemoApp.Platform.Settings;
 using DemoApp.Redis.Applications;
 using DemoApp.Redis.Probing;
 using Microsoft.Extensions.Configuration;
@@ -14,8 +15,12 @@ internal static class TestdbServices
     public static IServiceCollection AddTestdb(this IServiceCollection services, IConfiguration configuration)
     {
         services.TryAddSingleton(TimeProvider.System);
-        // Read when first asked for: a test or a lab may add to the configuration until then.
-        services.AddSingleton(_ => TestdbOptionsReader.Read(configuration));
+        var clusters = configuration.GetSection("Clusters");
+        services.AddOptions<TestdbOptions>()
+            .BindAndValidate(configuration.GetSection("Testdb"))
+            .Configure(options => options.Sites = [.. clusters.GetChildren().Select(SiteSettings.ToSite)])
+            .Validate(options => SiteSettings.FindErrors(clusters, options.Sites))
+            .ValidateOnStart();
         services.AddSingleton<TestdbMonitor>();
         services.AddSingleton<TestdbSites>();
         services.AddHostedService(provider => provider.GetRequiredService<TestdbSites>());

@@ -12,7 +12,7 @@ public sealed class HelpTests
     [Fact]
     public void Help_NamesEverySetting_WithItsDefault_AndWithoutMarkdown()
     {
-        var help = Help.Text(Installed);
+        var help = Help.GetText(Installed);
 
         Assert.All(SettingNames.Read(), name => Assert.Contains(name.Split(':')[^1], help, StringComparison.Ordinal));
         Assert.Contains("  Testdb:Deadline   (00:00:01)\n      how long a page waits for testdb, retries included\n", help, StringComparison.Ordinal);
@@ -24,7 +24,7 @@ public sealed class HelpTests
     [Fact]
     public void Help_NamesTheDataFolderAndTheCommands()
     {
-        var help = Help.Text(Installed);
+        var help = Help.GetText(Installed);
 
         Assert.Contains($"Data is kept in {Installed.Data}\n", help, StringComparison.Ordinal);
         Assert.Contains("demoapp manifests [DIR]", help, StringComparison.Ordinal);

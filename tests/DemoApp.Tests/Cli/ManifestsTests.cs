@@ -1,6 +1,4 @@
-using DemoApp.Cli;
 using DemoApp.Platform.Files;
-using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Cli;
@@ -13,38 +11,47 @@ public sealed class ManifestsTests : IDisposable
     private string Role => Path.Combine(folder, "base", "role.yaml");
 
     [Fact]
-    public void EmptyFolder_GetsEachFileOfTheRepository()
+    public async Task EmptyFolder_GetsEachFileOfTheRepository()
     {
-        Assert.Contains(folder, Run(), StringComparison.Ordinal);
+        Assert.Contains(folder, (await RunAsync()).Output, StringComparison.Ordinal);
 
         Assert.Equal(Files(Sources), Files(folder));
         Assert.All(Files(Sources), file => Assert.Equal(File.ReadAllText(Path.Combine(Sources, file)), File.ReadAllText(Path.Combine(folder, file))));
     }
 
     [Fact]
-    public void ChangedFile_StaysAndNothingElseIsWritten_UnlessForced()
+    public async Task ChangedFile_StaysAndNothingElseIsWritten_UnlessForced()
     {
-        Run();
+        await RunAsync();
         File.WriteAllText(Role, "mine");
         var missing = Path.Combine(folder, "base", "service.yaml");
         File.Delete(missing);
 
-        var refusal = Assert.Throws<OptionsValidationException>(() => Run());
+        var refusal = await RunAsync();
 
-        Assert.Equal($"{Role} differs from this version's.", refusal.Failures.First());
+        Assert.Equal((1, $"{Role} differs from this version's."), (refusal.ExitCode, refusal.Errors[0]));
         Assert.Equal("mine", File.ReadAllText(Role));
         Assert.False(File.Exists(missing));
 
-        Run("--force");
+        await RunAsync("--force");
         Assert.Equal(File.ReadAllText(Path.Combine(Sources, "base", "role.yaml")), File.ReadAllText(Role));
     }
 
     [Fact]
-    public void FolderThatCannotBe_IsOneSentence()
+    public async Task FolderThatCannotBe_IsOneSentence()
     {
         File.WriteAllText(Path.Combine(folder, "base"), "a file");
 
-        Assert.Contains("cannot be written", Assert.Single(Assert.Throws<OptionsValidationException>(() => Run()).Failures), StringComparison.Ordinal);
+        Assert.Contains("cannot be written", Assert.Single((await RunAsync()).Errors), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Folder_ThatLooksLikeASetting_IsWritten()
+    {
+        var run = await CommandRun.RunAsync("--force", "manifests", Path.Combine(folder, "a=b"));
+
+        Assert.Equal(0, run.ExitCode);
+        Assert.Equal(Files(Sources), Files(Path.Combine(folder, "a=b")));
     }
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
@@ -52,6 +59,5 @@ public sealed class ManifestsTests : IDisposable
     private static string[] Files(string root) =>
         [.. Directory.GetFiles(root, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(root, file)).Order(StringComparer.Ordinal)];
 
-    private string Run(params string[] options) =>
-        OtherCommands.Answer(Arguments.Read(["manifests", folder, .. options]), new AppFolders(folder, IsCheckout: false, folder))!;
+    private Task<CommandRun> RunAsync(params string[] options) => CommandRun.RunAsync(["manifests", folder, .. options]);
 }

@@ -28,7 +28,7 @@ public sealed class LimitsDocumentTests
     [InlineData("quantity", "CartChange", "MostOfOne")]
     [InlineData("orders kept", "OrderPlacing", "MostOrders")]
     [InlineData("seconds between refreshes", "RefreshRate", "Most")]
-    [InlineData("passcode", "PresenterOptions", "Shortest")]
+    [InlineData("passcode", "PresenterOptions", "MinLength")]
     [InlineData("passcode", "KeyValidator", "MinLength")]
     [InlineData("reason", "EmergencyStop", "LongestReason")]
     [InlineData("operations kept", "OperationKeeper", "Kept")]

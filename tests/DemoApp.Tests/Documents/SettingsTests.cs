@@ -22,7 +22,7 @@ public sealed class SettingsTests
         { "Testdb", new TestdbOptions { Sites = [] } },
         { "Shop", new ShopOptions() },
         { "Audience", new AudienceOptions() },
-        { "Operations", OperationOptions.Default },
+        { "Operations", new OperationOptions() },
         { "Report", new ReportOptions { Directory = "reports", Mode = "lab" } },
     };
 

@@ -18,11 +18,12 @@ internal static class IssuerSignIn
     private const string Scheme = "Issuer";
     private const string Cookie = CookieAuthenticationDefaults.AuthenticationScheme;
 
-    public static void AddIssuer(this AuthenticationBuilder authentication, IssuerOptions issuer) =>
-        authentication.AddOpenIdConnect(Scheme, o =>
+    public static void AddIssuer(this AuthenticationBuilder authentication) =>
+        authentication.AddOpenIdConnect(Scheme, _ => { }).Services.AddOptions<OpenIdConnectOptions>(Scheme)
+            .Configure<IssuerOptions>((o, issuer) =>
     {
-        o.Authority = issuer.Authority.ToString();
-        o.RequireHttpsMetadata = issuer.Authority.Scheme == Uri.UriSchemeHttps;
+        o.Authority = issuer.AuthorityUri.ToString();
+        o.RequireHttpsMetadata = issuer.AuthorityUri.Scheme == Uri.UriSchemeHttps;
         (o.ClientId, o.ClientSecret) = (issuer.ClientId, issuer.ClientSecret);
         o.CallbackPath = "/admin/signed-in";
         o.SignInScheme = Cookie;
@@ -31,7 +32,7 @@ internal static class IssuerSignIn
         o.GetClaimsFromUserInfoEndpoint = true;
         o.ClaimActions.MapJsonKey(issuer.Claim, issuer.Claim);
         o.Scope.Clear();
-        foreach (var scope in issuer.Scopes)
+        foreach (var scope in issuer.Scope.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
             o.Scope.Add(scope);
         }

@@ -1,4 +1,5 @@
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Features.Audience;
@@ -9,7 +10,7 @@ internal static class AudienceServices
     public static IServiceCollection AddAudience(this IServiceCollection services, IConfiguration configuration)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(_ => AudienceOptions.Read(configuration));
+        services.AddOptions<AudienceOptions>().BindAndValidate(configuration.GetSection("Audience")).ValidateOnStart();
         services.AddSingleton<RefreshRate>();
         services.AddSingleton<RoomNotice>();
         services.AddSingleton<AttendeeRoster>();

@@ -3,32 +3,29 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using DemoApp.Auth;
 using DemoApp.Kubernetes;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>Setting <c>Story:Hidden</c>: what was done to a cluster is for presenters to know. Everyone else finds out by what is observed.</summary>
-internal sealed record HiddenStory(bool IsOn)
+/// <summary>Section <c>Story</c>.</summary>
+internal sealed record StoryOptions
 {
-    private const string Setting = "Story:Hidden";
+    public bool Hidden { get; init; }
+}
 
+/// <summary>With <c>Story:Hidden</c>, only presenters see what was done to a cluster. Everyone else has to diagnose it.</summary>
+internal sealed class HiddenStory(StoryOptions options)
+{
     private static readonly Lazy<JsonSerializerOptions> WithoutCause = new(() => new(LiveMessage.Options)
     {
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { LeaveOut } },
     });
 
+    public bool IsOn => options.Hidden;
+
     public bool IsFrom(ClaimsPrincipal? caller) => IsOn && caller?.IsPresenter() != true;
 
     /// <summary>How views are written for a caller.</summary>
     public JsonSerializerOptions JsonFor(ClaimsPrincipal? caller) => IsFrom(caller) ? WithoutCause.Value : LiveMessage.Options;
-
-    /// <exception cref="OptionsValidationException">It is neither true nor false.</exception>
-    public static HiddenStory Read(IConfiguration configuration) => configuration[Setting]?.Trim() switch
-    {
-        null or "" => new(false),
-        var text when bool.TryParse(text, out var value) => new(value),
-        var text => throw new OptionsValidationException(Setting, typeof(HiddenStory), [$"{Setting} is '{text}'. Use true or false."]),
-    };
 
     /// <summary>The order to recover is how a cluster is broken. That it recovers can be seen by its state.</summary>
     private static void LeaveOut(JsonTypeInfo type)

@@ -2,6 +2,7 @@ using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using DemoApp.Features.Operations;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
@@ -38,12 +39,11 @@ internal static class LiveEndpoints
         return services;
     }
 
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in section <c>Story</c>.</exception>
     public static void AddHiddenStory(this IServiceCollection services, IConfiguration configuration)
     {
-        var story = HiddenStory.Read(configuration);
-        services.AddSingleton(story);
-        if (story.IsOn)
+        services.AddOptions<StoryOptions>().BindAndValidate(configuration.GetSection("Story")).ValidateOnStart();
+        services.AddSingleton<HiddenStory>();
+        if (configuration.GetSection("Story").BindValid(new StoryOptions()).Hidden)
         {
             services.AddSingleton<IHostedService>(s =>
                 ActivatorUtilities.CreateInstance<LivePublisher>(s, s.GetRequiredService<LiveFeeds>().WithoutCause!, LiveTopic.Clusters));

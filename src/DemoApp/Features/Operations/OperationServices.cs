@@ -1,6 +1,7 @@
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -9,10 +10,9 @@ namespace DemoApp.Features.Operations;
 
 internal static class OperationServices
 {
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in section <c>Operations</c>.</exception>
     public static IServiceCollection AddOperations(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddSingleton(OperationOptions.Read(configuration));
+        services.AddOptions<OperationOptions>().BindAndValidate(configuration.GetSection("Operations")).ValidateOnStart();
         services.AddSingleton<OperationLog>();
         services.AddSingleton<ObservedStates>();
         services.AddSingleton<OperationGuards>();

@@ -6,6 +6,8 @@ using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Platform.Files;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
@@ -15,12 +17,18 @@ namespace DemoApp.Features.Reports;
 internal static class TimelineServices
 {
     /// <param name="mode">lab or real: where records are kept by default, and what is written upon them.</param>
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A mistake in section <c>Report</c>.</exception>
     public static IServiceCollection AddTimeline(this IServiceCollection services, IConfiguration configuration, string mode, string root)
     {
         services.TryAddSingleton(TimeProvider.System);
-        var options = ReportOptions.Read(configuration, mode, root);
-        services.AddSingleton(options);
+        services.AddOptions<ReportOptions>()
+            .BindAndValidate(configuration.GetSection("Report"))
+            .Configure(options =>
+            {
+                var fallback = mode == "lab" ? Path.Combine(LabFolder.Of(configuration, root), "reports") : "reports";
+                options.Directory = Path.GetFullPath(options.Directory is "" ? fallback : options.Directory, root);
+                options.Mode = mode;
+            })
+            .ValidateOnStart();
         services.AddSingleton<EventLog>();
         services.AddSingleton<SecondLog>();
         services.AddSingleton<SecondCloser>();
@@ -28,11 +36,11 @@ internal static class TimelineServices
         services.AddSingleton<RunBook>();
         services.AddSingleton<ReportBuilder>();
         services.AddSingleton<TimelineAnswers>();
-        services.AddSingleton(typeof(IReportKeeper), options.Keep switch
+        services.AddSingleton<IReportKeeper>(s => s.GetRequiredService<ReportOptions>().Keep switch
         {
-            KeepReports.Disk => typeof(DiskKeeper),
-            KeepReports.ConfigMap => typeof(ConfigMapKeeper),
-            _ => typeof(NoKeeper),
+            KeepReports.Disk => ActivatorUtilities.CreateInstance<DiskKeeper>(s),
+            KeepReports.ConfigMap => ActivatorUtilities.CreateInstance<ConfigMapKeeper>(s),
+            _ => new NoKeeper(),
         });
         services.AddSingleton<ReportShelf>();
         services.AddSingleton<ReportWriter>();

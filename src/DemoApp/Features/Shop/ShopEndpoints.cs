@@ -2,6 +2,7 @@ using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Html;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Features.Shop;
@@ -12,7 +13,7 @@ internal static class ShopEndpoints
     public static IServiceCollection AddShop(this IServiceCollection services, IConfiguration configuration)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(_ => ShopOptions.Read(configuration));
+        services.AddOptions<ShopOptions>().BindAndValidate(configuration.GetSection("Shop")).ValidateOnStart();
         services.AddSingleton<AttendeeWrites>();
         services.AddSingleton<ShopStore>();
         services.AddSingleton<ShopPageWriter>();

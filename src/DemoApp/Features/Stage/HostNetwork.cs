@@ -19,9 +19,9 @@ internal static class HostNetwork
 
     /// <summary>What to print for phones. Null: the program listens for this machine alone, or where it is reached is not known here.</summary>
     /// <param name="isAsked">The program was to be opened to the room, so the lack of an address is worth a line.</param>
-    public static string? RoomAddressOf(IServer server, IConfiguration configuration, bool isAsked) =>
+    public static string? RoomAddressOf(IServer server, StageOptions options, bool isAsked) =>
         Doors(server).All(door => door.IsLoopback) ? null
-        : RoomAddress.Configured(configuration) ?? Machine(server, isTold: true).AddressFor("/")
+        : options.Address ?? Machine(server, isTold: true).AddressFor("/")
             ?? (isAsked ? "none yet: connect this machine to the room's network, then reload the stage" : null);
 
     /// <summary>The hosts file's lines: a name in it may be known to this machine alone.</summary>

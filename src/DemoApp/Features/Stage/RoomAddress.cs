@@ -11,9 +11,9 @@ internal static class RoomAddress
     /// As configured; else the address by which the projector itself came. Where phones cannot open that one, this machine's own in its
     /// network, if the program listens there.
     /// </summary>
-    public static string Of(HttpContext http, IConfiguration configuration, IServer server)
+    public static string Of(HttpContext http, StageOptions options, IServer server)
     {
-        if (Configured(configuration) is { } configured)
+        if (options.Address is { } configured)
         {
             return configured;
         }
@@ -22,14 +22,21 @@ internal static class RoomAddress
         return IsKnown(typed) ? typed : HostNetwork.Machine(http, server).AddressFor($"{request.PathBase}/") ?? typed;
     }
 
-    /// <summary>A phone's camera opens no address without a scheme.</summary>
-    public static string? Configured(IConfiguration configuration) => configuration[Setting]?.Trim() switch
-    {
-        null or "" => null,
-        var address when address.Contains("://", StringComparison.Ordinal) => address,
-        var address => $"http://{address}",
-    };
-
     /// <summary>Whether an address that nobody has configured means this machine to phones too.</summary>
     public static bool IsKnown(string address) => Reachability.IsOpen(address) && !Reachability.IsIn(HostNetwork.Hosts(), address);
+}
+
+/// <summary>Section <c>Stage</c>.</summary>
+internal sealed record StageOptions
+{
+    /// <summary>Where the QR code leads; null if not set. A missing scheme is added, because a phone's camera needs one.</summary>
+    public string? Address
+    {
+        get;
+        init => field = value?.Trim() switch
+        {
+            null or "" => null,
+            var address => address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}",
+        };
+    }
 }

@@ -1,13 +1,15 @@
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Hosting.Internal;
 
 namespace DemoApp.Platform.Draining;
 
 internal static class DrainServices
 {
-    public static void AddDrain(this IServiceCollection services)
+    public static void AddDrain(this IServiceCollection services, IConfiguration configuration)
     {
+        services.AddOptions<DrainOptions>().BindAndValidate(configuration.GetSection("Hosting")).ValidateOnStart();
         services.AddSingleton<Drain>();
-        services.AddSingleton<IHostLifetime>(s => s.GetRequiredService<Drain>().Patience > TimeSpan.Zero
+        services.AddSingleton<IHostLifetime>(s => s.GetRequiredService<Drain>().Period > TimeSpan.Zero
             ? ActivatorUtilities.CreateInstance<DrainingLifetime>(s)
             : ActivatorUtilities.CreateInstance<ConsoleLifetime>(s));
         services.AddSingleton<IStartupFilter, Goodbye>();
@@ -18,7 +20,7 @@ internal static class DrainServices
     {
         public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
         {
-            if (drain.Patience > TimeSpan.Zero)
+            if (drain.Period > TimeSpan.Zero)
             {
                 app.Use((http, rest) =>
                 {

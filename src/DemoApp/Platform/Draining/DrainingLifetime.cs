@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace DemoApp.Platform.Draining;
 
 /// <summary>
-/// Ends the program on SIGTERM after <see cref="Drain.Patience"/>, and on Ctrl-C or a second SIGTERM at once. Until then nothing is
+/// Ends the program on SIGTERM after <see cref="Drain.Period"/>, and on Ctrl-C or a second SIGTERM at once. Until then nothing is
 /// told that the end comes: streams and pages go on, only <c>/readyz</c> says no.
 /// </summary>
 internal sealed class DrainingLifetime(Drain drain, IHostApplicationLifetime application, TimeProvider time) : IHostLifetime, IDisposable
@@ -38,6 +38,6 @@ internal sealed class DrainingLifetime(Drain drain, IHostApplicationLifetime app
             return;
         }
         drain.Begin();
-        end = time.CreateTimer(_ => application.StopApplication(), null, drain.Patience, Timeout.InfiniteTimeSpan);
+        end = time.CreateTimer(_ => application.StopApplication(), null, drain.Period, Timeout.InfiniteTimeSpan);
     }
 }

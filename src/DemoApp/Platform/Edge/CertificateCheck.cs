@@ -1,32 +1,18 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Platform.Edge;
 
-/// <summary>
-/// The certificate of an https address (Path with KeyPath, or with Password), read before anything is started: what is wrong with it is one
-/// line that names no secret.
-/// </summary>
+/// <summary>Loads the certificate of each https address before anything starts. An error is one line and never quotes a password.</summary>
 internal static class CertificateCheck
 {
-    /// <exception cref="OptionsValidationException">
-    /// An address is https and there is no certificate for it, or none that can be used.
-    /// </exception>
-    public static void CheckCertificate(this IConfiguration configuration)
-    {
-        var mistakes = ListenAddresses.Read(configuration)
-            .Where(address => address.Url.StartsWith("https://", StringComparison.OrdinalIgnoreCase))
-            .DistinctBy(address => address.Certificate)
-            .Select(address => Mistake(configuration.GetSection(address.Certificate), address))
-            .OfType<string>().ToList();
-        if (mistakes.Count > 0)
-        {
-            throw new OptionsValidationException("Kestrel", typeof(X509Certificate2), mistakes);
-        }
-    }
+    public static IEnumerable<string> FindErrors(IConfiguration configuration) => ListenAddresses.Read(configuration)
+        .Where(address => address.Uri is { Scheme: "https" })
+        .DistinctBy(address => address.CertificateSection)
+        .Select(address => FindError(configuration.GetSection(address.CertificateSection), address))
+        .OfType<string>();
 
-    private static string? Mistake(IConfigurationSection section, ListenAddress address)
+    private static string? FindError(IConfigurationSection section, ListenAddress address)
     {
         if (section["Path"] is not { Length: > 0 } path)
         {

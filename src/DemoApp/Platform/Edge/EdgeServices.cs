@@ -5,15 +5,12 @@ namespace DemoApp.Platform.Edge;
 /// <summary>Sets up the HTTP edge: trusted proxies, and the limits on requests and connections.</summary>
 internal static class EdgeServices
 {
-    /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A setting of the edge cannot be used.</exception>
     public static WebApplicationBuilder AddEdge(this WebApplicationBuilder builder)
     {
-        builder.Configuration.CheckCertificate();
-        var proxies = TrustedProxies.Read(builder.Configuration);
-        builder.Services.AddSingleton(proxies);
-        builder.Services.AddClientRateLimiter();
+        builder.Services.AddTrustedProxies(builder.Configuration);
+        builder.Services.AddClientRateLimiter(builder.Configuration);
         builder.Services.Configure<FormOptions>(RequestBodies.ApplyFormLimits);
-        builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, proxies.Any));
+        builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, builder.Configuration.HasTrustedProxies()));
         builder.WebHost.ConfigureKestrel(
             options => options.ConfigureEndpointDefaults(endpoint => endpoint.Use(LoadSheddingMiddleware.MarkExcessConnections)));
         // This category logs URLs with their query, which would reveal the presenter's one-time link.
@@ -25,10 +22,9 @@ internal static class EdgeServices
     /// <summary>Must run first, so that later middleware sees the client's address in place of the proxy's.</summary>
     public static void UseTrustedProxies(this WebApplication app)
     {
-        var proxies = app.Services.GetRequiredService<TrustedProxies>();
-        if (proxies.Any)
+        if (app.Configuration.HasTrustedProxies())
         {
-            app.UseForwardedHeaders(proxies.Options());
+            app.UseForwardedHeaders();
         }
     }
 }

@@ -1,21 +1,18 @@
 namespace DemoApp.Platform.Edge;
 
-/// <summary>What <c>--room</c> does: whatever would listen for this machine alone listens for its network, behind a passcode.</summary>
+/// <summary>Implements <c>--room</c>: loopback addresses become addresses on every interface, protected by a passcode.</summary>
 internal static class LanBinding
 {
     private const string Passcode = "Presenter:Passcode";
 
-    /// <summary>Addresses that others reach already, and a passcode that is set, stay.</summary>
+    /// <summary>Addresses that others can already reach stay as they are, and so does a configured passcode.</summary>
     public static void OpenToRoom(this IConfiguration configuration)
     {
-        var addresses = ListenAddresses.Read(configuration);
-        if (addresses.Count == 0)
+        configuration.UseDefaultUrl();
+        var settings = ListenAddresses.Read(configuration).GroupBy(address => address.Setting);
+        foreach (var addresses in settings.Where(addresses => addresses.Any(address => address.IsLocal)))
         {
-            addresses = [new("Urls", ListenAddresses.Default, "")];
-        }
-        foreach (var setting in addresses.GroupBy(address => address.Setting).Where(setting => setting.Any(address => address.IsLocal)))
-        {
-            configuration[setting.Key] = string.Join(';', setting.Select(address => address.IsLocal ? Everywhere(address.Url) : address.Url).Distinct());
+            configuration[addresses.Key] = string.Join(';', addresses.Select(OnEveryInterface).Distinct());
         }
         if (string.IsNullOrWhiteSpace(configuration[Passcode]))
         {
@@ -23,10 +20,7 @@ internal static class LanBinding
         }
     }
 
-    /// <summary>Of IPv4 and IPv6.</summary>
-    private static string Everywhere(string url)
-    {
-        var local = new Uri(url);
-        return $"{local.Scheme}://*:{local.Port}";
-    }
+    /// <summary>The host <c>*</c> covers IPv4 and IPv6.</summary>
+    private static string OnEveryInterface(ListenAddress address) =>
+        address.Uri is { IsLoopback: true } local ? $"{local.Scheme}://*:{local.Port}" : address.Url;
 }

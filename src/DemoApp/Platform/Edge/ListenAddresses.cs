@@ -1,42 +1,53 @@
 namespace DemoApp.Platform.Edge;
 
-/// <param name="Setting">The one that names it.</param>
-/// <param name="Certificate">Where the certificate of an https address is configured.</param>
-internal sealed record ListenAddress(string Setting, string Url, string Certificate)
+/// <param name="Setting">The setting that the address comes from.</param>
+/// <param name="CertificateSection">The section that configures the certificate of an https address.</param>
+internal sealed record ListenAddress(string Setting, string Url, string CertificateSection)
 {
-    /// <summary>Whether only this machine can reach it.</summary>
-    public bool IsLocal => Uri.TryCreate(
-        Url.Replace("//*", "//any.invalid", StringComparison.Ordinal).Replace("//+", "//any.invalid", StringComparison.Ordinal),
-        UriKind.Absolute, out var uri) && uri.IsLoopback;
+    /// <summary>The parsed address, with 0.0.0.0 for the hosts <c>*</c> and <c>+</c>; null if it is not an http or https URL.</summary>
+    public Uri? Uri => Uri.TryCreate(
+        Url.Replace("//*", "//0.0.0.0", StringComparison.Ordinal).Replace("//+", "//0.0.0.0", StringComparison.Ordinal),
+        UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https" ? uri : null;
+
+    /// <summary>Whether only this machine can reach the address.</summary>
+    public bool IsLocal => Uri is { IsLoopback: true };
 }
 
 /// <summary>
-/// Where the program will listen, by whichever setting says so. Kestrel's own order: <c>Kestrel:Endpoints</c>, then <c>Urls</c>
-/// (ASPNETCORE_URLS too), then the ports of ASPNETCORE_HTTP_PORTS and ASPNETCORE_HTTPS_PORTS at every address.
+/// Predicts where Kestrel will listen, so that the addresses can be checked before it starts. Kestrel prefers <c>Kestrel:Endpoints</c>, then
+/// <c>Urls</c> (also ASPNETCORE_URLS), then the ports of ASPNETCORE_HTTP_PORTS and ASPNETCORE_HTTPS_PORTS on every interface.
 /// </summary>
 internal static class ListenAddresses
 {
     public const string Default = "http://localhost:8080";
-    private const string Endpoints = "Kestrel:Endpoints";
-    private const string Certificate = "Kestrel:Certificates:Default";
+    private const string DefaultCertificate = "Kestrel:Certificates:Default";
+
+    public static void UseDefaultUrl(this IConfiguration configuration)
+    {
+        if (Read(configuration).Count == 0)
+        {
+            configuration["Urls"] = Default;
+        }
+    }
 
     public static IReadOnlyList<ListenAddress> Read(IConfiguration configuration)
     {
-        var urls = Split(configuration["Urls"]).Select(url => new ListenAddress("Urls", url, Certificate)).ToList();
-        var endpoints = configuration.GetSection(Endpoints).GetChildren().Select(Endpoint).ToList();
+        var urls = Split(configuration["Urls"]).Select(url => new ListenAddress("Urls", url, DefaultCertificate)).ToList();
+        var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(FromEndpoint).ToList();
         var urlsFirst = urls.Count > 0 && bool.TryParse(configuration["preferHostingUrls"], out var prefer) && prefer;
         return endpoints.Count > 0 && !urlsFirst ? endpoints
             : urls.Count > 0 ? urls
-            : [.. Ports(configuration, "http"), .. Ports(configuration, "https")];
+            : [.. FromPorts(configuration, "http"), .. FromPorts(configuration, "https")];
     }
 
-    private static ListenAddress Endpoint(IConfigurationSection endpoint) => new(
-        $"{endpoint.Path}:Url", endpoint["Url"] ?? "", endpoint.GetSection("Certificate").Exists() ? $"{endpoint.Path}:Certificate" : Certificate);
+    private static ListenAddress FromEndpoint(IConfigurationSection endpoint) => new(
+        $"{endpoint.Path}:Url", endpoint["Url"] ?? "",
+        endpoint.GetSection("Certificate").Exists() ? $"{endpoint.Path}:Certificate" : DefaultCertificate);
 
-    private static IEnumerable<ListenAddress> Ports(IConfiguration configuration, string scheme)
+    private static IEnumerable<ListenAddress> FromPorts(IConfiguration configuration, string scheme)
     {
-        var setting = $"{scheme.ToUpperInvariant()}_PORTS";
-        return Split(configuration[setting]).Select(port => new ListenAddress($"ASPNETCORE_{setting}", $"{scheme}://*:{port}", Certificate));
+        var key = $"{scheme.ToUpperInvariant()}_PORTS";
+        return Split(configuration[key]).Select(port => new ListenAddress($"ASPNETCORE_{key}", $"{scheme}://*:{port}", DefaultCertificate));
     }
 
     private static string[] Split(string? text) =>

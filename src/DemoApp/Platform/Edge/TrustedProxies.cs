@@ -1,75 +1,55 @@
 using System.Net;
+using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.HttpOverrides;
-using Microsoft.Extensions.Options;
+using IPNetwork = System.Net.IPNetwork;
 
 namespace DemoApp.Platform.Edge;
 
 /// <summary>
-/// Section <c>ForwardedHeaders</c>: whose word is taken for who the client is and whether it came by https. By default nobody's.
-/// The host is never taken from a header: a proxy passes Host on as it came.
+/// Section <c>ForwardedHeaders</c>: the proxies that may state a client's address and scheme. By default there are none. The host is never
+/// taken from a forwarded header, because proxies pass Host on unchanged.
 /// </summary>
-internal sealed record TrustedProxies(IReadOnlyList<IPAddress> Proxies, IReadOnlyList<System.Net.IPNetwork> Networks)
+internal static class TrustedProxies
 {
-    private const string Section = "ForwardedHeaders";
+    private const string Proxies = "ForwardedHeaders:KnownProxies";
+    private const string Networks = "ForwardedHeaders:KnownNetworks";
 
-    public bool Any => Proxies.Count + Networks.Count > 0;
+    /// <summary>Without any, the middleware must stay out of the pipeline: it trusts everyone when its lists are empty.</summary>
+    public static bool HasTrustedProxies(this IConfiguration configuration) =>
+        GetList(configuration, Proxies).Any() || GetList(configuration, Networks).Any();
 
-    /// <exception cref="OptionsValidationException">An entry is no address or no network, or everyone would be believed.</exception>
-    public static TrustedProxies Read(IConfiguration configuration)
-    {
-        var mistakes = new List<string>();
-        var (proxies, networks) = (new List<IPAddress>(), new List<System.Net.IPNetwork>());
-        foreach (var (key, text) in Entries(configuration, "KnownProxies"))
-        {
-            if (IPAddress.TryParse(text, out var address))
+    public static void AddTrustedProxies(this IServiceCollection services, IConfiguration configuration) =>
+        services.AddOptions<ForwardedHeadersOptions>()
+            .Configure(options =>
             {
-                proxies.Add(address);
-                continue;
-            }
-            mistakes.Add($"{key} is '{text}'. Use an IP address such as 10.0.0.7.");
-        }
-        foreach (var (key, text) in Entries(configuration, "KnownNetworks"))
-        {
-            if (System.Net.IPNetwork.TryParse(text, out var network) && network.PrefixLength > 0)
-            {
-                networks.Add(network);
-                continue;
-            }
-            mistakes.Add($"{key} is '{text}'. Use a network such as 10.0.0.0/8, not one that includes every address.");
-        }
-        // The framework's own switch believes whoever sends the header.
-        if (configuration["FORWARDEDHEADERS_ENABLED"] is { } all && all.Equals("true", StringComparison.OrdinalIgnoreCase))
-        {
-            mistakes.Add(
-                $"ASPNETCORE_FORWARDEDHEADERS_ENABLED would trust anyone. Set {Section}:KnownProxies or {Section}:KnownNetworks instead.");
-        }
-        return mistakes.Count == 0
-            ? new(proxies, networks) : throw new OptionsValidationException(Section, typeof(TrustedProxies), mistakes);
-    }
+                options.ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto;
+                options.ForwardLimit = null;
+                options.KnownProxies.Clear();
+                options.KnownIPNetworks.Clear();
+                foreach (var proxy in GetList(configuration, Proxies).Select(item => ParseProxy(item.Text)).OfType<IPAddress>())
+                {
+                    options.KnownProxies.Add(proxy);
+                }
+                foreach (var network in GetList(configuration, Networks).Select(item => ParseNetwork(item.Text)).OfType<IPNetwork>())
+                {
+                    options.KnownIPNetworks.Add(network);
+                }
+            })
+            .Validate(_ => GetList(configuration, Proxies).Where(item => ParseProxy(item.Text) is null)
+                .Select(item => $"{item.Key} is '{item.Text}'. Use an IP address such as 10.0.0.7."))
+            .Validate(_ => GetList(configuration, Networks).Where(item => ParseNetwork(item.Text) is null)
+                .Select(item => $"{item.Key} is '{item.Text}'. Use a network such as 10.0.0.0/8, not one that includes every address."))
+            .Validate(
+                _ => !"true".Equals(configuration["FORWARDEDHEADERS_ENABLED"], StringComparison.OrdinalIgnoreCase),
+                $"ASPNETCORE_FORWARDEDHEADERS_ENABLED would trust anyone. Set {Proxies} or {Networks} instead.")
+            .ValidateOnStart();
 
-    public ForwardedHeadersOptions Options()
-    {
-        var options = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto,
-            ForwardLimit = null };
-        options.KnownProxies.Clear();
-        options.KnownIPNetworks.Clear();
-        foreach (var proxy in Proxies)
-        {
-            options.KnownProxies.Add(proxy);
-        }
-        foreach (var network in Networks)
-        {
-            options.KnownIPNetworks.Add(network);
-        }
-        return options;
-    }
+    private static IPAddress? ParseProxy(string text) => IPAddress.TryParse(text, out var address) ? address : null;
 
-    /// <summary>As a list, or as one text with commas.</summary>
-    private static IEnumerable<(string Key, string Text)> Entries(IConfiguration configuration, string name)
-    {
-        var section = configuration.GetSection($"{Section}:{name}");
-        return section.Value is { } text
-            ? text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(one => (section.Path, one))
-            : section.GetChildren().Select(child => (child.Path, child.Value ?? ""));
-    }
+    private static IPNetwork? ParseNetwork(string text) => IPNetwork.TryParse(text, out var network) && network.PrefixLength > 0 ? network : null;
+
+    /// <summary>Reads a list that is written as an array, or as one text with commas.</summary>
+    private static IEnumerable<(string Key, string Text)> GetList(IConfiguration configuration, string key) => configuration[key] is { } text
+        ? text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(item => (key, item))
+        : configuration.GetSection(key).GetChildren().Select(child => (child.Path, child.Value ?? ""));
 }

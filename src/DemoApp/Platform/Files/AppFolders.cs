@@ -1,8 +1,8 @@
 namespace DemoApp.Platform.Files;
 
-/// <summary>Where the program finds its files, and where it keeps its data.</summary>
-/// <param name="Root">Of appsettings.json and wwwroot; may be read-only.</param>
-/// <param name="IsCheckout">Whether that is a repository's.</param>
+/// <summary>Locates the program's files and its data.</summary>
+/// <param name="Root">The folder of appsettings.json and wwwroot. It may be read-only.</param>
+/// <param name="IsCheckout">Whether that folder is the root of the repository.</param>
 /// <param name="User">The user's folder for this program's data.</param>
 internal sealed record AppFolders(string Root, bool IsCheckout, string User)
 {
@@ -10,34 +10,35 @@ internal sealed record AppFolders(string Root, bool IsCheckout, string User)
     private const string Lab = ".lab";
     private const string Reports = "reports";
 
-    private string Beside => Path.Combine(Root, Lab);
+    private string LocalData => Path.Combine(Root, Lab);
 
     /// <summary>
-    /// Beside the sources in a checkout, else in the user's place. A published program of the first release kept its data beside itself: where
-    /// that is, it stays.
+    /// The data folder: <c>.lab</c> in a checkout, else the user's folder. A published program of the first release kept its data beside
+    /// itself, so such a folder stays in use.
     /// </summary>
-    public string Data => IsCheckout || Directory.Exists(Beside) ? Beside : User;
+    public string Data => IsCheckout || Directory.Exists(LocalData) ? LocalData : User;
 
-    /// <summary>Without a lab.</summary>
-    public string ReportsAlone => Path.Combine(Root, Reports) is var beside && (IsCheckout || Directory.Exists(beside)) ? beside : Path.Combine(User, Reports);
+    /// <summary>The folder of the reports when no lab runs. It is chosen like <see cref="Data"/>.</summary>
+    public string ReportsWithoutLab =>
+        Path.Combine(Root, Reports) is var local && (IsCheckout || Directory.Exists(local)) ? local : Path.Combine(User, Reports);
 
-    /// <summary>The settings file that is the user's to write.</summary>
+    /// <summary>The settings file that the user edits.</summary>
     public string Settings => Path.Combine(IsCheckout ? Root : User, "appsettings.json");
 
     /// <param name="start">The program's folder.</param>
     public static AppFolders Find(string start)
     {
         var root = ContentRoot.Find(start);
-        // Not verified: it may be there only after the first start.
+        // The folder may not exist before the first start.
         var data = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
         return new(root, File.Exists(Path.Combine(root, "DemoApp.sln")), Path.Combine(data, Name));
     }
 
     /// <summary>
-    /// A relative path starts at a checkout's root, else in the current folder. What is not there may be in the other of the two, or in the
-    /// project's folder, where the first release had "dotnet run" start.
+    /// Resolves a relative path against a checkout's root, or else the current folder. If nothing exists there, it tries the other of the
+    /// two, and the project's folder, which was the working directory of "dotnet run" in the first release.
     /// </summary>
-    public string Full(string path)
+    public string GetFullPath(string path)
     {
         var current = Directory.GetCurrentDirectory();
         string[] places = IsCheckout ? [Root, current, Path.Combine(Root, "src", Name)] : [current, Root];

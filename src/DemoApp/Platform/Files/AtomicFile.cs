@@ -2,30 +2,30 @@ using System.Text;
 
 namespace DemoApp.Platform.Files;
 
-/// <summary>Writes a file beside its place and renames it: nobody reads half of it, and a full disk leaves the old one as it was.</summary>
+/// <summary>Writes a temporary file and renames it, so that readers never see a partial file and a full disk keeps the old one.</summary>
 internal static class AtomicFile
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <param name="secret">Readable by the owner alone.</param>
-    public static void Write(string path, string text, bool secret = false) => Write(path, file => file.Write(Encoding.UTF8.GetBytes(text)), secret);
+    /// <param name="secret">Whether only the owner may read the file.</param>
+    public static void Write(string path, string text, bool secret = false) =>
+        Write(path, file => file.Write(Encoding.UTF8.GetBytes(text)), secret);
 
-    /// <param name="write">Writes the content.</param>
     public static void Write(string path, Action<Stream> write, bool secret = false)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        var beside = path + ".new";
-        // One that was left behind may be readable by others.
-        File.Delete(beside);
-        var how = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        var temporary = path + ".new";
+        // A leftover file may be readable by others, and would keep its mode.
+        File.Delete(temporary);
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (secret && !OperatingSystem.IsWindows())
         {
-            how.UnixCreateMode = OwnerOnly;
+            options.UnixCreateMode = OwnerOnly;
         }
-        using (var file = new FileStream(beside, how))
+        using (var file = new FileStream(temporary, options))
         {
             write(file);
         }
-        File.Move(beside, path, overwrite: true);
+        File.Move(temporary, path, overwrite: true);
     }
 }

@@ -10,8 +10,8 @@ internal static class FileFormat
     private const int First = 1;
 
     /// <param name="newest">The highest version this program reads.</param>
-    /// <param name="name">Of the file, for the message.</param>
-    /// <exception cref="NewerFormatException">A later release wrote it.</exception>
+    /// <param name="name">The file's name, for the message.</param>
+    /// <exception cref="NewerFormatException">A later release wrote the file.</exception>
     public static void Check(JsonElement content, int newest, string name)
     {
         var format = content.ValueKind == JsonValueKind.Object && content.TryGetProperty("format", out var named)

@@ -1,16 +1,16 @@
 namespace DemoApp.Platform.Files;
 
-/// <summary>The lab's data directory, where the application keeps its own files too.</summary>
+/// <summary>Locates the lab's data directory, where the application keeps its own files too.</summary>
 internal static class LabFolder
 {
     public const string Setting = "Lab:DataDirectory";
-    private const string Usual = ".lab";
+    private const string Default = ".lab";
 
-    /// <param name="root">What a relative directory is relative to.</param>
+    /// <param name="root">The folder that a relative path starts from.</param>
     public static string Of(IConfiguration configuration, string root) =>
-        Path.GetFullPath(configuration[Setting] is { Length: > 0 } named ? named : Usual, root);
+        Path.GetFullPath(configuration[Setting] is { Length: > 0 } named ? named : Default, root);
 
-    /// <summary>Whether another DemoApp runs with it: that one holds its file <c>lock</c>.</summary>
+    /// <summary>Whether another DemoApp holds the folder's <c>lock</c> file.</summary>
     public static bool IsInUse(string folder)
     {
         try

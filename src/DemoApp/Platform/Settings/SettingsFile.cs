@@ -5,11 +5,12 @@ using Microsoft.Extensions.Configuration.Json;
 
 namespace DemoApp.Platform.Settings;
 
+/// <summary>Handles the user's appsettings.json.</summary>
 internal static class SettingsFile
 {
     /// <summary>
-    /// An installed program is replaced with all that lies beside it, so the user's own file lies with the user's data. It counts more than
-    /// the program's, and less than the environment.
+    /// Adds the appsettings.json of the user's data folder, because an update replaces the installed program's own. It overrides the
+    /// program's files; the environment and the command line override it.
     /// </summary>
     public static void AddUserSettings(this IConfigurationBuilder configuration, AppFolders folders)
     {
@@ -22,9 +23,8 @@ internal static class SettingsFile
         }
     }
 
-    /// <summary>One line for a settings file that is no JSON or may not be read: which, where in it, and why.</summary>
-    /// <param name="error">What the configuration throws for it.</param>
-    public static string Mistake(Exception error)
+    /// <summary>Describes a malformed or unreadable settings file in one line, with its path, line number and reason.</summary>
+    public static string DescribeError(Exception error)
     {
         if (error is UnauthorizedAccessException)
         {

@@ -1,17 +1,16 @@
 namespace DemoApp.Platform.Settings;
 
-/// <summary>Finds the word that somebody meant.</summary>
+/// <summary>Suggests a known name for a misspelt one.</summary>
 internal static class Spelling
 {
-    /// <summary>Further apart than this, two words are two words.</summary>
-    private const int Misspelt = 3;
+    private const int MaxDistance = 3;
 
-    /// <returns>Null: none is near enough. Of a short word, less than half may be wrong.</returns>
-    public static string? Nearest(string word, IEnumerable<string> known) =>
+    /// <returns>Null if no name is close enough. Fewer than half of the word's letters may be wrong.</returns>
+    public static string? FindNearest(string word, IEnumerable<string> known) =>
         known.Select(name => (Name: name, Distance: Distance(name, word))).MinBy(one => one.Distance) is var (name, distance)
-            && distance <= Misspelt && distance * 2 < word.Length ? name : null;
+            && distance <= MaxDistance && distance * 2 < word.Length ? name : null;
 
-    /// <summary>How many letters have to be added, removed or changed.</summary>
+    /// <summary>Computes the Levenshtein distance, ignoring case.</summary>
     public static int Distance(string a, string b)
     {
         var row = Enumerable.Range(0, b.Length + 1).ToArray();

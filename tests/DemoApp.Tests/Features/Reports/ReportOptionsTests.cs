@@ -1,5 +1,5 @@
 using DemoApp.Features.Reports;
-using Microsoft.Extensions.Configuration;
+using DemoApp.Tests.Platform.Settings;
 using Microsoft.Extensions.Options;
 using Xunit;
 
@@ -25,6 +25,6 @@ public sealed class ReportOptionsTests
     [Fact]
     public void Keep_IsReadInAnyCase() => Assert.Equal(KeepReports.ConfigMap, Read("real", ("Report:Keep", "configmap")).Keep);
 
-    private static ReportOptions Read(string mode, params (string Key, string? Value)[] settings) => ReportOptions.Read(
-        new ConfigurationBuilder().AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value))).Build(), mode, "/root");
+    private static ReportOptions Read(string mode, params (string Key, string? Value)[] settings) =>
+        TestOptions.Create<ReportOptions>((services, configuration) => services.AddTimeline(configuration, mode, "/root"), settings);
 }

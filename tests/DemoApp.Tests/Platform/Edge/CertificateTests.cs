@@ -6,7 +6,6 @@ using DemoApp.Platform.Edge;
 using DemoApp.Tests.Auth;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
@@ -54,19 +53,18 @@ public sealed class CertificateTests : IDisposable
         ];
         foreach (var settings in wrong)
         {
-            var refused = Assert.Throws<OptionsValidationException>(() => Check(settings));
-            var sentence = Assert.Single(refused.Failures);
+            var sentence = Assert.Single(Check(settings));
             Assert.Contains("Kestrel:Certificates:Default:Path", sentence, StringComparison.Ordinal);
             Assert.DoesNotContain("s3cret", sentence, StringComparison.Ordinal);
         }
-        Check(("Path", certificate), ("KeyPath", key));
+        Assert.Empty(Check(("Path", certificate), ("KeyPath", key)));
     }
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
-    private static void Check(params (string Key, string Value)[] settings) => new ConfigurationBuilder().AddInMemoryCollection(
+    private static IEnumerable<string> Check(params (string Key, string Value)[] settings) => CertificateCheck.FindErrors(new ConfigurationBuilder().AddInMemoryCollection(
         [new("Urls", "https://localhost:8443"), .. settings.Select(s => KeyValuePair.Create($"Kestrel:Certificates:Default:{s.Key}", (string?)s.Value))])
-        .Build().CheckCertificate();
+        .Build());
 
     private (string Certificate, string Key, string Thumbprint) Make()
     {

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using DemoApp.Auth;
 using DemoApp.Platform.Edge;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
@@ -26,9 +25,9 @@ public sealed class ListenAddressTests
         var address = Assert.Single(ListenAddresses.Read(configuration));
 
         Assert.Equal((url, isLocal), (address.Url, address.IsLocal));
-        var refusal = Record.Exception(() => PresenterOptions.Read(configuration));
-        Assert.Equal(isLocal, refusal is null);
-        Assert.True(isLocal || refusal!.Message.Contains($"others can reach {url}", StringComparison.Ordinal));
+        var errors = new PresenterOptions().FindErrors([address]).ToList();
+        Assert.Equal(isLocal ? 0 : 1, errors.Count);
+        Assert.All(errors, error => Assert.Contains($"others can reach {url}", error, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -37,9 +36,8 @@ public sealed class ListenAddressTests
         var configuration = Of();
         configuration["Urls"] = null;
 
-        var error = Record.Exception(configuration.CheckUrls);
+        configuration.UseDefaultUrl();
 
-        Assert.True(error is null or OptionsValidationException, "The port may be taken by somebody's own DemoApp.");
         Assert.Equal("http://localhost:8080", configuration["Urls"]);
     }
 
@@ -48,7 +46,7 @@ public sealed class ListenAddressTests
     [InlineData("Kestrel:Endpoints:Web:Url=localhost:80", "Kestrel:Endpoints:Web:Url is 'localhost:80'. Use an address such as http://localhost:8080.")]
     [InlineData("HTTP_PORTS=web", "ASPNETCORE_HTTP_PORTS is 'http://*:web'. Use an address such as http://localhost:8080.")]
     public void Check_AddressThatKestrelCannotUse_IsOneSentence(string setting, string sentence) =>
-        Assert.Equal(sentence, Assert.Single(Assert.Throws<OptionsValidationException>(Of(setting).CheckUrls).Failures));
+        Assert.Equal(sentence, Assert.Single(UrlCheck.FindErrors(Of(setting))));
 
     [Fact]
     public void Check_TakenPort_SaysWhatToDo()
@@ -57,7 +55,7 @@ public sealed class ListenAddressTests
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
 
-        var sentence = Assert.Single(Assert.Throws<OptionsValidationException>(Of($"Urls=http://127.0.0.1:{port}").CheckUrls).Failures);
+        var sentence = Assert.Single(UrlCheck.FindErrors(Of($"Urls=http://127.0.0.1:{port}")));
 
         Assert.StartsWith($"Urls http://127.0.0.1:{port} is taken: another program listens on port {port}. Stop it or set Urls", sentence, StringComparison.Ordinal);
     }
@@ -71,7 +69,7 @@ public sealed class ListenAddressTests
         using (new FileStream(Path.Combine(data, "lock"), FileMode.Create, FileAccess.ReadWrite, FileShare.None))
         {
             var taken = Of($"Urls=http://127.0.0.1:{((IPEndPoint)other.LocalEndpoint).Port}", $"Lab:DataDirectory={data}");
-            var sentence = Assert.Single(Assert.Throws<OptionsValidationException>(taken.CheckUrls).Failures);
+            var sentence = Assert.Single(UrlCheck.FindErrors(taken));
             Assert.Contains($"DemoApp already runs, with its data in {data}.", sentence, StringComparison.Ordinal);
         }
         Directory.Delete(data, recursive: true);

@@ -1,7 +1,9 @@
 using System.Net;
 using DemoApp.Platform.Edge;
 using DemoApp.Tests.Auth;
+using DemoApp.Tests.Platform.Settings;
 using DemoApp.Tests.Running;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 using Xunit;
@@ -24,10 +26,9 @@ public sealed class TrustedProxiesTests(RunningApplication program) : IClassFixt
     public void Settings_AsListOrText_AreRead()
     {
         var read = Read(("ForwardedHeaders:KnownProxies:0", "10.0.0.7"), ("ForwardedHeaders:KnownNetworks", "10.1.0.0/16, fd00::/8"));
-        Assert.Equal([IPAddress.Parse("10.0.0.7")], read.Proxies);
-        Assert.Equal(2, read.Networks.Count);
-        Assert.False(Read().Any);
-        Assert.Equal([IPAddress.Parse("10.0.0.7")], read.Options().KnownProxies);
+        Assert.Equal([IPAddress.Parse("10.0.0.7")], read.KnownProxies);
+        Assert.Equal(2, read.KnownIPNetworks.Count);
+        Assert.False(new ConfigurationBuilder().AddCommandLine(["ForwardedHeaders:KnownProxies= , "]).Build().HasTrustedProxies());
     }
 
     [Fact]
@@ -39,6 +40,6 @@ public sealed class TrustedProxiesTests(RunningApplication program) : IClassFixt
         Assert.All(refused.Failures, failure => Assert.Contains("ForwardedHeaders:Known", failure, StringComparison.Ordinal));
     }
 
-    private static TrustedProxies Read(params (string Key, string Value)[] settings) => TrustedProxies.Read(
-        new ConfigurationBuilder().AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, (string?)s.Value))).Build());
+    private static ForwardedHeadersOptions Read(params (string Key, string? Value)[] settings) =>
+        TestOptions.Create<ForwardedHeadersOptions>((services, configuration) => services.AddTrustedProxies(configuration), settings);
 }

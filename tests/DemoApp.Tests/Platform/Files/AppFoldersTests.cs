@@ -95,8 +95,8 @@ public sealed class AppFoldersTests : IDisposable
 
         var error = Assert.Throws<InvalidDataException>(() => new ConfigurationManager().AddUserSettings(Installed));
 
-        Assert.StartsWith($"{Installed.Settings}, line 3: ", SettingsFile.Mistake(error), StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', SettingsFile.Mistake(error));
+        Assert.StartsWith($"{Installed.Settings}, line 3: ", SettingsFile.DescribeError(error), StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', SettingsFile.DescribeError(error));
     }
 
     public void Dispose() => Directory.Delete(folder, recursive: true);

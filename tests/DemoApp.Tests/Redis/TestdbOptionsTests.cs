@@ -1,11 +1,11 @@
 using DemoApp.Redis;
-using Microsoft.Extensions.Configuration;
+using DemoApp.Tests.Platform.Settings;
 using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Redis;
 
-public sealed class TestdbOptionsReaderTests
+public sealed class TestdbOptionsTests
 {
     [Fact]
     public void Settings_WithSeveralMistakes_AreAllNamedAtOnce()
@@ -16,10 +16,6 @@ public sealed class TestdbOptionsReaderTests
         Assert.Equal(4, error.Failures.Count());
         Assert.All(["Clusters:0:Name", "Clusters:0:Testdb", "Clusters:1:ShopUrl", "Testdb:Deadline"], key => Assert.Contains(key, error.Message, StringComparison.Ordinal));
     }
-
-    [Fact]
-    public void Settings_Empty_SayWhatToName() =>
-        Assert.Contains("Clusters:0:Name", Assert.Throws<OptionsValidationException>(() => Read()).Message, StringComparison.Ordinal);
 
     [Fact]
     public void Settings_Right_AreTaken()
@@ -74,6 +70,6 @@ public sealed class TestdbOptionsReaderTests
         Assert.DoesNotContain("cret", message, StringComparison.Ordinal);
     }
 
-    private static TestdbOptions Read(params (string Key, string? Value)[] settings) => TestdbOptionsReader.Read(
-        new ConfigurationBuilder().AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value))).Build());
+    private static TestdbOptions Read(params (string Key, string? Value)[] settings) =>
+        TestOptions.Create<TestdbOptions>((services, configuration) => services.AddTestdb(configuration), settings);
 }

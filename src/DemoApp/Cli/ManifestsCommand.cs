@@ -1,0 +1,39 @@
+using System.CommandLine;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Cli;
+
+/// <summary><c>demoapp manifests [DIR] [--force]</c> writes the Kubernetes manifests to a folder.</summary>
+internal sealed class ManifestsCommand : Command
+{
+    public const string CommandName = "manifests";
+
+    /// <param name="force">Belongs to the root command, because it may also come before the command's name.</param>
+    /// <param name="hasSettings">Whether the command line has settings, which this command does not take.</param>
+    public ManifestsCommand(Option<bool> force, bool hasSettings)
+        : base(CommandName)
+    {
+        var folders = new Argument<string[]>("DIR");
+        Arguments.Add(folders);
+        SetAction(result => result.GetValue(folders) is not [_, _, ..] && !hasSettings
+            ? Write(result, Path.GetFullPath(result.GetValue(folders)?.FirstOrDefault() ?? "k8s"), result.GetValue(force))
+            : result.Fail($"{CommandName} takes one folder and --force. Write: demoapp {CommandName} [DIR] [--force]"));
+    }
+
+    private static int Write(ParseResult result, string folder, bool force)
+    {
+        try
+        {
+            var changed = ManifestFiles.Write(folder, force);
+            return changed.Count == 0 ? result.Print($"The manifests are in {folder}") : result.Fail(
+            [
+                .. changed.Select(file => $"{file} differs from this version's."),
+                "Nothing was written. Choose another folder, or replace these files by --force.",
+            ]);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return result.Fail($"{folder} cannot be written: {e.Message}");
+        }
+    }
+}

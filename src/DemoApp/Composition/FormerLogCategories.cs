@@ -1,0 +1,46 @@
+namespace DemoApp.Composition;
+
+/// <summary>Keeps log filters working that name a category of an earlier release, such as <c>Logging:LogLevel:DemoApp.Testdb</c>.</summary>
+internal static class FormerLogCategories
+{
+    private static readonly (string Former, string Current)[] Prefixes =
+    [
+        ("DemoApp.Admin", "DemoApp.Auth"),
+        ("DemoApp.Assistants.ToolBorder", "DemoApp.Features.Mcp.McpToolFilter"),
+        ("DemoApp.Clusters", "DemoApp.Kubernetes"),
+        ("DemoApp.Failures", "DemoApp.Platform.Errors"),
+        ("DemoApp.Hosting", "DemoApp.Composition"),
+        ("DemoApp.Hosting.Keys", "DemoApp.Auth.Keys"),
+        ("DemoApp.Operations", "DemoApp.Features.Operations"),
+        ("DemoApp.Operations.Keeping", "DemoApp.Features.Operations.Storage"),
+        ("DemoApp.Operations.Stories.StoryTeller", "DemoApp.Features.Operations.Stories.StoryRunner"),
+        ("DemoApp.Testdb", "DemoApp.Redis"),
+        ("DemoApp.Testdb.Probing.OwnDatabaseProbe", "DemoApp.Redis.Probing.LocalDatabaseProbe"),
+        ("DemoApp.Testdb.Probing.TestdbLookout", "DemoApp.Redis.Probing.LocalDatabaseProbe"),
+        ("DemoApp.Timeline.Keeping", "DemoApp.Features.Reports.Storage"),
+    ];
+
+    public static void AddFormerLogCategories(this IServiceCollection services) => services.PostConfigure<LoggerFilterOptions>(options =>
+    {
+        // Among rules for the same category the last one wins: a longer former name beats a shorter one, and the current name beats both.
+        var translated =
+            from rule in options.Rules
+            where rule.CategoryName is not null
+            orderby rule.CategoryName!.Length
+            from prefix in Prefixes
+            let category = Translate(rule.CategoryName!.TrimEnd('*'), prefix.Former, prefix.Current)
+            where category is not null
+            select new LoggerFilterRule(rule.ProviderName, category, rule.LogLevel, rule.Filter);
+        foreach (var (index, rule) in translated.ToList().Index())
+        {
+            options.Rules.Insert(index, rule);
+        }
+    });
+
+    private static string? Translate(string category, string former, string current) =>
+        Covers(former, category) ? current + category[former.Length..]
+        : Covers(category, former) && !Covers(category, current) ? current
+        : null;
+
+    private static bool Covers(string prefix, string category) => category.StartsWith(prefix, StringComparison.OrdinalIgnoreCase);
+}

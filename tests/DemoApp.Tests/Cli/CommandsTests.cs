@@ -1,0 +1,86 @@
+using Xunit;
+
+namespace DemoApp.Tests.Cli;
+
+public sealed class CommandsTests
+{
+    private const string Commands = "There are: manifests, help, version. Without one, the demo starts; --help tells more.";
+
+    [Theory]
+    [InlineData]
+    [InlineData("--Urls=http://localhost:5000")]
+    [InlineData("--Urls", "http://localhost:5000")]
+    [InlineData("/Lab:Clusters=3")]
+    [InlineData("/Lab:Clusters", "3")]
+    [InlineData("Lab:Clusters=3")]
+    [InlineData("--Lab:Kubeconfig", "/tmp/kind")]
+    [InlineData("--Lab:DataDirectory", "manifests", "Lab:Pace=2")]
+    [InlineData("--Presenter:Passcode", "@not-a-file")]
+    public async Task Start_WithSettingsInAnyForm_HandsThemOn(params string[] words)
+    {
+        var run = await CommandRun.RunAsync(words);
+
+        Assert.Equal(words, run.Start!.Settings);
+        Assert.False(run.Start.Room);
+        Assert.Empty(run.Errors);
+    }
+
+    [Fact]
+    public async Task Room_BesideASetting_TakesNoValueFromIt()
+    {
+        var run = await CommandRun.RunAsync("--room", "Lab:Clusters=3", "--room");
+
+        Assert.True(run.Start!.Room);
+        Assert.Equal(["Lab:Clusters=3"], run.Start.Settings);
+    }
+
+    [Theory]
+    [InlineData(true, "help")]
+    [InlineData(true, "help", "manifests")]
+    [InlineData(true, "manifests", "--help")]
+    [InlineData(true, "-h")]
+    [InlineData(true, "strat", "--rom", "-?")]
+    [InlineData(true, "--Urls", "/?")]
+    [InlineData(false, "--version")]
+    [InlineData(false, "--room", "--version", "--Lab:Pace=2")]
+    [InlineData(false, "version")]
+    public async Task HelpOrVersion_IsPrinted_AndNothingStarts(bool isHelp, params string[] words)
+    {
+        var run = await CommandRun.RunAsync(words);
+
+        Assert.Equal((0, null), (run.ExitCode, run.Start));
+        Assert.StartsWith("DemoApp ", run.Output, StringComparison.Ordinal);
+        Assert.Equal(isHelp, run.Output.Contains("Lab:Clusters", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData($"'strat' is not a command. {Commands}", "strat")]
+    [InlineData($"'strat' is not a command. {Commands}", "strat", "version")]
+    [InlineData($"'true' is not a command. {Commands}", "--room", "true")]
+    [InlineData("--forse is neither an option nor a setting. Did you mean --force?", "manifests", "--forse")]
+    [InlineData("--force belongs to the command manifests.", "--version", "--force")]
+    [InlineData("manifests takes one folder and --force. Write: demoapp manifests [DIR] [--force]", "manifests", "a", "b")]
+    [InlineData("manifests takes one folder and --force. Write: demoapp manifests [DIR] [--force]", "manifests", "--Lab:Pace=2")]
+    public async Task Command_WithAnError_FailsWithOneLine(string message, params string[] words)
+    {
+        var run = await CommandRun.RunAsync(words);
+
+        Assert.Equal((1, "", null), (run.ExitCode, run.Output, run.Start));
+        Assert.Equal([message], run.Errors);
+    }
+
+    /// <summary>The first release started with such options.</summary>
+    [Theory]
+    [InlineData("--rom is neither an option nor a setting. Did you mean --room?", "--rom")]
+    [InlineData("--Lab:Rest is neither an option nor a setting. Did you mean --Lab:Reset?", "--Lab:Rest")]
+    [InlineData("--Lab:Reset has no value. Write --Lab:Reset=VALUE.", "--Lab:Reset", "--Urls=http://127.0.0.1:0")]
+    [InlineData("-p=80 is neither an option nor a setting. --help lists them all.", "-p=80")]
+    [InlineData("--force belongs to the command manifests.", "--force")]
+    public async Task Start_WithAnUnknownOption_NamesAndIgnoresIt(string message, params string[] words)
+    {
+        var run = await CommandRun.RunAsync(words);
+
+        Assert.NotNull(run.Start);
+        Assert.Equal([$"Ignored: {message}"], run.Errors);
+    }
+}

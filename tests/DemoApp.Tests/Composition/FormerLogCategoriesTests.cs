@@ -1,0 +1,48 @@
+using DemoApp.Composition;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Xunit;
+
+namespace DemoApp.Tests.Composition;
+
+public sealed class FormerLogCategoriesTests
+{
+    [Theory]
+    [InlineData("DemoApp.Testdb", "Redis.TestdbMonitor")]
+    [InlineData("demoapp.testdb.*", "Redis.Routes.Failback")]
+    [InlineData("DemoApp.Testdb.Probing.OwnDatabaseProbe", "Redis.Probing.LocalDatabaseProbe")]
+    [InlineData("DemoApp.Clusters.ClusterWatcher", "Kubernetes.ClusterWatcher")]
+    [InlineData("DemoApp.Operations", "Features.Operations.OperationAudit")]
+    [InlineData("DemoApp.Operations.Keeping.OperationKeeper", "Features.Operations.Storage.OperationKeeper")]
+    [InlineData("DemoApp.Operations.Stories.StoryTeller", "Features.Operations.Stories.StoryRunner")]
+    [InlineData("DemoApp.Timeline", "Features.Reports.Storage.ReportWriter")]
+    [InlineData("DemoApp.Hosting", "Composition.ClusterFollower")]
+    [InlineData("DemoApp.Hosting", "Auth.Keys.SessionFile")]
+    [InlineData("DemoApp.Admin", "Auth.SignOuts")]
+    [InlineData("DemoApp.Failures", "Platform.Errors.FailuresMiddleware")]
+    [InlineData("DemoApp.Assistants", "Features.Mcp.McpToolFilter")]
+    public void Filter_WithAFormerCategory_AppliesToTodaysLogger(string former, string type)
+    {
+        Assert.NotNull(typeof(FormerLogCategories).Assembly.GetType($"DemoApp.{type}"));
+
+        Assert.Equal(LogLevel.Debug, GetLevel($"DemoApp.{type}", $"LogLevel:{former}=Debug"));
+        Assert.Equal(LogLevel.Debug, GetLevel($"DemoApp.{type}", $"Console:LogLevel:{former}=Debug"));
+        Assert.Equal(LogLevel.Warning, GetLevel("DemoApp.Lab.Hosting.LabService", $"LogLevel:{former}=Debug"));
+    }
+
+    [Theory]
+    [InlineData("DemoApp.Operations.Keeping")]
+    [InlineData("DemoApp.Features.Operations.Storage")]
+    public void Filter_MoreSpecificOrWithTodaysName_Wins(string category) => Assert.Equal(LogLevel.Error, GetLevel(
+        "DemoApp.Features.Operations.Storage.OperationKeeper", $"LogLevel:{category}=Error", "LogLevel:DemoApp.Operations=Debug"));
+
+    private static LogLevel GetLevel(string category, params string[] settings)
+    {
+        var configuration = new ConfigurationBuilder().AddCommandLine(["LogLevel:DemoApp=Warning", .. settings]).Build();
+        var services = new ServiceCollection().AddLogging(logging => logging.AddConfiguration(configuration).AddConsole());
+        services.AddFormerLogCategories();
+        using var provider = services.BuildServiceProvider();
+        return Enum.GetValues<LogLevel>().First(provider.GetRequiredService<ILoggerFactory>().CreateLogger(category).IsEnabled);
+    }
+}
