@@ -28,9 +28,12 @@ internal sealed record TestdbOptions
     [Duration(Min, Max)]
     public TimeSpan QuietAfter { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Longest wait of the prober for one PING.</summary>
+    /// <summary>
+    /// How long a probe waits before the database counts as silent. A value below <see cref="Deadline"/> would open the breaker on a
+    /// database that is only slow, as on a busy machine, and fail requests that it would have answered in time.
+    /// </summary>
     [Duration(Min, Max)]
-    public TimeSpan ProbeLimit { get; init; } = TimeSpan.FromMilliseconds(300);
+    public TimeSpan ProbeLimit { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>Pause between the starts of two PINGs while the database is down; they overlap.</summary>
     [Duration(Min, Max)]

@@ -1,8 +1,8 @@
-using System.Globalization;
+using System.ComponentModel.DataAnnotations;
 using System.Net;
 using System.Threading.RateLimiting;
+using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.RateLimiting;
-using Microsoft.Extensions.Options;
 
 namespace DemoApp.Platform.Edge;
 
@@ -12,19 +12,21 @@ namespace DemoApp.Platform.Edge;
 /// </summary>
 internal sealed class RateLimitOptions
 {
+    [Range(1, 1_000_000)]
     public int RequestsPerSecond { get; set; } = 1_500;
 
+    [Range(1, 1_000_000)]
     public int Burst { get; set; } = 6_000;
 }
 
 /// <summary>Configures the framework's rate limiter with a token bucket for each client address.</summary>
 internal static class RateLimiting
 {
-    public static IServiceCollection AddClientRateLimiter(this IServiceCollection services)
+    public static IServiceCollection AddClientRateLimiter(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<RateLimitOptions>().Configure<IConfiguration>(Bind).ValidateOnStart();
+        services.AddOptions<RateLimitOptions>().BindAndValidate(configuration.GetSection("Limits")).ValidateOnStart();
         // The middleware does not dispose of its global limiter, so the container owns it.
-        services.AddSingleton(provider => CreateLimiter(provider.GetRequiredService<IOptions<RateLimitOptions>>().Value));
+        services.AddSingleton(provider => CreateLimiter(provider.GetRequiredService<RateLimitOptions>()));
         services.AddOptions<RateLimiterOptions>()
             .Configure<PartitionedRateLimiter<HttpContext>>((options, limiter) => options.GlobalLimiter = limiter);
         return services.AddRateLimiter(options =>
@@ -38,33 +40,6 @@ internal static class RateLimiting
                 return ValueTask.CompletedTask;
             };
         });
-    }
-
-    /// <summary>The framework's binder would report a value that is no number by its .NET type, not by what is allowed.</summary>
-    private static void Bind(RateLimitOptions options, IConfiguration configuration)
-    {
-        const int max = 1_000_000;
-        var errors = new List<string>();
-        options.RequestsPerSecond = Read("Limits:RequestsPerSecond") ?? options.RequestsPerSecond;
-        options.Burst = Read("Limits:Burst") ?? options.Burst;
-        if (errors.Count > 0)
-        {
-            throw new OptionsValidationException("Limits", typeof(RateLimitOptions), errors);
-        }
-
-        int? Read(string key)
-        {
-            var text = configuration[key];
-            if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value is >= 1 and <= max)
-            {
-                return value;
-            }
-            if (!string.IsNullOrEmpty(text))
-            {
-                errors.Add($"{key} is '{text}'. Use a whole number from 1 to {max}.");
-            }
-            return null;
-        }
     }
 
     private static PartitionedRateLimiter<HttpContext> CreateLimiter(RateLimitOptions limits)

@@ -146,14 +146,14 @@ internal sealed partial class TestdbConnection(
         using var patience = new CpuAwareTimeout(options.Deadline, time, cancellationToken);
         var underway = new List<Task<ConnectionMultiplexer>>();
         var turnedAway = 0;
-        // At startup the connection is slow because the library is being compiled. A second one to the same database only adds work.
-        var headStart = tries == 1 && settings is null ? Timeout.InfiniteTimeSpan : options.ProbeLimit;
+        // A second connection helps only where it may reach another database.
+        var hedgeAfter = tries == 1 ? Timeout.InfiniteTimeSpan : options.HedgeAfter;
         try
         {
             while (!patience.Token.IsCancellationRequested)
             {
                 underway.Add(ConnectionMultiplexer.ConnectAsync(ConnectionSettings.Of(now, ClientName, options)));
-                var hesitation = Task.Delay(headStart, time, patience.Token);
+                var hesitation = Task.Delay(hedgeAfter, time, patience.Token);
                 var first = await Task.WhenAny([hesitation, .. underway]);
                 if (first is Task<ConnectionMultiplexer> made)
                 {

@@ -4,10 +4,10 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// Asks one member of a route again and again, and says what it is. Serving: a PING on the connection in use. A PING that fails is
-/// repeated on a fresh socket, so a dead connection is told from a dead database; when a request already doubts the connection, both are
-/// asked at once. Down: overlapping PINGs on fresh sockets, and with the first answer a fresh connection. After a complaint: a write that
-/// changes nothing, until it is taken. So no attendee's request is the one that tries.
+/// Asks one member of a route again and again, and says what it is. Serving: a PING on the connection in use. A PING that fails or is
+/// slow is repeated on a fresh socket, so a dead connection is told from a dead database; when a request already doubts the connection,
+/// both are asked at once. Down: overlapping PINGs on fresh sockets, and with the first answer a fresh connection. After a complaint: a
+/// write that changes nothing, until it is taken. So no attendee's request is the one that tries.
 /// </summary>
 /// <param name="observed">Awaited after every look, before the next.</param>
 internal sealed partial class TestdbProber(
@@ -100,22 +100,27 @@ internal sealed partial class TestdbProber(
             return (await member.Connection.ProbeWritesAsync(cancellationToken), null);
         }
         var ping = member.Connection.PingAsync(cancellationToken);
-        if (state.Doubt == Doubt.None)
+        using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        if (state.Doubt == Doubt.None && await Task.WhenAny(ping, Task.Delay(options.HedgeAfter, time, enough.Token)) == ping)
         {
+            await enough.CancelAsync();
             return (await ping, null);
         }
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var fresh = member.Connection.PingAfreshAsync(enough.Token);
         if (await Task.WhenAny(ping, fresh) == fresh && (await fresh).IsServing)
         {
             // A database that answers a newcomer owes the old connection an answer too: it gets a moment more.
-            await Task.WhenAny(ping, Task.Delay(options.ProbeLimit / 4, time, enough.Token));
+            await Task.WhenAny(ping, Task.Delay(options.HedgeAfter / 3, time, enough.Token));
             if (!ping.IsCompleted)
             {
                 return (new(TestdbStatus.Silent, null, "the connection is dead"), await fresh);
             }
         }
         var seen = await ping;
+        if (seen is { Status: TestdbStatus.Silent, Talks: false })
+        {
+            return (seen, await fresh);
+        }
         await enough.CancelAsync();
         return (seen, fresh.IsCompletedSuccessfully && !seen.IsServing ? await fresh : null);
     }
@@ -124,6 +129,13 @@ internal sealed partial class TestdbProber(
     private async Task<bool> TryServeAsync(PingResult ping, CancellationToken cancellationToken)
     {
         var obstacle = ping.IsServing ? await member.Connection.ReplaceAsync(cancellationToken) : ping;
+        if (obstacle is { Talks: false } && ping.IsServing && !member.State.IsDown
+            && await member.Connection.PingAsync(cancellationToken) is { IsServing: true } old)
+        {
+            // On a busy machine the handshake of a new connection can time out while the old connection, only slow, still answers.
+            await SayAsync(old, fresh: false, cancellationToken);
+            return true;
+        }
         if (obstacle is null && member.State.Complaint is not null
             && await member.Connection.ProbeWritesAsync(cancellationToken) is { Talks: true } complaint)
         {

@@ -20,7 +20,7 @@ internal sealed partial class Failback(Steering steering, TestdbOptions options,
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            await Task.Delay(options.ProbeLimit, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(options.HedgeAfter, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             try
             {
                 await ConsiderAsync(cancellationToken);

@@ -93,7 +93,7 @@ internal sealed class TestdbPath : IAsyncDisposable
             var next = Changed;
             if (Steering.Members.Any(member => member.State.IsServing))
             {
-                await Task.WhenAny(all, Task.Delay(options.ProbeLimit, time, cancellationToken));
+                await Task.WhenAny(all, Task.Delay(options.HedgeAfter, time, cancellationToken));
                 break;
             }
             await Task.WhenAny(all, next);
