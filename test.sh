@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Installs what the tests need where it can, builds once, runs every test, and ends with "N passed, N failed".
-#   ./test.sh                 everything
-#   ./test.sh Operations      one area: the tests in the folders of that name, or js; without the end-to-end stories
-#   ./test.sh EndToEnd/Pages  the end-to-end stories of one folder
-# Test output (screenshots, figures, logs of the programs under test, each test's result and time as trx) is kept in test-output/.
+# Builds, runs the tests, and ends with "N passed, N failed".
+#   ./test.sh                 the quick tier: needs only the .NET SDK
+#   ./test.sh --all           both tiers and the linters; as root on Debian it installs the tools they need
+#   ./test.sh Operations      both tiers of one area: the folders of that name in the unit test projects, or js
+#   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
+# test-output/ keeps the logs of the programs under test, and each result with its time as trx.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
-export DOTNET_EnableWriteXorExecute=0 # as "dotnet run" has it: the program is started over a hundred times here
-export DOTNET_TieredPGO=0 # nothing here runs long enough for what watching it costs
 units=(DemoApp.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
 longest=300s # without a sign of life from any test of a project
 results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
+configuration=Debug tier=Full
 
 finish() {
   local tail=""
@@ -40,18 +40,15 @@ need() { # program, Debian package -> there afterwards, or said why not
 }
 
 build() { # what to build
-  local locked=() ahead=-p:BuildReadyToRun=true # a quarter less work for each of the hundred programs started here
-  [ "${CI:-}" = true ] && locked=(--locked-mode)
-  [ "$1" = DemoApp.sln ] || ahead=-p:BuildReadyToRun=false
-  dotnet restore "$1" "${locked[@]}" "$ahead" --verbosity quiet || return
-  # Every answer of every test comes from this one build, of the program as it is handed out.
-  dotnet build "$1" --configuration Release --no-restore "$ahead" --verbosity quiet -clp:NoSummary
+  local locked=false
+  [ "${CI:-}" = true ] && locked=true
+  dotnet build "$1" --configuration "$configuration" -p:RestoreLockedMode=$locked --verbosity quiet -clp:NoSummary
 }
 
 javascript() {
   compgen -G 'tests/js/*.test.mjs' >/dev/null || return
   if ! command -v node >/dev/null; then
-    if [ "${CI:-}" = true ]; then fail "node is missing, the tests of the browser's modules did not run"; else skipped=$((skipped + 1)); fi
+    if [ "${CI:-}" = true ] && [ "$tier" = Full ]; then fail "node is missing, the tests of the browser's modules did not run"; else skipped=$((skipped + 1)); fi
     return
   fi
   node --test --test-reporter=tap tests/js/*.test.mjs >"$results/js.log" 2>&1
@@ -102,7 +99,7 @@ tools() { # what the tests need and the build does not, so both can go on at onc
 }
 
 run() { # project, filter (none: all)
-  dotnet test "tests/$1" -p:Tier=Full --configuration Release --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
+  dotnet test "tests/$1" -p:Tier="$tier" --configuration "$configuration" --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
     --logger "console;verbosity=minimal" --blame-hang-timeout "$longest" --blame-hang-dump-type none --results-directory "$results" \
     >"$results/$1.log" 2>&1
   echo $? >"$results/$1.exit"
@@ -132,10 +129,10 @@ area() { # name -> runs its tests and ends
   [ "$name" = "$1" ] || among=("$stories")
   if [ "$1" = js ]; then javascript; finish; fi
   for project in "${among[@]}"; do
-    [[ -d tests/$project/$name || $project == *".$name.Tests" ]] && found+=("$project")
+    [[ -d tests/$project/$name || -d tests/$project/Features/$name || $project == *".$name.Tests" ]] && found+=("$project")
   done
   if [ ${#found[@]} = 0 ]; then
-    echo "test.sh: there is no area '$1'. There are: js KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/[A-Z]*/; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"
+    echo "test.sh: there is no area '$1'. There are: js KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/{,Features/}[A-Z]*/ 2>/dev/null; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"
     echo "and as stories: $(for project in "tests/$stories"/[A-Z]*/; do echo "EndToEnd/$(basename "$project")"; done | grep -v Running | tr '\n' ' ')"
     exit 2
   fi
@@ -148,16 +145,30 @@ area() { # name -> runs its tests and ends
   finish
 }
 
-[ $# = 0 ] || area "$1"
+quick() {
+  tier=Quick
+  build DemoApp.sln || { fail "the build failed"; finish; }
+  javascript
+  for project in "${units[@]}"; do run "$project"; report "$project"; done
+  finish
+}
 
-need node nodejs
-tools &
-build DemoApp.sln || fail "the build failed"
-wait
-[ "$failed" = 0 ] || finish
-javascript
-checks
-# One after the other: beside the units the stories take no less time altogether, and on a slow machine their outages pass unseen.
-for project in "${units[@]}" "$stories"; do run "$project"; done
-for project in "${units[@]}" "$stories"; do report "$project"; done
-finish
+all() { # Release, so that the analyzers run and the tested program is the one that is handed out
+  configuration=Release
+  need node nodejs
+  tools &
+  { build DemoApp.sln && ./bench.sh --build; } || fail "the build failed"
+  wait
+  [ "$failed" = 0 ] || finish
+  javascript
+  checks
+  # One project at a time: each of them keeps two cores busy.
+  for project in "${units[@]}" "$stories"; do run "$project"; report "$project"; done
+  finish
+}
+
+case "${1:-}" in
+  "") quick ;;
+  --all) all ;;
+  *) area "$1" ;;
+esac

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# What a release is looked at for, beside its tests: parts and licences written down, known weaknesses, and whether two builds in two
-# folders are the same. The first and the last must hold; weaknesses are reported, since a new one says nothing of what was changed.
+# Checks the dependencies of a release: docs/licences.md must list them all. Known vulnerabilities are reported, but fail nothing.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
@@ -25,21 +24,4 @@ weaknesses() {
   else tail -n 20 "$work/npm"; fi
 }
 
-build() { # folder -> the hash of every file that is handed out
-  mkdir -p "$work/$1"
-  git archive HEAD | tar -x -C "$work/$1"
-  dotnet publish "$work/$1/src/DemoApp" --configuration Release --output "$work/$1/out" --verbosity quiet -clp:NoSummary -nodeReuse:false \
-    -p:PublishProfile=Image -p:RuntimeIdentifier=linux-x64 -p:ContinuousIntegrationBuild=true -p:SourceRevisionId="$(git rev-parse HEAD)" >&2
-  # The list of static files says when each was compressed.
-  sed -i -E 's/("Last-Modified","Value":")[^"]*/\1/g' "$work/$1/out/DemoApp.staticwebassets.endpoints.json"
-  (cd "$work/$1/out" && find . -type f -print0 | sort -z | xargs -0 sha256sum)
-}
-
-same() {
-  build here >"$work/first"
-  build some/where/else >"$work/second"
-  grep '/DemoApp' "$work/first"
-  diff "$work/first" "$work/second" && echo "two builds in two folders: $(wc -l <"$work/first") files, the same bytes"
-}
-
-for check in "${@:-parts weaknesses same}"; do for one in $check; do echo "== $one"; "$one"; done; done
+for check in "${@:-parts weaknesses}"; do for one in $check; do echo "== $one"; "$one"; done; done

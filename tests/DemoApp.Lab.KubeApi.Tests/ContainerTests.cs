@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
+[FullTier]
 public sealed class ContainerTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -2,6 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
+[FullTier]
 public sealed class KubectlTests : IAsyncLifetime
 {
     private RunningApi api = null!;

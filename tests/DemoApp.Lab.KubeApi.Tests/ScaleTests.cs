@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
+[FullTier]
 public sealed class ScaleTests : IAsyncLifetime
 {
     private const string Crd = """

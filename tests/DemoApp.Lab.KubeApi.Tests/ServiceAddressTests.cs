@@ -3,6 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
+[FullTier]
 public sealed class ServiceAddressTests : IAsyncLifetime
 {
     private RunningApi api = null!;

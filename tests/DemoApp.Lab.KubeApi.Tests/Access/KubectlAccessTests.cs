@@ -2,6 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Access;
 
+[FullTier]
 public sealed class KubectlAccessTests : IAsyncLifetime
 {
     private const string View = "--context demo-clustera-view ";

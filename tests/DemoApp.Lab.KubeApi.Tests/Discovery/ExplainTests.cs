@@ -2,6 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Discovery;
 
+[FullTier]
 public sealed class ExplainTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -7,6 +7,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 
 /// <summary>Valid requests, rewritten by chance. A failure prints the seed that repeats it.</summary>
+[FullTier]
 public sealed class FuzzTests : IAsyncLifetime
 {
     private const int Requests = 3000;

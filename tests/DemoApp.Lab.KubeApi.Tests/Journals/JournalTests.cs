@@ -82,6 +82,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public void Journal_OfManyChangesOfOneObject_StaysShort()
     {
         using (var store = new ObjectStore(path: Path))
@@ -99,6 +100,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public void Journal_OfManyObjects_IsRewrittenInProportionAndLosesNone()
     {
         const int count = 50_000;

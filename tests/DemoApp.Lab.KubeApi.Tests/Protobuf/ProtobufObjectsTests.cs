@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Protobuf;
 
+[FullTier]
 public sealed class ProtobufObjectsTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Upkeep;
 
+[FullTier]
 public sealed class NamespacesTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -9,6 +9,7 @@ namespace DemoApp.Lab.Tests.Golden;
 /// docs/lab-fidelity.md of it. REWRITE_FIDELITY=1 writes the document; otherwise it must already say the same.
 /// </summary>
 [Long]
+[FullTier]
 public sealed class FidelityTests
 {
     [Fact]

@@ -1,5 +1,7 @@
 using System.Reflection;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Shop;
+using DemoApp.Kubernetes;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.KubeApi;
@@ -20,7 +22,9 @@ public sealed class WhoMayReachWhomTests
         ["ModelContextProtocol"] = "ModelContextProtocol",
     };
 
+    private static readonly string Root = FindRoot();
     private static readonly Dictionary<string, string[]> Table = Read();
+    private static readonly Dictionary<string, string[]> Uses = SourceDependencies.Read(Path.Combine(Root, "src", "DemoApp"));
 
     public static TheoryData<string> Parts => [.. Table.Keys];
 
@@ -30,15 +34,31 @@ public sealed class WhoMayReachWhomTests
     {
         var all = Table.Keys.Select(NamespaceOf).Concat(Libraries.Values);
         var allowed = Table[part].Select(NamespaceOf).Append(NamespaceOf(part));
+        Assert.Empty(Uses.GetValueOrDefault(part, []).Except(Table[part]));
         Holds(NamespaceOf(part), all.Except(allowed));
     }
 
     [Fact]
+    public void Parts_FormNoCircle() => Assert.Empty(SourceDependencies.FindCircles(Uses));
+
+    [Fact]
+    public void Circle_OfTwoParts_IsFound() =>
+        Assert.Equal(["A", "B"], SourceDependencies.FindCircles(new() { ["A"] = ["B", "C"], ["B"] = ["A"], ["C"] = [] }).Order());
+
+    [Theory]
+    [InlineData("using DemoApp.Auth;", "Auth")]
+    [InlineData("endpoint.RequireAuthorization(Auth.Presenter.Policy);", "Auth")]
+    [InlineData("var own = Redis.Applications.ApplicationStatus.Own;", "Redis")]
+    [InlineData("var first = Operations.First(); // Auth.Presenter", "")]
+    public void Source_ThatUsesOnlyAConstant_IsSeen(string source, string parts) =>
+        Assert.Equal(parts, string.Concat(SourceDependencies.UsedBy(source)));
+
+    [Fact]
     public void Table_NamesEveryPart()
     {
-        var parts = Lab.Append(Application).SelectMany(assembly => assembly.GetTypes()).Select(type => type.Namespace?.Split('.'))
-            .Where(names => names is ["DemoApp", not "Lab", ..] or ["DemoApp", "Lab", _, ..])
-            .Select(names => names![1] == "Lab" ? $"Lab.{names[2]}" : names[1]).Distinct();
+        var parts = Lab.SelectMany(assembly => assembly.GetTypes()).Select(type => type.Namespace?.Split('.'))
+            .Where(names => names is ["DemoApp", "Lab", _, ..]).Select(names => $"Lab.{names![2]}").Distinct()
+            .Concat(SourceDependencies.Parts.Keys);
         Assert.Equal(parts.Order(StringComparer.Ordinal), Table.Keys.Order(StringComparer.Ordinal));
     }
 
@@ -49,32 +69,38 @@ public sealed class WhoMayReachWhomTests
     /// <summary>Who only shows or signs in changes no cluster.</summary>
     [Theory]
     [InlineData("Live")]
-    [InlineData("Timeline")]
-    [InlineData("Admin")]
+    [InlineData("Reports")]
+    [InlineData("Auth")]
     public void Part_ThatOnlyShows_CommandsNothing(string part) =>
-        Holds($"DemoApp.{part}", ["DemoApp.Operations.OperationEngine", "DemoApp.Clusters.ClusterCommands"]);
+        Holds(NamespaceOf(part), [typeof(OperationEngine).FullName!, typeof(ClusterCommands).FullName!]);
 
     [Fact]
-    public void Application_NamesTheLabOnlyInItsTableOfContents()
+    public void Application_NamesTheLabOnlyInComposition()
     {
         var naming = Types.InAssembly(Application).That().HaveDependencyOnAny("DemoApp.Lab").GetTypes().Select(t => t.FullName!).ToArray();
-        Assert.All(naming, name => Assert.StartsWith("Program", name, StringComparison.Ordinal));
+        Assert.All(naming, name => Assert.StartsWith("DemoApp.Composition.", name, StringComparison.Ordinal));
     }
 
-    private static Dictionary<string, string[]> Read()
+    private static string FindRoot()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
         while (!File.Exists(Path.Combine(folder.FullName, "DemoApp.sln")))
         {
             folder = folder.Parent!;
         }
-        return File.ReadLines(Path.Combine(folder.FullName, "docs", "architecture.md"))
+        return folder.FullName;
+    }
+
+    private static Dictionary<string, string[]> Read()
+    {
+        return File.ReadLines(Path.Combine(Root, "docs", "architecture.md"))
             .SkipWhile(line => line != "## Who may use whom").Where(line => line.StartsWith('|')).Skip(2)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
             .ToDictionary(cells => cells[1], cells => cells[2].Split(", ", StringSplitOptions.RemoveEmptyEntries), StringComparer.Ordinal);
     }
 
-    private static string NamespaceOf(string part) => Libraries.GetValueOrDefault(part) ?? $"DemoApp.{part}";
+    private static string NamespaceOf(string part) =>
+        Libraries.GetValueOrDefault(part) ?? SourceDependencies.Parts.GetValueOrDefault(part) ?? $"DemoApp.{part}";
 
     private static void Holds(string part, IEnumerable<string> never)
     {

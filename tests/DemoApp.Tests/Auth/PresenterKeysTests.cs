@@ -14,12 +14,12 @@ public sealed class PresenterKeysTests
     [InlineData("open-sesame-42\0")]
     [InlineData("")]
     [InlineData(null)]
-    public void Passcode_AlmostRight_IsWrong(string? given) => Assert.False(new PresenterKeys(new(Passcode, true)).IsPasscode(given));
+    public void Passcode_AlmostRight_IsWrong(string? given) => Assert.False(new PresenterKeys(new() { Passcode = Passcode }).IsPasscode(given));
 
     [Fact]
     public void Keys_OfTwoStarts_AreNotTheSame()
     {
-        var (one, other) = (new PresenterKeys(new(Passcode, true)), new PresenterKeys(new(Passcode, true)));
+        var (one, other) = (new PresenterKeys(new() { Passcode = Passcode }), new PresenterKeys(new() { Passcode = Passcode }));
         Assert.True(one.IsPasscode(Passcode));
         Assert.Equal(32, one.LinkToken!.Length);
         Assert.Null(other.MarkOf(one.LinkToken));

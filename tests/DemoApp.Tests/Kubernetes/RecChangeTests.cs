@@ -9,6 +9,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>Which changes of a rec are passed on to the timeline, the feed and the probers.</summary>
+[FullTier]
 public sealed class RecChangeTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const string Cluster = "demo-clustera";

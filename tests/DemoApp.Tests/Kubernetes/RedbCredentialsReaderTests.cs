@@ -11,6 +11,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>Asked of the lab's API server.</summary>
+[FullTier]
 public sealed class RedbCredentialsReaderTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const string Cluster = "demo-clustera";

@@ -6,6 +6,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>A line that is pasted into a shell means what it shows.</summary>
+[FullTier]
 public sealed class ShellCommandTests
 {
     [Theory]

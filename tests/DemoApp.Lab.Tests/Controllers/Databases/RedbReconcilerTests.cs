@@ -14,6 +14,7 @@ public sealed class RedbReconcilerTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullTier]
     public async Task MemorySize_Edited_IsWhatTheDatabaseMayHold()
     {
         await using var cluster = await RunningControllers.StartAsync();

@@ -7,6 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Events;
 
+[FullTier]
 public sealed class EventRecorderTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Services;
 
+[FullTier]
 public sealed class ServiceControllersTests : IAsyncLifetime
 {
     private const string Line = "Endpoints:";

@@ -13,6 +13,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Shell;
 
+[FullTier]
 public sealed class RladminRecoverTests
 {
     private const string Rec = "demo-clustera";

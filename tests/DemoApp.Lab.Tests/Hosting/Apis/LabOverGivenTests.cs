@@ -10,6 +10,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
+[FullTier]
 public sealed class LabOverGivenTests
 {
     private const string State = "get rec kind-a -o jsonpath={.status.state}";

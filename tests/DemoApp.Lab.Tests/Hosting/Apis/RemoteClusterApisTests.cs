@@ -7,6 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
+[FullTier]
 public sealed class RemoteClusterApisTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -34,6 +34,7 @@ public sealed class LabDirectoryTests : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public void Directory_OnAFullDisk_NamesTheDisk()
     {
         using var disk = new SmallDisk(Root);
@@ -46,6 +47,7 @@ public sealed class LabDirectoryTests : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public void Directory_OnAReadOnlyDisk_IsReadOnly()
     {
         using var disk = new SmallDisk(Root);

@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Images;
 
+[FullTier]
 public sealed class ClusterImageTests : IDisposable
 {
     private const string Rec = "demo-clustera";

@@ -4,6 +4,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Network.Faults;
 
+[FullTier]
 public sealed class FaultyWayTests
 {
     [Fact]

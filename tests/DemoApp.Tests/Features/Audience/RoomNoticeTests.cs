@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Audience;
 
+[FullTier]
 public sealed class RoomNoticeTests
 {
     [Fact]

@@ -10,6 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Mcp;
 
 /// <summary>An outage whose cause is hidden: no answer tells it to a reader, and the report says who was right.</summary>
+[FullTier]
 public sealed class HiddenStoryTests : IAsyncLifetime
 {
     private static readonly string[] Observing = ["get_applications", "get_clusters", "get_report", "get_timeline", "list_reports", "submit_finding"];

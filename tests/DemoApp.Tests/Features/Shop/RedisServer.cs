@@ -60,7 +60,8 @@ internal sealed class RedisServer : IDisposable
 
     /// <summary>A client beside the application's own.</summary>
     public Task<ConnectionMultiplexer> ConnectAsync() =>
-        ConnectionMultiplexer.ConnectAsync(new ConfigurationOptions { EndPoints = { { "127.0.0.1", Port } }, AbortOnConnectFail = false });
+        ConnectionMultiplexer.ConnectAsync(
+            new ConfigurationOptions { EndPoints = { { "127.0.0.1", Port } }, AbortOnConnectFail = false, AllowAdmin = true });
 
     public void Freeze() => Signal("-STOP");
 

@@ -10,6 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop;
 
 /// <summary>What is sent again, late or at once changes nothing.</summary>
+[FullTier]
 public sealed partial class RepeatedWritesTests
 {
     [Fact]

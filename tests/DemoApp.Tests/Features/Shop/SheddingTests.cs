@@ -4,6 +4,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
+[FullTier]
 public sealed class SheddingTests
 {
     [Fact]

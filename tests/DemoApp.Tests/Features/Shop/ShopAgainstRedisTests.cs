@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
+[FullTier]
 public sealed class ShopAgainstRedisTests
 {
     [Fact]

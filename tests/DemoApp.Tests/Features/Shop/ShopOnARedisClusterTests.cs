@@ -3,6 +3,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
+[FullTier]
 public sealed class ShopOnARedisClusterTests
 {
     [Fact]

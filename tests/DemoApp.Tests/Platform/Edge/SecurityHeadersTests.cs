@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
 
+[FullTier]
 public sealed class SecurityHeadersTests
 {
     [Fact]

@@ -10,6 +10,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
 
+[FullTier]
 public sealed class TrustedProxiesTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     [Fact]

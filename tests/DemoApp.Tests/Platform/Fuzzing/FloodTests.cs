@@ -1,16 +1,20 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using DemoApp.Features.Live;
 using DemoApp.Tests.Running;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Fuzzing;
 
 /// <summary>Many at once, slow ones and large ones; and meanwhile one honest attendee.</summary>
 [Collection(typeof(Measured))]
+[FullTier]
 public sealed class FloodTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const int Connections = 2_000;
@@ -31,11 +35,18 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
     [Fact]
     public async Task Headers_ThatComeByteByByte_AreWaitedForTenSeconds()
     {
+        var limits = program.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits;
+        Assert.Equal(TimeSpan.FromSeconds(10), limits.RequestHeadersTimeout);
+        var started = Stopwatch.GetTimestamp();
         var slow = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => ConnectAsync()));
         await Task.WhenAll(slow.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET / HTTP/1.1\r\nHost: x\r\nX-Slow: "))));
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         patience.CancelAfter(TimeSpan.FromSeconds(40));
-        await Task.WhenAll(slow.Select(socket => UntilClosedAsync(socket, patience.Token)));
+        var closed = slow.Select(socket => UntilClosedAsync(socket, patience.Token)).ToArray();
+        await Task.WhenAny(closed);
+        // A busy machine can only make it later, so the lower bound is safe. Kestrel checks its timeouts once a second.
+        Assert.True(Stopwatch.GetElapsedTime(started) >= limits.RequestHeadersTimeout - TimeSpan.FromSeconds(1));
+        await Task.WhenAll(closed);
         await ServesAsync();
         Array.ForEach(slow, socket => socket.Dispose());
     }

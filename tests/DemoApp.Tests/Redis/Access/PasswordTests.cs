@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Access;
 
+[FullTier]
 public sealed class PasswordTests : IDisposable
 {
     /// <summary>What docs/databases.md says a user needs.</summary>

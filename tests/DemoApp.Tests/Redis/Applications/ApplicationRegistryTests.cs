@@ -8,6 +8,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Applications;
 
 /// <summary>A real redis-server, which knows nothing of DemoApp.</summary>
+[FullTier]
 public sealed class ApplicationRegistryTests
 {
     private static readonly TestdbRoute Route = new("site-a", TestdbRoute.Own, "a:6379");

@@ -5,6 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
 
+[FullTier]
 public sealed class EndpointProbesTests : IDisposable
 {
     private readonly RedisServer one = new();

@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
 
+[FullTier]
 public sealed class ProbePaceTests : IDisposable
 {
     private static readonly TestdbOptions Options = new() { Sites = [] };

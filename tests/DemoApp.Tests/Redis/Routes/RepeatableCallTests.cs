@@ -7,6 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Routes;
 
 /// <summary>One request, run again where that helps, within its budget.</summary>
+[FullTier]
 public sealed class RepeatableCallTests : IDisposable
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

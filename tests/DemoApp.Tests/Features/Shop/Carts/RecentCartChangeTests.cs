@@ -3,6 +3,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Carts;
 
+[FullTier]
 public sealed class RecentCartChangeTests
 {
     private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero);

@@ -1,0 +1,36 @@
+using System.Net;
+using DemoApp.Redis;
+using DemoApp.Tests.Features.Shop;
+using Xunit;
+
+namespace DemoApp.Tests.Redis.Probing;
+
+/// <summary>A database that stalls for less than the deadline, as on a busy machine, is no outage.</summary>
+[FullTier]
+public sealed class SlowDatabaseTests
+{
+    [Fact]
+    public async Task Database_ThatStallsForLessThanTheDeadline_IsNeverSilentAndFailsNoPage()
+    {
+        using var redis = new RedisServer();
+        await using var shop = await ShopHost.ServingAsync(redis.Port);
+        await using var admin = await redis.ConnectAsync();
+        await shop.GetAsync("/");
+        var seen = new HashSet<TestdbStatus> { TestdbStatus.Serving };
+        shop.Monitor.Changed += () =>
+        {
+            lock (seen)
+            {
+                seen.Add(shop.Monitor["site-a"].Status);
+            }
+        };
+
+        for (var stall = 0; stall < 3; stall++)
+        {
+            await admin.GetDatabase().ExecuteAsync("CLIENT", "PAUSE", 600);
+            Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
+        }
+
+        Assert.Equal([TestdbStatus.Serving], seen);
+    }
+}
