@@ -5,22 +5,20 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations;
 
-/// <summary>What is observed at one moment: all a plan, a guard or a step may judge by.</summary>
+/// <summary>A snapshot of the clusters, databases and routes. Plans, guards and steps decide from this alone.</summary>
 internal sealed record ObservedState(
     ImmutableArray<ClusterSnapshot> Clusters, ImmutableArray<TestdbHealth> Testdb, ImmutableArray<SiteRoute> Routes)
 {
-    /// <summary>
-    /// The clusters whose database an accepted operation takes away: what is observed of them may not show it yet.
-    /// </summary>
+    /// <summary>The clusters that an accepted operation is breaking. Their observed state may not show it yet.</summary>
     public ImmutableArray<string> Breaking { get; init; } = [];
 
     /// <summary>Whether nodes of a cluster may be removed; see <see cref="OperationOptions"/>.</summary>
     public bool CanRemoveNodes { get; init; }
 
-    /// <summary>The clusters whose database had writes that no other one has, when it was last asked.</summary>
+    /// <summary>The clusters whose database had unreplicated writes at the last poll.</summary>
     public ImmutableArray<string> Unsent { get; init; } = [];
 
-    /// <summary>How long the acts of the story took when it was told last; empty: it was not.</summary>
+    /// <summary>The duration of each act in the last story; empty if no story has run.</summary>
     public ImmutableArray<StoryTime> StoryTimes { get; init; } = [];
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
@@ -32,28 +30,28 @@ internal sealed record ObservedState(
 
     public SiteRoute Route(string cluster) => Routes.First(route => route.Site == cluster);
 
-    /// <summary>Its API server and its database were asked, and the first answered: what is known of it is not left from before.</summary>
+    /// <summary>Returns whether the cluster's state is current: its API server is connected and its database has been probed.</summary>
     public bool IsSeen(string cluster) =>
         Cluster(cluster) is { Connected: true, IsListed: true, Route: not null }
         && Testdb.FirstOrDefault(health => health.Site == cluster) is { Status: not TestdbStatus.Unknown };
 
-    /// <summary>Its own database answers.</summary>
+    /// <summary>Returns whether the cluster's local database serves requests.</summary>
     public bool Serves(string cluster) => Testdb.FirstOrDefault(health => health.Site == cluster)?.Status == TestdbStatus.Serving;
 
-    /// <summary>Something answers there, if only that this program may not use it: others may.</summary>
+    /// <summary>Returns whether the database responds at all. One that rejects this program may still serve other clients.</summary>
     public bool Answers(string cluster) =>
         Testdb.FirstOrDefault(health => health.Site == cluster) is { Status: TestdbStatus.Serving } or { Talks: true };
 
-    /// <summary>Its own database answers, and nothing that was accepted takes it away.</summary>
+    /// <summary>Returns whether the local database serves and no accepted operation is breaking it.</summary>
     public bool KeepsServing(string cluster) => Serves(cluster) && !Breaking.Contains(cluster);
 
-    /// <summary>Its rec runs, and its own database keeps serving.</summary>
+    /// <summary>Returns whether the rec is up and the local database keeps serving.</summary>
     public bool IsHealthy(ClusterSnapshot cluster) =>
         cluster is { Connected: true, Rec: { IsUp: true, ClusterRecovery: false } }
         && KeepsServing(cluster.Name);
 }
 
-/// <param name="Service">The one its requests take now.</param>
-/// <param name="Known">Those it has an address of.</param>
-/// <param name="Answers">Whether that one answers, whichever cluster's database is behind it.</param>
+/// <param name="Service">The service that the site's requests currently use.</param>
+/// <param name="Known">The services for which the site has an address.</param>
+/// <param name="Answers">Whether the current service responds, whichever cluster's database is behind it.</param>
 internal sealed record SiteRoute(string Site, string Service, ImmutableArray<string> Known, bool Answers = true);

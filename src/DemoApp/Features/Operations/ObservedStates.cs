@@ -5,7 +5,7 @@ using DemoApp.Redis.Probing;
 
 namespace DemoApp.Features.Operations;
 
-/// <summary>The observed world, now and with every change, in the order the watches saw it.</summary>
+/// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication, OperationOptions options)
 {
@@ -14,34 +14,36 @@ internal sealed class ObservedStates(
             site => new SiteRoute(site.Config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving))])
     {
         CanRemoveNodes = options.RemoveNodes,
-        Unsent = [.. replication.Current.Where(sight => sight.HasUnsent).Select(sight => sight.Site)],
+        Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
     };
 
-    /// <summary>Ends once every cluster and every database was looked at: before, a request would be judged by what nobody saw.</summary>
+    /// <summary>
+    /// Completes once every cluster and database has been probed. Before that, a request would be checked against no data.
+    /// </summary>
     public Task Looked { get; } = Task.WhenAll(clusters.Looked, testdb.Looked);
 
-    /// <summary>Every world from now on. None is left out, so a state that lasts a moment is seen too.</summary>
+    /// <summary>Subscribes to all later states. None is dropped, so the subscriber also sees short-lived ones.</summary>
     public Subscription Follow() => new(this);
 
     internal sealed class Subscription : IDisposable
     {
         private readonly Channel<ObservedState> seen = Channel.CreateUnbounded<ObservedState>(new() { SingleReader = true });
-        private readonly ObservedStates worlds;
+        private readonly ObservedStates states;
 
-        public Subscription(ObservedStates worlds)
+        public Subscription(ObservedStates states)
         {
-            this.worlds = worlds;
-            worlds.Changed(OnCluster, OnTestdb, follow: true);
-            seen.Writer.TryWrite(worlds.Current);
+            this.states = states;
+            states.Changed(OnCluster, OnTestdb, follow: true);
+            seen.Writer.TryWrite(states.Current);
         }
 
         public ChannelReader<ObservedState> Seen => seen.Reader;
 
-        public void Dispose() => worlds.Changed(OnCluster, OnTestdb, follow: false);
+        public void Dispose() => states.Changed(OnCluster, OnTestdb, follow: false);
 
         private void OnCluster(ClusterSnapshot cluster) => OnTestdb();
 
-        private void OnTestdb() => seen.Writer.TryWrite(worlds.Current);
+        private void OnTestdb() => seen.Writer.TryWrite(states.Current);
     }
 
     private void Changed(Action<ClusterSnapshot> onCluster, Action onTestdb, bool follow)

@@ -4,21 +4,21 @@ using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
-/// <summary>How an operation ended, in one sentence for the place where it was started. Pure.</summary>
+/// <summary>Summarizes the outcome of an operation in one sentence for its caller.</summary>
 internal static class OperationResult
 {
-    /// <returns>Null while it runs.</returns>
+    /// <returns>Null while the operation runs.</returns>
     public static string? Of(OperationView view) => view switch
     {
         { IsRunning: true } or { Seconds: null } => null,
-        { Story: { } story } => Told(view, story, Words(view.Seconds.Value)),
-        { Status: "succeeded" } => Done(view, Words(view.Seconds.Value)),
-        { Status: "cancelled" } => $"Cancelled after {Words(view.Seconds.Value)}. The cluster finishes what it has started.",
-        _ => $"Failed: {Why(view)}. {Advice(view.Kind)}",
+        { Story: { } story } => StoryResult(view, story, FormatDuration(view.Seconds.Value)),
+        { Status: "succeeded" } => Done(view, FormatDuration(view.Seconds.Value)),
+        { Status: "cancelled" } => $"Cancelled after {FormatDuration(view.Seconds.Value)}. The cluster finishes what it has started.",
+        _ => $"Failed: {FailureReason(view)}. {Advice(view.Kind)}",
     };
 
-    /// <summary>What a story has left is said for as long as it is so.</summary>
-    private static string Told(OperationView view, StoryView story, string time)
+    /// <summary>Includes what the story left behind, for as long as that drift lasts.</summary>
+    private static string StoryResult(OperationView view, StoryView story, string time)
     {
         var left = story.Left.IsEmpty ? "" : $" {string.Join(" ", story.Left)} Reset to bring everything back.";
         var act = $"{StoryActs.Title(story.Act)}, act {StoryActs.All.IndexOf(story.Act) + 1} of {StoryActs.All.Length}";
@@ -28,7 +28,7 @@ internal static class OperationResult
             ("succeeded", []) => $"Rehearsed in {time}: ready for the stage.",
             ("cancelled", _) => $"Stopped after {time}, in {act}.{left}",
             (_, { Length: > 0 } open) => $"Rehearsed in {time}. Not ready for the stage: {string.Join(", ", open.Select(check => check.Name))}.{left}",
-            _ => $"Failed: {Why(view)}.{left}",
+            _ => $"Failed: {FailureReason(view)}.{left}",
         };
     }
 
@@ -53,12 +53,12 @@ internal static class OperationResult
     private static bool ChangedNothing(OperationView view) =>
         view.Steps.Where(step => step.Command is not null).All(step => step.Status == "skipped");
 
-    /// <summary>What a reset found and left to a person; null: nothing.</summary>
+    /// <summary>Returns the problem that a reset left for a person to fix, or null.</summary>
     private static string? Left(OperationView view) =>
         view.Steps.FirstOrDefault(step => step.Command is null && step.Detail?.StartsWith(NodeLoss.Finding, StringComparison.Ordinal) == true)?.Detail;
 
-    /// <summary>One whose time ran out between two steps has no step that failed: those that are left say why.</summary>
-    private static string Why(OperationView view) =>
+    /// <summary>An operation that timed out between two steps has no failed step, so the reason comes from a skipped one.</summary>
+    private static string FailureReason(OperationView view) =>
         ((view.Steps.FirstOrDefault(step => step.Status == "failed") ?? view.Steps.LastOrDefault(step => step.Status == "skipped"))?.Detail
             ?? "no reason was given").TrimEnd('.', ' ');
 
@@ -69,7 +69,7 @@ internal static class OperationResult
         _ => "Try again, or use the kubectl line.",
     };
 
-    private static string Words(double seconds) => seconds switch
+    private static string FormatDuration(double seconds) => seconds switch
     {
         < 9.95 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.#} s"),
         < 120 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0} s"),

@@ -7,13 +7,14 @@ using Microsoft.Extensions.Hosting;
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// Says of each operation that has ended whether it can be undone now: while what it did is still so, and nothing has changed the same
-/// since. Looks after each change of an operation, and every second while one could be undone: by kubectl others may have been quicker.
+/// Marks the finished operations that can be undone: their effect still holds, and no later operation has changed the same subject. It
+/// checks on each change, and every second while a candidate exists, because someone may undo it with kubectl.
 /// </summary>
-internal sealed class UndoWatch(OperationLog log, OperationRegistry book, OperationGuards guards, ObservedStates worlds, TimeProvider time)
+internal sealed class UndoWatch(
+    OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, TimeProvider time)
     : BackgroundService
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private readonly Channel<bool> changes =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
@@ -36,13 +37,13 @@ internal sealed class UndoWatch(OperationLog log, OperationRegistry book, Operat
         var change = changes.Reader.ReadAsync(stoppingToken).AsTask();
         while (!stoppingToken.IsCancellationRequested)
         {
-            Task next = Last().Any() ? change.WaitAsync(Every, time, stoppingToken) : change;
+            Task next = Last().Any() ? change.WaitAsync(PollInterval, time, stoppingToken) : change;
             await next.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (change.IsCompletedSuccessfully)
             {
                 change = changes.Reader.ReadAsync(stoppingToken).AsTask();
             }
-            Look();
+            Refresh();
         }
     }
 
@@ -50,21 +51,21 @@ internal sealed class UndoWatch(OperationLog log, OperationRegistry book, Operat
 
     private void OnStop() => changes.Writer.TryWrite(true);
 
-    private void Look()
+    private void Refresh()
     {
         var last = Last().Select(view => view.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var view in log.Current.Where(view => view.Undo is not null || last.Contains(view.Id)))
         {
             var undo = last.Contains(view.Id) ? KindOf(view) : null;
             log.Note(view.Id, known => known.Undo == undo ? known : known with { Undo = undo });
-            NoteLeft(view.Id, last.Contains(view.Id) ? StateDrift.Of(worlds.Current) : []);
+            NoteLeft(view.Id, last.Contains(view.Id) ? StateDrift.Of(states.Current) : []);
         }
     }
 
     private void NoteLeft(string id, ImmutableArray<string> left) => log.Note(id, known =>
         known.Story is not { } story || story.Left.SequenceEqual(left) ? known : known with { Story = story with { Left = left } });
 
-    /// <summary>Those that have ended, and that no later one has overtaken in any of their clusters.</summary>
+    /// <summary>Returns the finished operations that no later one has superseded in any of their clusters.</summary>
     private IEnumerable<OperationView> Last()
     {
         var all = log.Current;
@@ -73,16 +74,16 @@ internal sealed class UndoWatch(OperationLog log, OperationRegistry book, Operat
     }
 
     /// <summary>
-    /// Of a story that has ended early: what it has left is its own until somebody begins something new. Repairing goes on with it.
+    /// A story that ended early owns the remaining drift until a new operation starts. A repair or an unfederate does not count as new.
     /// </summary>
     private static bool IsLast(OperationView story, ImmutableArray<OperationView> all) => story.Status != "succeeded" && !all.Any(later =>
         later.StartedAt > story.FinishedAt && later.Status is not ("failed" or "cancelled") && later.Kind is not ("repair" or "unfederate"));
 
     private static bool Overtakes(OperationView later, OperationView view) =>
         later.StartedAt > view.StartedAt && later.Status is OperationView.Running or "succeeded"
-        && later.Clusters.Intersect(view.Clusters).Any() && IsOfTheSame(later, view);
+        && later.Clusters.Intersect(view.Clusters).Any() && HaveSameSubject(later, view);
 
-    private static bool IsOfTheSame(OperationView one, OperationView other)
+    private static bool HaveSameSubject(OperationView one, OperationView other)
     {
         var (a, b) = (OperationKinds.SubjectOf(one.Kind), OperationKinds.SubjectOf(other.Kind));
         return a == b || a == OperationSubject.Everything || b == OperationSubject.Everything;
@@ -90,9 +91,9 @@ internal sealed class UndoWatch(OperationLog log, OperationRegistry book, Operat
 
     private string? KindOf(OperationView view)
     {
-        var world = worlds.Current;
-        // An old one may be of a cluster that is configured no longer.
-        if (book.OriginOf(view.Id) is not { } origin
+        var world = states.Current;
+        // An old operation may name a cluster that is no longer configured.
+        if (registry.OriginOf(view.Id) is not { } origin
             || !view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster))
             || !OperationUndo.IsInEffect(view, origin, world))
         {

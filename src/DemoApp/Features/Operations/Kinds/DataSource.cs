@@ -3,17 +3,16 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>
-/// Where testdb of a cluster takes its data from when it is recovered. An Active-Active database gets it from a site that serves: what is
-/// on its own disk is older, unless it had writes that it could not send. When every site is down one of them starts from disk, and the
-/// others get the data from that one.
+/// Decides where a recovered testdb gets its data. An Active-Active database syncs from a serving site, because its own disk is older,
+/// unless it has unreplicated writes. If all sites are down, one starts from disk and the others sync from it.
 /// </summary>
 internal static class DataSource
 {
-    /// <returns>The clusters that send it; empty: it comes from disk.</returns>
+    /// <returns>The clusters to sync from; empty if the data comes from disk.</returns>
     public static ClusterSnapshot[] Of(ClusterSnapshot cluster, ObservedState world) =>
         IsShared(cluster) && !HasUnsent(cluster, world) ? [.. ImpactSummary.Left([cluster.Name], world).Where(IsShared)] : [];
 
-    /// <returns>The cluster that starts from disk, while this one has to wait for it; null: it need not wait.</returns>
+    /// <returns>The cluster that must start from disk first, or null if this one need not wait.</returns>
     public static string? WaitsFor(ClusterSnapshot cluster, ObservedState world)
     {
         if (!IsShared(cluster) || HasUnsent(cluster, world) || world.Serves(cluster.Name) || Of(cluster, world).Length > 0)
@@ -25,11 +24,11 @@ internal static class DataSource
         return source.Name == cluster.Name || world.Answers(source.Name) ? null : source.Name;
     }
 
-    /// <summary>Null: nothing is known of it.</summary>
+    /// <summary>Returns the cluster's testdb, or null if no custom resource describes it.</summary>
     public static DatabaseSnapshot? Database(ClusterSnapshot cluster) =>
         cluster.Databases.FirstOrDefault(database => database.Name == ClusterConfig.Own);
 
-    /// <summary>What is lost with the pods of these clusters, and who else stops with testdb: a sentence each.</summary>
+    /// <summary>Warns about data that is lost with these clusters' pods, and about other databases that stop with testdb.</summary>
     public static IEnumerable<string> Warnings(IReadOnlyCollection<ClusterSnapshot> broken, ObservedState world)
     {
         var kept = ImpactSummary.Left(broken.Select(cluster => cluster.Name), world).Any(IsShared);

@@ -2,12 +2,12 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>Who serves the room afterwards, as far as it is observed and as other operations leave it.</summary>
+/// <summary>Describes which clusters keep serving after a break, taking other accepted operations into account.</summary>
 internal static class ImpactSummary
 {
     public const string NobodyAnswers = "No database answers now: attendees see errors until one does.";
 
-    /// <summary>The clusters whose database answers once others are broken.</summary>
+    /// <summary>Returns the clusters whose database still serves once the given ones are broken.</summary>
     public static ClusterSnapshot[] Left(IEnumerable<string> broken, ObservedState world) =>
         [.. world.Clusters.Where(cluster => !broken.Contains(cluster.Name) && world.KeepsServing(cluster.Name))];
 

@@ -4,17 +4,17 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>
-/// Whether a cluster has lost its majority and cannot come back by itself. Only then is a recovery, which deletes every pod, the cure: a
-/// rec in <c>Error</c> may serve all the same, for the state says no more than that a resource could not be made.
+/// Detects a cluster that has lost its quorum and cannot heal by itself. Only that justifies a recovery, which deletes every pod. A rec in
+/// <c>Error</c> may still serve, because that state only means that a resource could not be created.
 /// </summary>
 internal static class NodeLoss
 {
-    /// <summary>How the sentence of <see cref="Found"/> begins.</summary>
+    /// <summary>The prefix of the message that <see cref="Found"/> returns.</summary>
     public const string Finding = "The rec of ";
 
     private const string Error = "Error";
 
-    /// <summary>A pod that starts has to pull an image and mount a volume: before this it may still come back.</summary>
+    /// <summary>A younger pod may still be pulling its image or mounting its volume, so it does not count as stuck.</summary>
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMinutes(3);
 
     public static bool IsInError(ClusterSnapshot cluster) => cluster.Rec is { State: Error, ClusterRecovery: false };
@@ -26,13 +26,13 @@ internal static class NodeLoss
             return false;
         }
         var (nodes, ready) = Count(cluster);
-        // Who may not see pods sees none: that is no evidence.
+        // An empty pod list proves nothing if the account may not list pods.
         var isSeen = cluster.Pods.Any(pod => pod.IsNode) || cluster is { IsListed: true, NotAllowed: [] };
         return isSeen && ready <= nodes / 2
             && (rec.State == Error || (rec.IsUp && cluster.Pods.Where(pod => pod is { IsNode: true, IsReady: false }).All(pod => IsStuck(pod, cluster))));
     }
 
-    /// <summary>What is seen of a cluster in <c>Error</c> that is not lost, and what a person can do.</summary>
+    /// <summary>Describes a cluster that is in <c>Error</c> but has its quorum, and suggests a command to investigate.</summary>
     public static string Found(ClusterSnapshot cluster, ObservedState world)
     {
         var (nodes, ready) = Count(cluster);

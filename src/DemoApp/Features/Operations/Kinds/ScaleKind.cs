@@ -4,14 +4,14 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>Changes how many nodes form a cluster: with five of them, two may fail.</summary>
+/// <summary>Changes the number of nodes in a cluster. A cluster of five nodes tolerates two failures.</summary>
 internal sealed class ScaleKind : IOperationKind
 {
-    /// <summary>The mark of how many there were before.</summary>
+    /// <summary>The key of the mark that holds the previous node count.</summary>
     public const string Before = "nodes";
 
-    /// <summary>Redis Enterprise needs an odd number, three or more: an even one would add a node and no tolerance.</summary>
-    private const int Least = 3;
+    /// <summary>Redis Enterprise needs an odd number of at least three nodes. An even number adds no fault tolerance.</summary>
+    private const int MinNodes = 3;
 
     public string Name => "scale";
 
@@ -26,10 +26,10 @@ internal sealed class ScaleKind : IOperationKind
             throw new OperationRefusedException(OperationRefusal.Malformed(
                 "cluster and nodes are required. Example: {\"kind\":\"scale\",\"cluster\":\"demo-clustera\",\"nodes\":5}."));
         }
-        if (nodes < Least || nodes % 2 == 0)
+        if (nodes < MinNodes || nodes % 2 == 0)
         {
             throw new OperationRefusedException(
-                OperationRefusal.NotPossible($"nodes must be an odd number, {Least} or more: a cluster needs a majority of its nodes."));
+                OperationRefusal.NotPossible($"nodes must be an odd number, {MinNodes} or more: a cluster needs a majority of its nodes."));
         }
 
         var cluster = world.Cluster(request.Cluster);

@@ -3,20 +3,20 @@ using System.Xml;
 
 namespace DemoApp.Features.Operations.Limits;
 
-/// <summary>Durations as callers write them: seconds, or ISO 8601.</summary>
+/// <summary>Parses durations given in seconds or in ISO 8601.</summary>
 internal static class Durations
 {
-    /// <returns>Null: the text is no duration, or a longer one.</returns>
-    public static TimeSpan? Read(string text, TimeSpan longest)
+    /// <returns>Null if the text is not a duration or exceeds the maximum.</returns>
+    public static TimeSpan? Read(string text, TimeSpan max)
     {
-        // Compared as a number first: one that is too large for a duration is too long as well.
+        // Compares the number before converting it, because a large one would overflow TimeSpan.
         if (double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds))
         {
-            return seconds <= longest.TotalSeconds ? TimeSpan.FromSeconds(seconds) : null;
+            return seconds <= max.TotalSeconds ? TimeSpan.FromSeconds(seconds) : null;
         }
         try
         {
-            return XmlConvert.ToTimeSpan(text) is var duration && duration <= longest ? duration : null;
+            return XmlConvert.ToTimeSpan(text) is var duration && duration <= max ? duration : null;
         }
         catch (Exception e) when (e is FormatException or OverflowException)
         {

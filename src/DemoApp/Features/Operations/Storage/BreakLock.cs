@@ -3,47 +3,46 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Storage;
 
 /// <summary>
-/// Lets one replica at a time decide whether a database may be taken away, and shows it what all of them have accepted until then: two
-/// presenters who break the two clusters at the same moment are not both the first. A home cluster that is slow is waited for a moment. One
-/// that is away, or does not let this program keep leases, is not: then this replica decides by what it knows.
+/// Serializes the decision to break a database across replicas, so that two presenters cannot break both clusters at the same moment. The
+/// holder sees every operation accepted so far. If the home cluster is unreachable or forbids leases, this replica decides from its own
+/// state.
 /// </summary>
 internal sealed class BreakLock(
-    OperationClaims claims, OperationRegistry book, ClusterWatchers clusters, OperationOptions options, TimeProvider time)
+    OperationClaims claims, OperationRegistry registry, ClusterWatchers clusters, OperationOptions options, TimeProvider time)
 {
     private const string Lease = "demoapp-break";
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>For a cluster that does not answer: somebody has pressed a button, and looks at it.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    /// <summary>Limits the wait for a slow cluster, because a presenter is waiting for the response.</summary>
+    private static readonly TimeSpan ClusterTimeout = TimeSpan.FromSeconds(5);
 
-    /// <returns>Ends the turn when it is disposed: after the operation is written down, or refused.</returns>
-    /// <exception cref="OperationRefusedException">Others took it all the time.</exception>
+    /// <returns>The lock. Dispose it after the operation has been stored or refused.</returns>
+    /// <exception cref="OperationRefusedException">Other replicas held the lock until the timeout.</exception>
     public async Task<OperationClaim> TakeAsync(string operation, CancellationToken ct)
     {
         var from = time.GetTimestamp();
         while (true)
         {
-            var (turn, _) = await claims.TryAsync(operation, [Lease], ct);
-            if (turn is not null)
+            var (claim, _) = await claims.TryAsync(operation, [Lease], ct);
+            if (claim is not null)
             {
-                if ((await book.CatchUpAsync(ct) && turn.IsHeld) || !turn.MayHold || IsHopeless(from))
+                if ((await registry.CatchUpAsync(ct) && claim.IsHeld) || !claim.MayHold || ShouldGiveUp(from))
                 {
-                    return turn;
+                    return claim;
                 }
-                await turn.DisposeAsync();
+                await claim.DisposeAsync();
             }
-            else if (time.GetElapsedTime(from) > options.Lease + Patience)
+            else if (time.GetElapsedTime(from) > options.Lease + ClusterTimeout)
             {
                 throw new OperationRefusedException(OperationRefusal.Conflict(
                     "Another break is being started", "Other replicas are starting breaks right now. Check what runs, then try again."));
             }
-            await Task.Delay(Between, time, ct);
+            await Task.Delay(RetryInterval, time, ct);
         }
     }
 
     /// <summary>
-    /// Whether no other replica took a turn before the operation was written down: one that takes longer than a lease lasts may be
-    /// overtaken, by a replica that did not see it.
+    /// Checks that no other replica took the lock before the operation was stored. That can happen if storing outlasts the lease.
     /// </summary>
     public async Task<bool> WasOwnAsync(string operation, CancellationToken ct)
     {
@@ -56,14 +55,14 @@ internal sealed class BreakLock(
             }
             catch (ApiAnswerException e)
             {
-                if (e.Forbidden || IsHopeless(from))
+                if (e.Forbidden || ShouldGiveUp(from))
                 {
                     return true;
                 }
             }
-            await Task.Delay(Between, time, ct);
+            await Task.Delay(RetryInterval, time, ct);
         }
     }
 
-    private bool IsHopeless(long from) => !clusters.Current[0].Connected || time.GetElapsedTime(from) > Patience;
+    private bool ShouldGiveUp(long from) => !clusters.Current[0].Connected || time.GetElapsedTime(from) > ClusterTimeout;
 }

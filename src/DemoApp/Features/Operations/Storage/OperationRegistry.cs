@@ -6,44 +6,46 @@ using Microsoft.Extensions.Hosting;
 namespace DemoApp.Features.Operations.Storage;
 
 /// <summary>
-/// What is known of operations beside what is shown: where each began from, and whether this program runs it. What other replicas keep
-/// in the home cluster goes from here into the log.
+/// Tracks each operation's origin and whether this replica runs it. Copies the operations that other replicas store in the home cluster
+/// into the log.
 /// </summary>
 internal sealed class OperationRegistry(OperationLog log, ClusterWatchers clusters, TimeProvider time) : IHostedService
 {
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, bool> mine = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, string> read = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Raised for an operation that runs here and should not any longer: asked for elsewhere, or ended by another replica.
+    /// Raised when another replica cancels or ends an operation that runs here.
     /// </summary>
     public event Action<string, string>? StopAsked;
 
     private ClusterRecords Records => clusters.Records;
 
-    /// <summary>Waits a moment for what is kept: whether there is a stop, whether a key was used before.</summary>
+    /// <summary>
+    /// Waits briefly for the stored records to sync, because the emergency stop and used idempotency keys are among them.
+    /// </summary>
     public async Task ReadAsync(CancellationToken ct)
     {
         var from = time.GetTimestamp();
-        while (!Records.IsRead && clusters.Current[0].Connected && time.GetElapsedTime(from) < Patience)
+        while (!Records.IsRead && clusters.Current[0].Connected && time.GetElapsedTime(from) < SyncTimeout)
         {
-            await Task.Delay(Between, time, ct);
+            await Task.Delay(PollInterval, time, ct);
         }
     }
 
     public OperationOrigin? OriginOf(string id) => origins.GetValueOrDefault(id);
 
-    public bool IsMine(string id) => mine.ContainsKey(id);
+    public bool IsMine(string id) => owned.ContainsKey(id);
 
-    /// <summary>This program writes it from now on.</summary>
-    public void Adopt(string id, OperationOrigin origin) => (origins[id], mine[id]) = (origin, true);
+    /// <summary>Makes this replica the one that runs and stores the operation.</summary>
+    public void Adopt(string id, OperationOrigin origin) => (origins[id], owned[id]) = (origin, true);
 
-    public void Leave(string id) => mine.TryRemove(id, out _);
+    public void Leave(string id) => owned.TryRemove(id, out _);
 
-    /// <summary>Origins of operations that are listed no longer.</summary>
+    /// <summary>Removes the origins of operations that are no longer in the log.</summary>
     public void Forget()
     {
         foreach (var forgotten in origins.Keys.Where(id => log.Find(id) is null && !IsMine(id)))
@@ -52,7 +54,7 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
         }
     }
 
-    /// <returns>The operation as the home cluster has it now. Null: it has none, or it cannot be asked.</returns>
+    /// <returns>The record in the home cluster, or null if there is none or the request fails.</returns>
     public async Task<OperationRecord?> FindAsync(string id, CancellationToken ct)
     {
         try
@@ -70,8 +72,8 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
         }
     }
 
-    /// <summary>Learns of operations that the watch has not told of yet.</summary>
-    /// <returns>False: the home cluster did not answer.</returns>
+    /// <summary>Lists the records to find operations that the watch has not delivered yet.</summary>
+    /// <returns>False if the home cluster did not respond.</returns>
     public async Task<bool> CatchUpAsync(CancellationToken ct)
     {
         try
@@ -105,21 +107,21 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
 
     private void OnRecords()
     {
-        lock (read)
+        lock (versions)
         {
-            var kept = Records.Current.Where(record => OperationRecord.Is(record.Name)).ToDictionary(
+            var stored = Records.Current.Where(record => OperationRecord.Is(record.Name)).ToDictionary(
                 record => record.Name, StringComparer.Ordinal);
-            foreach (var deleted in read.Keys.Except(kept.Keys).ToArray())
+            foreach (var deleted in versions.Keys.Except(stored.Keys).ToArray())
             {
-                read.Remove(deleted);
+                versions.Remove(deleted);
             }
-            foreach (var record in kept.Values)
+            foreach (var record in stored.Values)
             {
-                if (read.TryGetValue(record.Name, out var seen) && seen == record.Version)
+                if (versions.TryGetValue(record.Name, out var seen) && seen == record.Version)
                 {
                     continue;
                 }
-                read[record.Name] = record.Version;
+                versions[record.Name] = record.Version;
                 if (OperationRecord.Read(record) is { } operation)
                 {
                     Learn(operation);

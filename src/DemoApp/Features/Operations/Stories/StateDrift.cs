@@ -3,7 +3,7 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Stories;
 
-/// <summary>What is not as it is at the start of the story, by what is observed. Pure.</summary>
+/// <summary>Lists how the observed state differs from the state at the start of the story.</summary>
 internal static class StateDrift
 {
     public static ImmutableArray<string> Of(ObservedState world) =>

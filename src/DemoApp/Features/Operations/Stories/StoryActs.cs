@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Features.Operations.Stories;
 
-/// <summary>The acts of the story in their order, by their names on the wire.</summary>
+/// <summary>The acts of the story in order, under their names in the API.</summary>
 internal static class StoryActs
 {
     public const string Healthy = "healthy";
@@ -14,7 +14,7 @@ internal static class StoryActs
 
     public static ImmutableArray<string> All { get; } = [Healthy, Break, Watch, Federate, Repair, Reset];
 
-    /// <summary>Null: it is the last.</summary>
+    /// <summary>Returns the next act, or null after the last one.</summary>
     public static string? After(string act) => All.IndexOf(act) is var index && index + 1 < All.Length ? All[index + 1] : null;
 
     public static string Title(string act) => char.ToUpperInvariant(act[0]) + act[1..];

@@ -2,20 +2,24 @@ using System.Globalization;
 
 namespace DemoApp.Features.Operations.Stories;
 
-/// <summary>What a presenter can say to a story, also from another replica. To stop it is to cancel the operation.</summary>
+/// <summary>
+/// A presenter's command to a story, possibly sent through another replica. Stopping a story cancels its operation instead.
+/// </summary>
 internal enum StoryWord
 {
     Pause,
     Next,
 }
 
-/// <summary>Brings such words to the story. Pure, but for the text that makes each word another one.</summary>
+/// <summary>Applies presenters' commands to a story. A stored command carries a GUID, so that a repeated one counts as new.</summary>
 internal static class StoryCommands
 {
     public static OperationView Obey(OperationView view, StoryWord word, DateTimeOffset now) =>
         word == StoryWord.Pause ? StoryMachine.Pause(view) : StoryMachine.Next(view, now);
 
-    /// <summary>Of several open pages the largest counts: the others are not the projector's.</summary>
+    /// <summary>
+    /// Returns whether to record this stage report. The largest of several open pages wins, as it is likely the projector.
+    /// </summary>
     public static bool IsNews(StoryView story, StageSight stage) => story.Rehearsal
         && (story.Stage is not { } last || (stage.At - last.At is var age && age >= TimeSpan.FromSeconds(1)
             && (age > StageSight.Fresh || stage.Width * (long)stage.Height >= last.Width * (long)last.Height)));
@@ -24,7 +28,7 @@ internal static class StoryCommands
 
     public static string Text(StoryWord word) => string.Create(CultureInfo.InvariantCulture, $"{word} {Guid.NewGuid():N}");
 
-    /// <param name="ask">As <see cref="Text"/> wrote it; heard before, it says nothing new. Null: nobody has said anything.</param>
+    /// <param name="ask">A command from <see cref="Text"/>, or null. A command that was already applied is ignored.</param>
     public static OperationView Hear(OperationView view, string? ask, StageSight? stage, DateTimeOffset now)
     {
         if (stage is not null && stage.At > (view.Story!.Stage?.At ?? DateTimeOffset.MinValue))

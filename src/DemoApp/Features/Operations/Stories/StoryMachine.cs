@@ -3,28 +3,28 @@ using System.Collections.Immutable;
 namespace DemoApp.Features.Operations.Stories;
 
 /// <summary>
-/// Takes a story on by one step: what is seen goes in, the next view and what to start come out. No clock, no hands. An act begins when
-/// its pause is over, and starts its operation when nothing forbids it; a paused story starts nothing.
+/// The story's pure state machine: it maps an observation to the next view and the operation to start. An act begins when its pause ends,
+/// and starts its operation once no guard refuses it. A paused story starts nothing.
 /// </summary>
 internal static class StoryMachine
 {
-    /// <summary>A second press within this time is the same one: buttons of clickers bounce.</summary>
+    /// <summary>A second press within this time is ignored, because the buttons of presentation remotes bounce.</summary>
     private static readonly TimeSpan Bounce = TimeSpan.FromSeconds(1);
 
-    /// <summary>Where nobody looks after a story, a reset that has failed is tried again after this long.</summary>
+    /// <summary>An unattended story retries a failed reset after this delay.</summary>
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
 
-    public static StoryView Begin(StoryRequest order, DateTimeOffset now) =>
-        new(StoryActs.Healthy, StoryActs.Healthy, 1, order.Pause?.TotalSeconds, order.Repeat, order.Rehearsal) { NextAt = now };
+    public static StoryView Begin(StoryRequest request, DateTimeOffset now) =>
+        new(StoryActs.Healthy, StoryActs.Healthy, 1, request.Pause?.TotalSeconds, request.Repeat, request.Rehearsal) { NextAt = now };
 
-    /// <summary>Starts nothing more until <see cref="Next"/>. What is on its way goes on.</summary>
+    /// <summary>Starts nothing more until <see cref="Next"/>. A running operation continues.</summary>
     public static OperationView Pause(OperationView view) => view with { Status = OperationView.Paused, Steps = Begun(view.Steps) };
 
-    /// <summary>Says why nothing can be decided now.</summary>
+    /// <summary>Records why the story cannot proceed now.</summary>
     public static OperationView Wait(OperationView view, string why) => view.Status == OperationView.Paused
         ? view : view with { Story = view.Story! with { WaitsFor = why }, Steps = Begun(view.Steps) };
 
-    /// <summary>Goes on: ends the pause. Pressed while an act is on its way, there is none after it.</summary>
+    /// <summary>Ends the current pause. During an act, it skips the pause that follows the act.</summary>
     public static OperationView Next(OperationView view, DateTimeOffset now)
     {
         var (story, playing) = (view.Story!, view with { Status = OperationView.Playing, Steps = Begun(view.Steps) });
@@ -33,11 +33,11 @@ internal static class StoryMachine
             : playing with { Story = story with { Hurry = true } };
     }
 
-    /// <param name="started">The operation of the act that is on its way; null: none.</param>
-    /// <param name="refusal">Why what the act wants cannot be started now; null: it can.</param>
-    /// <param name="patience">After which an act without an outcome has failed.</param>
+    /// <param name="started">The current act's operation, or null.</param>
+    /// <param name="refusal">Why the act's operation cannot start now, or null if it can.</param>
+    /// <param name="timeout">The time after which an act without an outcome fails.</param>
     public static (OperationView View, OperationRequest? Start) Step(
-        OperationView view, StoryContext look, OperationView? started, string? refusal, TimeSpan patience, DateTimeOffset now)
+        OperationView view, StoryContext context, OperationView? started, string? refusal, TimeSpan timeout, DateTimeOffset now)
     {
         var (story, paused) = (view.Story!, view.Status == OperationView.Paused);
         if (story.BegunAt is null)
@@ -48,55 +48,55 @@ internal static class StoryMachine
             }
             view = view with { Story = story = story with { BegunAt = now, NextAt = null, WaitsFor = null } };
         }
-        if (look.IsOver)
+        if (context.IsOver)
         {
-            return (Over(view, look, now), null);
+            return (CompleteAct(view, context, now), null);
         }
-        if (paused && look.Request is not null && story.Operation is null)
+        if (paused && context.Request is not null && story.Operation is null)
         {
-            // It has not begun after all.
+            // The story was paused before the act started its operation, so the act counts as not begun.
             return (view with { Story = story with { BegunAt = null, NextAt = null } }, null);
         }
         if (started is { IsRunning: false, Status: not "succeeded" })
         {
             return (Fail(view, started.Result ?? started.Status, now), null);
         }
-        if (now - story.BegunAt > patience)
+        if (now - story.BegunAt > timeout)
         {
-            return (Fail(view, $"Nothing came of it within {patience.TotalMinutes:0.#} minutes. {refusal ?? look.Detail}", now), null);
+            return (Fail(view, $"Nothing came of it within {timeout.TotalMinutes:0.#} minutes. {refusal ?? context.Detail}", now), null);
         }
-        if (look.Request is null || story.Operation is not null)
+        if (context.Request is null || story.Operation is not null)
         {
-            return (Tell(view, "running", look.Detail, null), null);
+            return (SetStep(view, "running", context.Detail, null), null);
         }
         return refusal is not null
-            ? (Tell(view, "pending", refusal, refusal), null)
-            : (Tell(view, "running", look.Detail, null), look.Request);
+            ? (SetStep(view, "pending", refusal, refusal), null)
+            : (SetStep(view, "running", context.Detail, null), context.Request);
     }
 
-    private static OperationView Over(OperationView view, StoryContext look, DateTimeOffset now)
+    private static OperationView CompleteAct(OperationView view, StoryContext context, DateTimeOffset now)
     {
         var (story, act) = (view.Story!, view.Story!.Next!);
         var seconds = Math.Round((now - story.BegunAt!.Value).TotalSeconds, 1);
-        view = Tell(view, look.HasOutcome ? "succeeded" : "skipped", look.Detail, null);
+        view = SetStep(view, context.HasOutcome ? "succeeded" : "skipped", context.Detail, null);
         story = story with
         {
-            Act = look.HasOutcome ? act : story.Act,
-            Took = look.HasOutcome ? [.. story.Took.Where(time => time.Act != act), new(act, seconds)] : story.Took,
+            Act = context.HasOutcome ? act : story.Act,
+            Took = context.HasOutcome ? [.. story.Took.Where(time => time.Act != act), new(act, seconds)] : story.Took,
         };
-        // What follows a break happens by itself, and nobody waits for what was left out.
-        var goesOn = act == StoryActs.Break || !look.HasOutcome;
-        return StoryActs.After(act) is { } next ? Turn(view, story, next, goesOn, now)
+        // No pause follows a break, whose effects unfold by themselves, or a skipped act.
+        var goesOn = act == StoryActs.Break || !context.HasOutcome;
+        return StoryActs.After(act) is { } next ? MoveToAct(view, story, next, goesOn, now)
             : !story.Repeat ? End(view, story, "succeeded", now)
-            : Turn(view with { Steps = Begun([.. view.Steps.Select(step => step with { Status = "pending", Detail = null })]) },
+            : MoveToAct(view with { Steps = Begun([.. view.Steps.Select(step => step with { Status = "pending", Detail = null })]) },
                 story with { Round = story.Round + 1 }, StoryActs.Healthy, goesOn, now);
     }
 
-    /// <summary>An operation without any step begun is one that starts: that is told once.</summary>
+    /// <summary>Marks the first step as running. A view without a begun step would be announced as a new operation again.</summary>
     private static ImmutableArray<OperationStepView> Begun(ImmutableArray<OperationStepView> steps) =>
         steps[0].Status == "pending" ? steps.SetItem(0, steps[0] with { Status = "running" }) : steps;
 
-    private static OperationView Turn(OperationView view, StoryView story, string next, bool goesOn, DateTimeOffset now) => view with
+    private static OperationView MoveToAct(OperationView view, StoryView story, string next, bool goesOn, DateTimeOffset now) => view with
     {
         Story = story with
         {
@@ -111,20 +111,21 @@ internal static class StoryMachine
     };
 
     /// <summary>
-    /// A presenter decides how to go on. Where nobody is there to do so, the reset brings back what was broken.
+    /// Pauses the story so that the presenter can decide. An unattended story skips to the reset, which restores what was broken.
     /// </summary>
     private static OperationView Fail(OperationView view, string why, DateTimeOffset now)
     {
         var story = view.Story! with { BegunAt = null, Operation = null, Hurry = false, Attempt = view.Story!.Attempt + 1 };
-        var alone = story.Repeat || story.Rehearsal;
-        if (!alone)
+        var unattended = story.Repeat || story.Rehearsal;
+        if (!unattended)
         {
-            return Tell(view with { Status = OperationView.Paused, Story = story }, "pending", why, $"{StoryActs.Title(story.Next!)}: {why}");
+            return SetStep(
+                view with { Status = OperationView.Paused, Story = story }, "pending", why, $"{StoryActs.Title(story.Next!)}: {why}");
         }
         if (story.Next != StoryActs.Reset)
         {
             var last = view.Steps.Length - 1;
-            view = Tell(view, "failed", why, null);
+            view = SetStep(view, "failed", why, null);
             return view with
             {
                 Steps = [.. view.Steps.Select((step, n) => n < last && step.Status == "pending" ? step with { Status = "skipped" } : step)],
@@ -132,8 +133,8 @@ internal static class StoryMachine
             };
         }
         return story.Repeat
-            ? Tell(view with { Story = story with { NextAt = now + Retry } }, "pending", why, why)
-            : End(Tell(view, "failed", why, null), story, "failed", now);
+            ? SetStep(view with { Story = story with { NextAt = now + Retry } }, "pending", why, why)
+            : End(SetStep(view, "failed", why, null), story, "failed", now);
     }
 
     private static OperationView End(OperationView view, StoryView story, string status, DateTimeOffset now) => view with
@@ -143,7 +144,7 @@ internal static class StoryMachine
         Story = story with { Next = null, NextAt = null, BegunAt = null, Operation = null, WaitsFor = null },
     };
 
-    private static OperationView Tell(OperationView view, string status, string detail, string? waitsFor)
+    private static OperationView SetStep(OperationView view, string status, string detail, string? waitsFor)
     {
         var index = StoryActs.All.IndexOf(view.Story!.Next!);
         var step = view.Steps[index] with { Status = status, Detail = detail };

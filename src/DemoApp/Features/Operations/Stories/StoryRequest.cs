@@ -5,17 +5,17 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Stories;
 
-/// <summary>A story as it was asked for.</summary>
-/// <param name="Cluster">The one that is broken.</param>
-/// <param name="Pause">Between two acts; null: each waits for the presenter.</param>
-/// <param name="Break">What the act Break asks for.</param>
+/// <summary>The validated parameters of a story.</summary>
+/// <param name="Cluster">The cluster to break.</param>
+/// <param name="Pause">The pause between acts; null if each act waits for the presenter.</param>
+/// <param name="Break">The request that the Break act sends.</param>
 internal sealed record StoryRequest(string Cluster, TimeSpan? Pause, bool Repeat, bool Rehearsal, OperationRequest Break)
 {
     private const string Press = "next";
-    private static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan DefaultPause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromHours(1);
 
-    /// <exception cref="OperationRefusedException">A field cannot be read, or there is no such cluster.</exception>
+    /// <exception cref="OperationRefusedException">A field is invalid, or the cluster does not exist.</exception>
     public static StoryRequest Of(OperationRequest request, ObservedState world)
     {
         var cluster = request.Cluster is null ? world.Clusters[0].Name : world.Cluster(request.Cluster).Name;
@@ -28,7 +28,10 @@ internal sealed record StoryRequest(string Cluster, TimeSpan? Pause, bool Repeat
             new("break", [cluster], Confirm: request.Confirm, TimeLimit: request.TimeLimit, Then: request.Then));
     }
 
-    /// <summary>What leads the page to another cluster's database: the federated service, or the client itself. Null: nothing can.</summary>
+    /// <summary>
+    /// Returns the request that fails the page over to another cluster, by the federated service or in the client. Returns null if neither
+    /// is available.
+    /// </summary>
     public OperationRequest? Away(ObservedState world) => world.Route(Cluster).Known is var known
         && known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null ? new("federate", [Cluster])
         : known.Contains("group") ? new("route", Cluster: Cluster, Service: "group")
@@ -36,9 +39,9 @@ internal sealed record StoryRequest(string Cluster, TimeSpan? Pause, bool Repeat
 
     private static TimeSpan? PauseOf(OperationRequest request) => request.Pause switch
     {
-        null => request.Rehearsal == true ? TimeSpan.Zero : Usual,
+        null => request.Rehearsal == true ? TimeSpan.Zero : DefaultPause,
         Press => null,
-        var text => Durations.Read(text, Longest) is { } pause && pause >= TimeSpan.Zero ? pause : throw Malformed(string.Create(
+        var text => Durations.Read(text, MaxPause) is { } pause && pause >= TimeSpan.Zero ? pause : throw Malformed(string.Create(
             CultureInfo.InvariantCulture,
             $"pause is '{text}'. Use 0 seconds to 1 hour, as a number of seconds or a duration such as PT20S, or \"{Press}\" to begin each act yourself.")),
     };

@@ -3,13 +3,13 @@ using System.Globalization;
 
 namespace DemoApp.Features.Operations.Stories;
 
-/// <summary>What a rehearsal says of the real thing: what will work on stage, and what will not. Pure.</summary>
+/// <summary>Turns a rehearsal into a checklist of what will and will not work on stage.</summary>
 internal static class StoryVerdict
 {
-    /// <param name="hasPasscode">Whether somebody has set one.</param>
+    /// <param name="hasPasscode">Whether a presenter passcode is configured.</param>
     public static ImmutableArray<StoryCheck> Of(OperationView view, bool hasPasscode, DateTimeOffset now)
     {
-        var stage = view.Story!.Stage is { } sight && now - sight.At <= StageSight.Fresh ? sight : null;
+        var stage = view.Story!.Stage is { } status && now - status.At <= StageSight.Fresh ? status : null;
         return [Phones(stage), Stage(stage), Passcode(hasPasscode), Restart(view.Kept), Acts(view)];
     }
 
@@ -30,14 +30,14 @@ internal static class StoryVerdict
     private static StoryCheck Restart(bool isKept) => new("restart", isKept, isKept
         ? "Operations are stored, and continue after a restart." : "Operations cannot be stored: a restart would end them.");
 
-    private static string Words(StoryTime time) =>
+    private static string Format(StoryTime time) =>
         string.Create(CultureInfo.InvariantCulture, $"{StoryActs.Title(time.Act)} {time.Seconds:0.#} s");
 
     private static StoryCheck Acts(OperationView view)
     {
         var missing = StoryActs.All.Zip(view.Steps).Where(one => one.Second.Status != "succeeded").ToArray();
         return new("acts", missing.Length == 0, missing.Length == 0
-            ? $"All six acts worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Words))}."
+            ? $"All six acts worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Format))}."
             : string.Join(" ", missing.Select(one => $"{StoryActs.Title(one.First)} did not work: {one.Second.Detail ?? "it was left out."}")));
     }
 }

@@ -4,11 +4,13 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>Calico Enterprise and Cloud: a Service without selector, whose endpoints Calico takes from the labelled services.</summary>
+/// <summary>Federates with Calico Enterprise or Cloud, which fills a Service without a selector from the labelled Services.</summary>
 internal sealed class CalicoProvider : IFederationProvider
 {
     private const string Label = "federation";
-    /// <summary>Not signed: the first release did not, and the workshop has people set it by hand.</summary>
+    /// <summary>
+    /// The label has no signature annotation, because the first release wrote none and workshop attendees set it by hand.
+    /// </summary>
     private const string LabelValue = "yes";
 
     public FederationProduct Product => FederationProduct.Calico;
@@ -48,7 +50,7 @@ internal sealed class CalicoProvider : IFederationProvider
         yield return FederationSteps.Behind(name, "Calico", "the endpoints");
     }
 
-    /// <summary>The label goes last on, first off: what is federated is never selected by half.</summary>
+    /// <summary>Deletes the Service before it removes the label that the Service selects by.</summary>
     public IEnumerable<OperationStep> StepsBack(ClusterSnapshot cluster)
     {
         var name = cluster.Name;

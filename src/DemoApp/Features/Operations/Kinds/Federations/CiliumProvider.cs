@@ -5,8 +5,8 @@ using DemoApp.Kubernetes.Federation;
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
 /// <summary>
-/// Cilium Cluster Mesh: a Service of the same name in every cluster, declared global. It is one of its own, so that the route testdb still
-/// means the cluster's own database.
+/// Federates with Cilium Cluster Mesh, through a global Service of the same name in every cluster. The Service is a separate one, so that
+/// the route testdb still leads to the local database.
 /// </summary>
 internal sealed class CiliumProvider : IFederationProvider
 {

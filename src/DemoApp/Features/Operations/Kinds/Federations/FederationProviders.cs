@@ -2,39 +2,42 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>Chooses the product by which testdb is federated: one that every cluster has. Pure.</summary>
+/// <summary>Selects a federation provider whose product every cluster has.</summary>
 internal static class FederationProviders
 {
     private const string Mark = "federation";
 
-    /// <summary>The preferred first.</summary>
+    /// <summary>The providers are in order of preference.</summary>
     private static readonly ImmutableArray<IFederationProvider> All = [new CalicoProvider(), new ServiceExportProvider(), new LinkerdProvider(), new CiliumProvider()];
 
-    /// <summary>What a cluster has that did not say so: before, all were taken for Calico's.</summary>
+    /// <summary>Calico is the fallback, because earlier releases assumed it for every cluster.</summary>
     private static IFederationProvider Default => All[0];
 
-    /// <returns>Null: the clusters have none in common.</returns>
+    /// <returns>Null if the clusters have no product in common.</returns>
     public static IFederationProvider? Of(ObservedState world) => All.FirstOrDefault(
-        way => world.Clusters.All(cluster => cluster.Federations is not { } found || found.Any(api => api.Product == way.Product)));
+        provider => world.Clusters.All(
+            cluster => cluster.Federations is not { } found || found.Any(api => api.Product == provider.Product)));
 
-    /// <summary>The same as before the restart, for an operation that goes on after one.</summary>
+    /// <summary>Returns the provider recorded in the request, so that an operation resumes with the same one after a restart.</summary>
     public static IFederationProvider? Of(OperationRequest request, ObservedState world) => request.Marks is not { } marks ? Of(world)
-        : All.FirstOrDefault(way => $"{way.Product}" == marks.GetValueOrDefault(Mark)) ?? Default;
+        : All.FirstOrDefault(provider => $"{provider.Product}" == marks.GetValueOrDefault(Mark)) ?? Default;
 
-    /// <summary>The one to take back with. Where there is none now, one may have been there before.</summary>
+    /// <summary>
+    /// Returns the provider that removes the federation. It has a fallback, because the product may have been uninstalled.
+    /// </summary>
     public static IFederationProvider Back(OperationRequest request, ObservedState world) => Of(request, world) ?? Default;
 
-    public static ImmutableDictionary<string, string> MarksOf(IFederationProvider? way) => way is null
-        ? ImmutableDictionary<string, string>.Empty : ImmutableDictionary<string, string>.Empty.Add(Mark, $"{way.Product}");
+    public static ImmutableDictionary<string, string> MarksOf(IFederationProvider? provider) => provider is null
+        ? ImmutableDictionary<string, string>.Empty : ImmutableDictionary<string, string>.Empty.Add(Mark, $"{provider.Product}");
 
-    /// <summary>Null: testdb can be federated.</summary>
+    /// <summary>Returns why testdb cannot be federated, or null if it can.</summary>
     public static OperationRefusal? Refusal(ObservedState world)
     {
         if (Of(world) is not null)
         {
             return null;
         }
-        var products = string.Join(", ", All.SkipLast(1).Select(way => way.Name));
+        var products = string.Join(", ", All.SkipLast(1).Select(provider => provider.Name));
         var instead = world.Routes.All(route => route.Known.Contains("group"))
             ? " Use the route group instead. It needs none of them: the shop itself picks a database that answers." : "";
         return OperationRefusal.NotPossible(

@@ -3,17 +3,17 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>The steps that several products share.</summary>
+/// <summary>Builds the steps that several providers share.</summary>
 internal static class FederationSteps
 {
     private const string NotOurs = "not made by DemoApp: it stays";
 
-    /// <summary>Products answer within seconds. One that is silent for so long does not run.</summary>
+    /// <summary>The products react within seconds, so one that takes this long is not running.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
-    /// <param name="product">Whose work it is.</param>
-    /// <param name="writes">What shows that the product is at work.</param>
-    /// <param name="limit">How long that may take; null: a minute.</param>
+    /// <param name="product">The product's name, for messages.</param>
+    /// <param name="writes">The object that the product is expected to write.</param>
+    /// <param name="limit">The step's timeout; one minute by default.</param>
     public static OperationStep Behind(string cluster, string product, string writes, TimeSpan? limit = null) => new(
         cluster, $"{cluster}: a ready database is behind it")
     {

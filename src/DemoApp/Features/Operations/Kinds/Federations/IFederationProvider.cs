@@ -4,24 +4,24 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>How testdb of all clusters is put behind one name with one product, and how that is taken back.</summary>
+/// <summary>Supplies the steps that federate testdb with one product, and the steps that remove the federation.</summary>
 internal interface IFederationProvider
 {
     FederationProduct Product { get; }
 
-    /// <summary>As its makers call it.</summary>
+    /// <summary>The product's official name.</summary>
     string Name { get; }
 
-    /// <summary>What the room will see.</summary>
+    /// <summary>The sentences that describe the effect in the plan.</summary>
     ImmutableArray<string> Story { get; }
 
-    /// <summary>Instead of it, when everything is there already.</summary>
+    /// <summary>The sentence that replaces <see cref="Story"/> if the federation already exists.</summary>
     string Exists { get; }
 
     ImmutableArray<string> StoryBack { get; }
 
     IEnumerable<OperationStep> Steps(ClusterSnapshot cluster);
 
-    /// <summary>Each step does nothing where there is nothing to take back, or where somebody else made it.</summary>
+    /// <summary>Removes the federation. Each step skips objects that are missing or that DemoApp did not create.</summary>
     IEnumerable<OperationStep> StepsBack(ClusterSnapshot cluster);
 }

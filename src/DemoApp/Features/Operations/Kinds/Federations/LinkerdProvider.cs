@@ -4,7 +4,7 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>Linkerd's multicluster extension: it makes the Service testdb-federated itself, once testdb is labelled as a member.</summary>
+/// <summary>Federates with Linkerd multicluster, which creates the Service testdb-federated once testdb is labelled as a member.</summary>
 internal sealed class LinkerdProvider : IFederationProvider
 {
     private const string Label = "mirror.linkerd.io/federated";
@@ -37,7 +37,7 @@ internal sealed class LinkerdProvider : IFederationProvider
         yield return FederationSteps.Behind(name, "Linkerd", $"the Service {ClusterConfig.Federated}");
     }
 
-    /// <summary>Linkerd's own Service is Linkerd's to delete; one may be left from another product.</summary>
+    /// <summary>Leaves Linkerd's own Service for Linkerd to delete, but deletes one that another product left.</summary>
     public IEnumerable<OperationStep> StepsBack(ClusterSnapshot cluster)
     {
         var name = cluster.Name;

@@ -4,12 +4,12 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
-/// <summary>The Multi-Cluster Services API: each cluster exports its testdb, and all of them import it.</summary>
+/// <summary>Federates with the Multi-Cluster Services API: each cluster exports its testdb, and all clusters import it.</summary>
 internal sealed class ServiceExportProvider : IFederationProvider
 {
     private const string Controller = "The Multi-Cluster Services controller";
 
-    /// <summary>Before the first import, GKE sets up name service, firewall and health checks in Google Cloud.</summary>
+    /// <summary>GKE needs longer, because it sets up DNS, firewall rules and health checks before the first import.</summary>
     private static readonly TimeSpan GoogleLimit = TimeSpan.FromMinutes(8);
 
     public FederationProduct Product => FederationProduct.MultiClusterServices;
@@ -40,7 +40,8 @@ internal sealed class ServiceExportProvider : IFederationProvider
     }
 
     /// <summary>
-    /// The import stays for as long as any cluster exports testdb: that is not waited for. A Service may be left from another product.
+    /// Does not wait for the import to disappear, because it stays while any cluster exports testdb. Also deletes a Service that another
+    /// product may have left.
     /// </summary>
     public IEnumerable<OperationStep> StepsBack(ClusterSnapshot cluster)
     {
