@@ -4,12 +4,12 @@ using k8s;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>A WebSocket over the same way as every request: its proxy, its certificates, its name of the server.</summary>
-/// <param name="connections">Ends with the socket.</param>
-/// <param name="serverName">Null: that of the address.</param>
+/// <summary>Opens a WebSocket with the same proxy, certificates and server name as the other requests to the cluster.</summary>
+/// <param name="connections">The handler, which lives as long as the socket.</param>
+/// <param name="serverName">The TLS server name; null to use the host of the address.</param>
 internal sealed class ClusterSocket(SocketsHttpHandler connections, string? serverName) : WebSocketBuilder
 {
-    /// <summary>The connections have it.</summary>
+    /// <summary>Does nothing, because the handler already has the certificate.</summary>
     public override WebSocketBuilder AddClientCertificate(X509Certificate2 certificate) => this;
 
     public override async Task<WebSocket> BuildAndConnectAsync(Uri uri, CancellationToken cancellationToken)

@@ -3,7 +3,7 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>All that is watched of one cluster, as its API server last told it.</summary>
+/// <summary>The latest state of all watched resources of one cluster.</summary>
 internal sealed record ClusterTables
 {
     public KubernetesTable Recs { get; init; } = KubernetesTable.Empty;
@@ -16,13 +16,13 @@ internal sealed record ClusterTables
 
     public KubernetesTable Routes { get; init; } = KubernetesTable.Empty;
 
-    /// <summary>The databases as the operator has them (REDB), and those that replicate between clusters (REAADB).</summary>
+    /// <summary>The operator's database resources: REDBs, and REAADBs for databases that replicate between clusters.</summary>
     public KubernetesTable Databases { get; init; } = KubernetesTable.Empty;
 
     /// <inheritdoc cref="Databases"/>
     public KubernetesTable ActiveActive { get; init; } = KubernetesTable.Empty;
 
-    /// <summary>The Service testdb-federated, whoever made it.</summary>
+    /// <summary>The Service testdb-federated, whoever created it.</summary>
     public KubernetesTable Federated { get; init; } = KubernetesTable.Empty;
 
     /// <inheritdoc cref="FederationWatch.Imports"/>
@@ -31,7 +31,7 @@ internal sealed record ClusterTables
     /// <inheritdoc cref="FederationWatch.Found"/>
     public ImmutableArray<FederationApi>? Federations { get; init; }
 
-    /// <summary>What tells two states apart. Of the rec only its cells: the rest of what is shown is in <see cref="RecSnapshot"/>.</summary>
+    /// <summary>Identifies the state for change detection. Only the rec's cells count; <see cref="RecSnapshot"/> covers the rest.</summary>
     public string Fingerprint => string.Join(
         '|',
         new[] { Pods, Slices, Endpoints, Routes, Databases, ActiveActive, Federated, Imports }.Select(table => table.Fingerprint)

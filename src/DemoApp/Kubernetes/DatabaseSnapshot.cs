@@ -4,13 +4,13 @@ using System.Text.Json;
 namespace DemoApp.Kubernetes;
 
 /// <summary>A database of the Redis Enterprise cluster, as its custom resources describe it.</summary>
-/// <param name="IsPersistent">Whether it keeps its data on disk: else it comes back empty from a recovery.</param>
+/// <param name="IsPersistent">Whether the database stores its data on disk. Otherwise a recovery leaves it empty.</param>
 /// <param name="IsActiveActive">Whether it replicates with databases of other clusters.</param>
 internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsActiveActive)
 {
-    /// <param name="rec">The cluster they belong to.</param>
-    /// <param name="databases">Its REDBs.</param>
-    /// <param name="activeActive">Its REAADBs: one may be there without a REDB of its own.</param>
+    /// <param name="rec">The name of the cluster whose databases are read.</param>
+    /// <param name="databases">The REDBs.</param>
+    /// <param name="activeActive">The REAADBs, which may exist without a matching REDB.</param>
     public static ImmutableArray<DatabaseSnapshot> ReadAll(string rec, KubernetesTable databases, KubernetesTable activeActive)
     {
         var own = databases.Rows.Values.Where(row => IsOf(rec, row)).ToDictionary(row => row.Name, row => row.Object, StringComparer.Ordinal);
@@ -18,7 +18,7 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
         return [.. own.Keys.Union(global.Keys).Order(StringComparer.Ordinal).Take(PlainText.Most).Select(name =>
         {
             var (one, all) = (own.GetValueOrDefault(name), global.GetValueOrDefault(name));
-            // The operator's default is to keep nothing.
+            // The operator disables persistence by default.
             var persistence = KubernetesRow.Text(one, "spec", "persistence") ?? KubernetesRow.Text(all, "spec", "globalConfigurations", "persistence");
             return new DatabaseSnapshot(
                 PlainText.Of(name), persistence is not (null or "disabled"),
@@ -26,7 +26,7 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
         })];
     }
 
-    /// <summary>Where no cluster is named, the only one of the namespace is meant.</summary>
+    /// <summary>A resource that names no cluster belongs to the only one in the namespace.</summary>
     private static bool IsOf(string rec, KubernetesRow row) =>
         (KubernetesRow.Text(row.Object, "spec", "redisEnterpriseCluster", "name") ?? rec) == rec;
 }

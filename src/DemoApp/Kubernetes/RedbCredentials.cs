@@ -3,18 +3,18 @@ using System.Text.Json;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>How to connect to a database of Redis Enterprise.</summary>
-/// <param name="Password">Empty: the database asks for none. Null: it was not read.</param>
-/// <param name="RequiresTls">Clients have to use TLS.</param>
+/// <summary>The port, password and TLS mode of a Redis Enterprise database.</summary>
+/// <param name="Password">Empty if the database requires none; null if it was not read.</param>
+/// <param name="RequiresTls">Whether clients must use TLS.</param>
 internal sealed record RedbCredentials(int Port, string? Password, bool RequiresTls)
 {
     /// <param name="redb">A RedisEnterpriseDatabase.</param>
-    /// <returns>Null: it has no port yet.</returns>
+    /// <returns>Null if the database has no port yet.</returns>
     public static RedbCredentials? Read(JsonElement redb, string? password) => PortOf(redb) is { } port
         ? new(port, password, KubernetesRow.Text(redb, "spec", "tlsMode") == "enabled")
         : null;
 
-    /// <summary>The port of its service. The spec names none where the operator has chosen it.</summary>
+    /// <summary>Falls back to the status, because the spec has no port if the operator chose it.</summary>
     private static int? PortOf(JsonElement redb)
     {
         var port = KubernetesRow.Find(redb, "spec", "databaseServicePort") ?? KubernetesRow.Find(redb, "spec", "databasePort");

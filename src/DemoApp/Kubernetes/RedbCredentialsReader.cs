@@ -5,14 +5,14 @@ using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>Reads how to connect to a database of Redis Enterprise, as its REDB and its Secret say. Neither is watched.</summary>
+/// <summary>Reads a database's connection details from its REDB and its Secret, on demand and without a watch.</summary>
 internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
 {
     private readonly string space = calls.Config.Namespace;
 
     /// <param name="redb">Name of the RedisEnterpriseDatabase.</param>
-    /// <param name="withPassword">False: the Secret is not read, and the right to do so is not needed.</param>
-    /// <exception cref="ApiAnswerException">It is not there, may not be read, or nobody answers.</exception>
+    /// <param name="withPassword">False skips the Secret, so that no permission to read it is needed.</param>
+    /// <exception cref="ApiAnswerException">The REDB is missing, access is forbidden, or the API server does not respond.</exception>
     public Task<RedbCredentials> ReadAsync(string redb, bool withPassword, CancellationToken ct) => calls.AskAsync(
         $"RedisEnterpriseDatabase {redb}",
         async limit =>
@@ -40,7 +40,7 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
         }
     }
 
-    /// <summary>Empty where the database asks for none.</summary>
+    /// <summary>Returns an empty string if the database has no password.</summary>
     private async Task<string> PasswordAsync(string name, CancellationToken ct)
     {
         V1Secret? secret = null;

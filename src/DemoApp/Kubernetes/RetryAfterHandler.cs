@@ -3,31 +3,32 @@ using System.Net;
 namespace DemoApp.Kubernetes;
 
 /// <summary>
-/// An API server under load answers 429, or 503, and says when to ask again: nothing was done yet, so the request is sent again then, as
-/// kubectl does it. The caller's own limit ends the waiting.
+/// Retries a request that the API server rejects with 429 or 503 and a Retry-After header, as kubectl does. The server has not processed
+/// such a request, so a retry is safe. The caller's cancellation token ends the wait.
 /// </summary>
 internal sealed class RetryAfterHandler(TimeProvider time) : DelegatingHandler
 {
-    private const int Tries = 10;
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
+    private const int MaxAttempts = 10;
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
-    /// <returns>How long the server asks to wait; null: this answer does not ask for that.</returns>
-    public static TimeSpan? WaitOf(HttpResponseMessage answer) =>
-        answer.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable && answer.Headers.RetryAfter?.Delta is { } wait
-            ? wait < Longest ? wait : Longest : null;
+    /// <returns>The delay that the server asks for, capped; null if the response asks for no retry.</returns>
+    public static TimeSpan? WaitOf(HttpResponseMessage response) =>
+        response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+        && response.Headers.RetryAfter?.Delta is { } wait
+            ? wait < MaxDelay ? wait : MaxDelay : null;
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        // What is sent once only, as a stream is, cannot be sent again.
+        // Buffers the content, because a stream can be sent only once.
         await (request.Content?.LoadIntoBufferAsync(cancellationToken) ?? Task.CompletedTask);
         for (var attempt = 1; ; attempt++)
         {
-            var answer = await base.SendAsync(request, cancellationToken);
-            if (attempt == Tries || WaitOf(answer) is not { } wait)
+            var response = await base.SendAsync(request, cancellationToken);
+            if (attempt == MaxAttempts || WaitOf(response) is not { } wait)
             {
-                return answer;
+                return response;
             }
-            answer.Dispose();
+            response.Dispose();
             await Task.Delay(wait, time, cancellationToken);
         }
     }

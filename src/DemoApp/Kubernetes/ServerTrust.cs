@@ -3,11 +3,13 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>Whether an API server is the one that was meant, where the kubeconfig names who vouches for it.</summary>
+/// <summary>Validates an API server's certificate against the certificate authorities in the kubeconfig.</summary>
 internal static class ServerTrust
 {
-    /// <param name="errors">What the machine finds by itself. It knows whether the name fits; the kubeconfig's authorities it does not know.</param>
-    /// <param name="authorities">Each is trusted as it is: one that another authority signed need not lead to that one.</param>
+    /// <param name="errors">
+    /// The result of the default validation, which checks the name but does not know the kubeconfig's authorities.
+    /// </param>
+    /// <param name="authorities">The trust anchors. An intermediate authority is trusted without its root.</param>
     public static bool Holds(X509Certificate2? certificate, SslPolicyErrors errors, X509Certificate2Collection authorities)
     {
         if (certificate is null || (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) != SslPolicyErrors.None)

@@ -3,19 +3,19 @@ using System.Text.Json;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>The addresses behind a service: from its EndpointSlices, or from its Endpoints where there are none. Pure.</summary>
+/// <summary>Reads a service's addresses from its EndpointSlices, or from its Endpoints if it has no slices.</summary>
 internal static class ServiceEndpoints
 {
     private const string ServiceLabel = "kubernetes.io/service-name";
 
-    /// <returns>Null: nobody has written any for this service.</returns>
+    /// <returns>Null if the service has neither.</returns>
     public static ImmutableArray<EndpointSnapshot>? Of(string service, KubernetesTable slices, KubernetesTable endpoints)
     {
         return Labelled(ServiceLabel, service, slices).Any() ? OfSlices(ServiceLabel, service, slices)
             : endpoints.Rows.TryGetValue(service, out var row) ? [.. OfEndpoints(row.Object).Take(PlainText.Most)] : null;
     }
 
-    /// <summary>The addresses in the slices whose label names the service.</summary>
+    /// <summary>Returns the addresses in the slices whose label names the service.</summary>
     public static ImmutableArray<EndpointSnapshot> OfSlices(string label, string service, KubernetesTable slices) =>
         [.. Labelled(label, service, slices).SelectMany(slice => OfSlice(slice.Object)).Distinct().Take(PlainText.Most)];
 
@@ -24,7 +24,7 @@ internal static class ServiceEndpoints
 
     private static IEnumerable<EndpointSnapshot> OfSlice(JsonElement slice) =>
         from endpoint in Items(slice, "endpoints")
-        // What is not said counts as ready.
+        // An endpoint without a ready condition counts as ready.
         let ready = KubernetesRow.Find(endpoint, "conditions", "ready") is not { ValueKind: JsonValueKind.False }
         from address in Items(endpoint, "addresses")
         from port in Ports(slice)

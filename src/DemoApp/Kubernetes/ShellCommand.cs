@@ -2,9 +2,7 @@ using System.Buffers;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>
-/// Lines that are shown to be copied into a terminal: for a POSIX shell each name in them is one word, and runs nothing.
-/// </summary>
+/// <summary>Builds command lines for users to copy. Each argument is quoted so that a POSIX shell reads it as one literal word.</summary>
 internal static class ShellCommand
 {
     private static readonly SearchValues<char> Plain =
@@ -12,14 +10,14 @@ internal static class ShellCommand
 
     public static string Of(params IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
-    /// <summary>In quotes only where it needs them.</summary>
+    /// <summary>Quotes the word only if it contains special characters.</summary>
     public static string Quote(string word)
     {
         if (word.Length > 0 && !word.AsSpan().ContainsAnyExcept(Plain))
         {
             return word;
         }
-        // A terminal obeys control characters before the shell sees any quotes. No object has one in its name.
+        // Replaces control characters, because a terminal interprets them even inside quotes. Valid object names have none.
         var printable = string.Concat(word.Select(c => char.IsControl(c) ? '?' : c));
         return $"'{printable.Replace("'", "'\\''", StringComparison.Ordinal)}'";
     }

@@ -3,43 +3,43 @@ using System.Text.Json;
 
 namespace DemoApp.Kubernetes.Federation;
 
-/// <summary>What is seen of the federated service in one cluster. Pure.</summary>
+/// <summary>Derives the state of the federated service in one cluster from the watched resources.</summary>
 internal static class FederatedStatus
 {
-    /// <summary>The annotation by which Cilium spreads a service over all clusters of a mesh.</summary>
+    /// <summary>The annotation that makes Cilium share a Service across all clusters of a mesh.</summary>
     public const string Global = "service.cilium.io/global";
 
-    /// <summary>Of the EndpointSlices that belong to an imported service and to no Service of the cluster.</summary>
+    /// <summary>The label of EndpointSlices that belong to an imported service instead of a local one.</summary>
     private const string ImportLabel = "multicluster.kubernetes.io/service-name";
 
-    /// <returns>Null: testdb is not federated here. Empty also where a product keeps the addresses to itself.</returns>
-    public static ImmutableArray<EndpointSnapshot>? EndpointsOf(ClusterConfig config, ClusterTables seen)
+    /// <returns>Null if testdb is not federated here. The list is also empty if the product does not publish its endpoints.</returns>
+    public static ImmutableArray<EndpointSnapshot>? EndpointsOf(ClusterConfig config, ClusterTables tables)
     {
-        if (ServiceEndpoints.Of(ClusterConfig.Federated, seen.Slices, seen.Endpoints) is { } listed)
+        if (ServiceEndpoints.Of(ClusterConfig.Federated, tables.Slices, tables.Endpoints) is { } listed)
         {
             return listed;
         }
-        if (seen.Imports.Rows.ContainsKey(config.Service))
+        if (tables.Imports.Rows.ContainsKey(config.Service))
         {
-            return ServiceEndpoints.OfSlices(ImportLabel, config.Service, seen.Slices);
+            return ServiceEndpoints.OfSlices(ImportLabel, config.Service, tables.Slices);
         }
-        // Calico's is federated once Calico has written its endpoints.
-        return ServiceOf(seen) is { } service && !FederatedService.IsCalicos(service) ? [] : null;
+        // A Calico Service counts as federated only after Calico has written its endpoints.
+        return ServiceOf(tables) is { } service && !FederatedService.IsCalicos(service) ? [] : null;
     }
 
-    /// <summary>Whether neither DemoApp made the federated service nor a product on its behalf.</summary>
-    public static bool IsOfOthers(ClusterTables seen) =>
-        ServiceOf(seen) is { } service && !FederatedService.IsOwn(service) && !ManagedByLabel.IsMirrored(service);
+    /// <summary>Returns whether the Service was created by someone other than DemoApp or a product acting for it.</summary>
+    public static bool IsOfOthers(ClusterTables tables) =>
+        ServiceOf(tables) is { } service && !FederatedService.IsOwn(service) && !ManagedByLabel.IsMirrored(service);
 
-    /// <summary>Whether databases of other clusters are behind it that Kubernetes does not list: only the product knows them.</summary>
-    public static bool IsMeshed(ClusterConfig config, ClusterTables seen) =>
-        ServiceOf(seen) is { } service
+    /// <summary>Returns whether the service has remote endpoints that only the product knows and Kubernetes does not list.</summary>
+    public static bool IsMeshed(ClusterConfig config, ClusterTables tables) =>
+        ServiceOf(tables) is { } service
             ? ManagedByLabel.IsMirrored(service) || KubernetesRow.Text(service, "metadata", "annotations", Global) == "true"
-            : seen.Imports.Rows.ContainsKey(config.Service) && ServiceEndpoints.OfSlices(ImportLabel, config.Service, seen.Slices).IsEmpty;
+            : tables.Imports.Rows.ContainsKey(config.Service)
+                && ServiceEndpoints.OfSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
 
     /// <summary>
-    /// Puts the databases that a mesh does not list behind the federated services: those that this program sees behind testdb of the clusters
-    /// that take part.
+    /// Adds the endpoints that a mesh does not list to each federated service, taking them from testdb in the meshed clusters.
     /// </summary>
     public static ImmutableArray<ClusterSnapshot> Join(ImmutableArray<ClusterSnapshot> clusters)
     {
@@ -57,5 +57,5 @@ internal static class FederatedStatus
         })];
     }
 
-    private static JsonElement? ServiceOf(ClusterTables seen) => seen.Federated.Rows.GetValueOrDefault(ClusterConfig.Federated)?.Object;
+    private static JsonElement? ServiceOf(ClusterTables tables) => tables.Federated.Rows.GetValueOrDefault(ClusterConfig.Federated)?.Object;
 }

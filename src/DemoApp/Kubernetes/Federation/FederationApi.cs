@@ -1,6 +1,6 @@
 namespace DemoApp.Kubernetes.Federation;
 
-/// <summary>The products that can put testdb of several clusters behind one name, the preferred one first.</summary>
+/// <summary>The products that can federate testdb across clusters, in order of preference.</summary>
 internal enum FederationProduct
 {
     /// <summary>Calico Enterprise and Calico Cloud. Open-source Calico has no federated services.</summary>
@@ -11,9 +11,9 @@ internal enum FederationProduct
 
     Linkerd,
 
-    /// <summary>Last, because a cluster that has Cilium does not say whether it is part of a Cluster Mesh.</summary>
+    /// <summary>Cilium comes last, because its API does not show whether the cluster is part of a Cluster Mesh.</summary>
     Cilium,
 }
 
-/// <summary>A product that a cluster has, and the API by which it is recognized and used.</summary>
+/// <summary>An installed federation product and the API group that identifies it.</summary>
 internal sealed record FederationApi(FederationProduct Product, string Group, string Version);

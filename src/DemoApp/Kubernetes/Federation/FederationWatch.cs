@@ -4,20 +4,20 @@ using System.Text.Json;
 namespace DemoApp.Kubernetes.Federation;
 
 /// <summary>
-/// Finds out which products for federated services a cluster has, by the APIs it serves. Every account may ask that, and it is asked again
-/// and again: a product may be installed while this program runs. Where services are imported by objects, it watches those too.
+/// Detects a cluster's federation products through API discovery, which every account may use. It polls, because a product may be installed
+/// at any time. With Multi-Cluster Services, it also watches the ServiceImport.
 /// </summary>
 internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeProvider time, Action changed)
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>Once a product was found twice: another one is rarely added. A cluster without any may still be starting.</summary>
-    private static readonly TimeSpan Settled = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+    /// <summary>Polling slows down once the same products were found twice. A cluster without any may still be starting.</summary>
+    private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>The resource without which a group does not federate services: open-source Calico has the group as well.</summary>
-    private static readonly (FederationProduct Product, string Group, string Resource)[] Signs =
+    /// <summary>A group counts only if it has the given resource, because open-source Calico serves the same groups.</summary>
+    private static readonly (FederationProduct Product, string Group, string Resource)[] Markers =
     [
         (FederationProduct.Calico, "projectcalico.org", "remoteclusterconfigurations"),
         (FederationProduct.Calico, "crd.projectcalico.org", "remoteclusterconfigurations"),
@@ -27,14 +27,14 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
         (FederationProduct.Cilium, "cilium.io", "ciliumnodes"),
     ];
 
-    private volatile Answer? answer;
+    private volatile Discovery? discovery;
     private volatile Import? import;
 
-    /// <summary>Null: the cluster has not said so far.</summary>
-    public ImmutableArray<FederationApi>? Found => answer?.Found;
+    /// <summary>The detected products; null until discovery has succeeded.</summary>
+    public ImmutableArray<FederationApi>? Found => discovery?.Found;
 
-    /// <summary>The server has answered the first question, if only that it does not say.</summary>
-    public bool IsAnswered => answer is not null;
+    /// <summary>Whether the server has responded to discovery, even with an error.</summary>
+    public bool IsAnswered => discovery is not null;
 
     /// <summary>The ServiceImport of testdb, where there is one.</summary>
     public KubernetesTable Imports => import?.Watch.Current ?? KubernetesTable.Empty;
@@ -45,21 +45,21 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
         import = null;
         while (!ct.IsCancellationRequested)
         {
-            var pause = Every;
+            var pause = PollInterval;
             try
             {
-                using var limit = new CancellationTokenSource(Limit, time);
+                using var limit = new CancellationTokenSource(RequestTimeout, time);
                 using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
-                pause = Tell(await FindAsync(either.Token)) || Found is not { IsEmpty: false } ? Every : Settled;
+                pause = Publish(await FindAsync(either.Token)) || Found is not { IsEmpty: false } ? PollInterval : SettledInterval;
             }
             catch (ApiAnswerException)
             {
-                Tell(Found);
+                Publish(Found);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
-                // The probe says to everyone what is wrong; here only the next try matters.
-                pause = Retry;
+                // The cluster's probe reports the error, so this loop only retries.
+                pause = RetryInterval;
             }
             if (Found?.FirstOrDefault(one => one.Product == FederationProduct.MultiClusterServices) is { } exports && exports != import?.Api)
             {
@@ -76,16 +76,16 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
         $"apis/{exports.Group}/{exports.Version}/namespaces/{config.Namespace}/serviceimports"
             + $"?includeObject=Object&fieldSelector=metadata.name%3D{config.Service}";
 
-    /// <returns>Whether it is another answer than the last.</returns>
-    private bool Tell(ImmutableArray<FederationApi>? now)
+    /// <returns>Whether the result differs from the previous one.</returns>
+    private bool Publish(ImmutableArray<FederationApi>? now)
     {
-        var isNews = !IsAnswered || (now is { } found && Found?.SequenceEqual(found) != true);
-        answer = new(now);
-        if (isNews)
+        var hasChanged = !IsAnswered || (now is { } found && Found?.SequenceEqual(found) != true);
+        discovery = new(now);
+        if (hasChanged)
         {
             changed();
         }
-        return isNews;
+        return hasChanged;
     }
 
     private async Task<ImmutableArray<FederationApi>> FindAsync(CancellationToken ct)
@@ -94,7 +94,7 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
             group => KubernetesRow.Text(group, "name") ?? "", group => KubernetesRow.Text(group, "preferredVersion", "version") ?? "",
             StringComparer.Ordinal);
         var found = ImmutableArray.CreateBuilder<FederationApi>();
-        foreach (var (product, group, resource) in Signs.Where(sign => versions.ContainsKey(sign.Group)))
+        foreach (var (product, group, resource) in Markers.Where(sign => versions.ContainsKey(sign.Group)))
         {
             var resources = Items(await api.DiscoverAsync($"apis/{group}/{versions[group]}", ct), "resources");
             if (resources.Any(one => KubernetesRow.Text(one, "name") == resource) && found.All(one => one.Product != product))
@@ -108,7 +108,7 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
     private static IEnumerable<JsonElement> Items(JsonElement? of, string name) =>
         of is { } known && KubernetesRow.Find(known, name) is { ValueKind: JsonValueKind.Array } items ? items.EnumerateArray() : [];
 
-    private sealed record Answer(ImmutableArray<FederationApi>? Found);
+    private sealed record Discovery(ImmutableArray<FederationApi>? Found);
 
     private sealed record Import(FederationApi Api, TableWatch Watch);
 }

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace DemoApp.Kubernetes.Federation;
 
-/// <summary>The label by which DemoApp knows again what it made for a federation. What others made it never deletes.</summary>
+/// <summary>The label that marks the federation objects DemoApp created. DemoApp never deletes other objects.</summary>
 internal static class ManagedByLabel
 {
     public const string Key = "app.kubernetes.io/managed-by";
@@ -10,10 +10,10 @@ internal static class ManagedByLabel
 
     private const string Mirrored = "mirror.linkerd.io/mirrored-service";
 
-    /// <summary>Whether Linkerd made it. It copies the labels of the service that it made it of.</summary>
+    /// <summary>Returns whether Linkerd created the Service. Linkerd copies the labels of the source Service, including this one.</summary>
     public static bool IsMirrored(JsonElement service) => KubernetesRow.Text(service, "metadata", "labels", Mirrored) is not null;
 
-    /// <returns>Null: nobody is named.</returns>
+    /// <returns>Null if the object has no such label.</returns>
     public static bool? IsOn(JsonElement obj) =>
         IsMirrored(obj) ? false
         : KubernetesRow.Text(obj, "metadata", "labels", Key) is { } manager ? manager == Value

@@ -5,13 +5,13 @@ using k8s.Models;
 
 namespace DemoApp.Kubernetes.Federation;
 
-/// <summary>Offers testdb to all clusters of a set; read from the manifests that kubectl applies.</summary>
+/// <summary>Exports testdb to all clusters of a cluster set. It is read from the same manifests that kubectl applies.</summary>
 internal sealed class ServiceExport : IKubernetesObject<V1ObjectMeta>
 {
     public const string Plural = "serviceexports";
     public const string Group = "multicluster.x-k8s.io";
 
-    /// <summary>GKE has the same API in a group of Google's own.</summary>
+    /// <summary>GKE serves the same API under its own group.</summary>
     public const string GoogleGroup = "net.gke.io";
 
     [JsonPropertyName("apiVersion")]
@@ -26,7 +26,7 @@ internal sealed class ServiceExport : IKubernetesObject<V1ObjectMeta>
     public static string ManifestOf(string group) =>
         group == GoogleGroup ? "k8s/federation/testdb-export-gke.yaml" : "k8s/federation/testdb-export.yaml";
 
-    /// <summary>In the version that the cluster prefers.</summary>
+    /// <summary>Reads the manifest and sets the API version that the cluster prefers.</summary>
     public static ServiceExport Of(FederationApi api)
     {
         var export = KubernetesYaml.Deserialize<ServiceExport>(ManifestFiles.Text(ManifestOf(api.Group)));

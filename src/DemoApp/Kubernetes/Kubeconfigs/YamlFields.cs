@@ -5,7 +5,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace DemoApp.Kubernetes.Kubeconfigs;
 
-/// <summary>Reads fields of YAML. A field that is missing, or in something that is no map, is null.</summary>
+/// <summary>Reads YAML fields. A field is null if it is missing or its parent is not a mapping.</summary>
 internal static class YamlFields
 {
     public static YamlNode? Child(this YamlNode? of, string name) =>
@@ -35,7 +35,7 @@ internal static class YamlFields
         : long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
         : value;
 
-    /// <summary>What is written without quotes as null, as ~ or not at all.</summary>
+    /// <summary>YAML treats an unquoted null, ~ or empty value as null.</summary>
     private static bool IsNull(YamlNode node) =>
         node is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" or "~" or "null" } or YamlScalarNode { Value: null };
 }
