@@ -1,39 +1,39 @@
 namespace DemoApp.Redis.Applications;
 
-/// <summary>How one application came through an outage of its testdb. What is null this database does not tell.</summary>
-/// <param name="Site">The outage, for all applications.</param>
-/// <param name="BackAfter">How long after the database's return it was connected again; null: it is not yet.</param>
-/// <param name="Unanswered">Connections on which it asked something and got no answer.</param>
-/// <param name="LongestWait">The longest that one of them waited, from its first request to its end.</param>
-/// <param name="GaveUp">It ended that one by itself; false: it still waited when the database returned.</param>
-/// <param name="Errors">That were about the state of the database.</param>
+/// <summary>Describes how an outage of testdb affected one application. A value is null if the database does not report it.</summary>
+/// <param name="Site">The site's outage, which all its applications share.</param>
+/// <param name="BackAfter">The time from the database's recovery until the application reconnected; null until it does.</param>
+/// <param name="Unanswered">The number of connections with a request that got no response.</param>
+/// <param name="LongestWait">The longest wait on one of those connections, from its first request to its end.</param>
+/// <param name="GaveUp">Whether the application closed that connection itself; false if it was still waiting at the recovery.</param>
+/// <param name="Errors">The number of error replies caused by the database's state.</param>
 internal sealed record ApplicationOutage(
     SiteOutage Site, TimeSpan? BackAfter, int? Unanswered, TimeSpan? LongestWait, bool? GaveUp, int? Errors)
 {
-    /// <summary>Just before; one that asked nothing has no hurry to be back. Null: not known.</summary>
+    /// <summary>The command rate before the outage, or null if unknown. An idle application has no reason to reconnect quickly.</summary>
     public double? CommandsBefore { get; init; }
 
     public static ApplicationOutage Begin(SiteOutage site, double? commandsBefore) =>
         new(site, null, null, null, null, null) { CommandsBefore = commandsBefore };
 
-    /// <param name="site">The outage as it is now.</param>
-    /// <param name="back">How long after the database's return it was connected again, as its connections say.</param>
-    /// <param name="told">Null: nothing is told of it.</param>
-    /// <param name="sawIt">The database noticed the outage; null: it tells nothing of any application.</param>
-    /// <param name="errorsBefore">What it had told before the outage.</param>
-    public ApplicationOutage With(SiteOutage site, TimeSpan? back, ApplicationInfo? told, bool? sawIt, int errorsBefore)
+    /// <param name="site">The current state of the outage.</param>
+    /// <param name="back">The reconnect delay, derived from the age of the application's connections.</param>
+    /// <param name="info">The database's statistics for the application, or null.</param>
+    /// <param name="sawIt">Whether the database noticed the outage; null if it has no application statistics.</param>
+    /// <param name="errorsBefore">The error count before the outage.</param>
+    public ApplicationOutage With(SiteOutage site, TimeSpan? back, ApplicationInfo? info, bool? sawIt, int errorsBefore)
     {
-        // The database may fail again soon after its return; then that was not it.
+        // If the database failed again soon after recovering, the earlier reconnect delay no longer applies.
         var known = site.EndedAt == Site.EndedAt ? BackAfter : null;
         return this with
         {
             Site = site,
-            BackAfter = known ?? (back is null ? null : sawIt == true ? told?.Back ?? back : back),
-            Unanswered = sawIt == true ? told?.Unanswered ?? 0 : null,
-            LongestWait = sawIt == true ? told?.LongestWait ?? TimeSpan.Zero : null,
-            GaveUp = sawIt == true ? told is not { Held: true } : null,
-            // What comes after its return is of another day.
-            Errors = known is not null ? Errors : sawIt is null ? null : Math.Max(0, (told?.Errors ?? 0) - errorsBefore),
+            BackAfter = known ?? (back is null ? null : sawIt == true ? info?.Back ?? back : back),
+            Unanswered = sawIt == true ? info?.Unanswered ?? 0 : null,
+            LongestWait = sawIt == true ? info?.LongestWait ?? TimeSpan.Zero : null,
+            GaveUp = sawIt == true ? info is not { Held: true } : null,
+            // Errors after the application has reconnected do not belong to this outage.
+            Errors = known is not null ? Errors : sawIt is null ? null : Math.Max(0, (info?.Errors ?? 0) - errorsBefore),
         };
     }
 }

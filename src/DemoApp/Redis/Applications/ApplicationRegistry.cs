@@ -4,10 +4,12 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis.Applications;
 
-/// <summary>The applications that use each site's testdb, learnt from the database alone: so it works on every Redis that lists its clients.</summary>
+/// <summary>
+/// Tracks the applications that use each site's testdb. It asks only the database, so it works with any Redis that has CLIENT LIST.
+/// </summary>
 internal sealed class ApplicationRegistry
 {
-    /// <summary>The name of the clients that compare the routes: like the watch's own they are nobody's application.</summary>
+    /// <summary>The client name of the route comparison. Like the replication watch, it is not listed as an application.</summary>
     public const string Comparing = "demoapp-comparison";
 
     private const string Watching = "demoapp-replication";
@@ -17,7 +19,7 @@ internal sealed class ApplicationRegistry
     private readonly TimeProvider time;
     private readonly Lock gate = new();
     private ImmutableDictionary<string, ImmutableArray<ApplicationStatus>> sites = ImmutableDictionary<string, ImmutableArray<ApplicationStatus>>.Empty;
-    private ImmutableDictionary<string, SiteHistory> courses = ImmutableDictionary<string, SiteHistory>.Empty;
+    private ImmutableDictionary<string, SiteHistory> histories = ImmutableDictionary<string, SiteHistory>.Empty;
     private long askedAt;
 
     public ApplicationRegistry(TestdbMonitor monitor, TestdbOptions options, TimeProvider time)
@@ -28,10 +30,10 @@ internal sealed class ApplicationRegistry
 
     public IEnumerable<ApplicationStatus> Current => sites.OrderBy(site => site.Key, StringComparer.Ordinal).SelectMany(site => site.Value);
 
-    /// <summary>When somebody looked at them last.</summary>
+    /// <summary>The timestamp of the last call to <see cref="Ask"/>.</summary>
     public long AskedAt => Volatile.Read(ref askedAt);
 
-    /// <summary>Somebody looks at them: from now on they are asked for more often.</summary>
+    /// <summary>Returns the applications and records the request, which makes polling more frequent.</summary>
     public IEnumerable<ApplicationStatus> Ask()
     {
         Volatile.Write(ref askedAt, time.GetTimestamp());
@@ -43,11 +45,12 @@ internal sealed class ApplicationRegistry
         var list = await DatabaseFacts.ClientsAsync(database);
         if (list.Length > 0)
         {
-            var told = await DatabaseFacts.ApplicationsAsync(database);
-            var clients = ClientListEntry.ReadAll(list).Where(client => !IsNobody(client.Application));
-            told = told is null ? null : told with { Applications = [.. told.Applications.Where(one => one.Name is not (Watching or Comparing)).Select(Ended)] };
+            var info = await DatabaseFacts.ApplicationsAsync(database);
+            var clients = ClientListEntry.ReadAll(list).Where(client => !IsIgnored(client.Application));
+            info = info is null ? null
+                : info with { Applications = [.. info.Applications.Where(one => one.Name is not (Watching or Comparing)).Select(CapOwnWait)] };
             var now = time.GetUtcNow();
-            Put(site, ApplicationStatus.Seen(site, Of(site), clients, told, OutageOf(site, now), now));
+            Put(site, ApplicationStatus.Seen(site, Of(site), clients, info, OutageOf(site, now), now));
         }
     }
 
@@ -57,29 +60,30 @@ internal sealed class ApplicationRegistry
         Put(site, ApplicationStatus.Lost(Of(site), OutageOf(site, now), now));
     }
 
-    /// <summary>Our own page ends its requests at a deadline; what its connections go on waiting for, nobody waits for.</summary>
-    private ApplicationInfo Ended(ApplicationInfo told) =>
-        told.Name == ApplicationStatus.Own && told.LongestWait > options.Deadline ? told with { LongestWait = options.Deadline, Held = false } : told;
+    /// <summary>Caps the shop's wait at its request deadline, because no request waits for the connection after that.</summary>
+    private ApplicationInfo CapOwnWait(ApplicationInfo info) =>
+        info.Name == ApplicationStatus.Own && info.LongestWait > options.Deadline
+            ? info with { LongestWait = options.Deadline, Held = false } : info;
 
-    private static bool IsNobody(string application) => application is Watching or Comparing or "";
+    private static bool IsIgnored(string application) => application is Watching or Comparing or "";
 
-    /// <summary>Called with every PING; mostly nothing has changed.</summary>
+    /// <summary>Runs after every PING, so it writes only when the history changes.</summary>
     private void Follow()
     {
         lock (gate)
         {
             foreach (var health in monitor.Current)
             {
-                var before = courses.GetValueOrDefault(health.Site) ?? SiteHistory.Begin(health.Since);
+                var before = histories.GetValueOrDefault(health.Site) ?? SiteHistory.Begin(health.Since);
                 if (before.Step(health) is var after && after != before)
                 {
-                    courses = courses.SetItem(health.Site, after);
+                    histories = histories.SetItem(health.Site, after);
                 }
             }
         }
     }
 
-    private SiteOutage? OutageOf(string site, DateTimeOffset now) => courses.GetValueOrDefault(site)?.At(now);
+    private SiteOutage? OutageOf(string site, DateTimeOffset now) => histories.GetValueOrDefault(site)?.At(now);
 
     private ImmutableArray<ApplicationStatus> Of(string site) => sites.GetValueOrDefault(site, []);
 

@@ -5,13 +5,13 @@ using DemoApp.Redis.Connections;
 namespace DemoApp.Redis.Applications;
 
 /// <summary>
-/// What a database saw of its applications while it did not answer them, in the section <c>applications</c> of INFO. The lab's testdb has one.
-/// Redis has none: it counts errors and refused connections for all clients together, and forgets them with its restart.
+/// The per-application outage statistics in the INFO section <c>applications</c>. Only the lab's testdb has this section. Redis counts
+/// errors and refused connections for all clients together, and resets the counts on restart.
 /// </summary>
-/// <param name="Answering">For how long it has answered.</param>
+/// <param name="Answering">How long the database has been responding.</param>
 internal sealed record ApplicationsInfo(TimeSpan Answering, ImmutableArray<ApplicationInfo> Applications)
 {
-    /// <returns>Null: it has no such section.</returns>
+    /// <returns>Null if the section is missing.</returns>
     public static ApplicationsInfo? Parse(string info)
     {
         if (!long.TryParse(DatabaseFacts.Field(info, "answering_ms"), NumberStyles.None, CultureInfo.InvariantCulture, out var answering))
@@ -24,13 +24,13 @@ internal sealed record ApplicationsInfo(TimeSpan Answering, ImmutableArray<Appli
     }
 }
 
-/// <param name="Name">Empty: its connections gave none.</param>
-/// <param name="Address">The host it came from.</param>
-/// <param name="Unanswered">Connections on which it asked something and got no answer.</param>
-/// <param name="LongestWait">The longest that one of them waited.</param>
-/// <param name="Held">That one had not given up when the database returned.</param>
-/// <param name="Errors">Since the database's start.</param>
-/// <param name="Back">From the database's return to its first answer; null: it has had none.</param>
+/// <param name="Name">The client name; empty if the connections set none.</param>
+/// <param name="Address">The client's host.</param>
+/// <param name="Unanswered">The number of connections with a request that got no response.</param>
+/// <param name="LongestWait">The longest wait on one of those connections.</param>
+/// <param name="Held">Whether that connection was still waiting when the database recovered.</param>
+/// <param name="Errors">The number of error replies since the database started.</param>
+/// <param name="Back">The time from the database's recovery to its first reply to this client; null if there was none.</param>
 internal sealed record ApplicationInfo(string Name, string Address, int Unanswered, TimeSpan LongestWait, bool Held, int Errors, TimeSpan? Back)
 {
     /// <summary>The name comes last, because it may contain commas.</summary>
@@ -49,7 +49,7 @@ internal sealed record ApplicationInfo(string Name, string Address, int Unanswer
             int.TryParse(fields[name].FirstOrDefault(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : -1;
     }
 
-    /// <summary>What several hosts of one application met together.</summary>
+    /// <summary>Combines the statistics of one application's hosts.</summary>
     public static ApplicationInfo? Sum(IReadOnlyCollection<ApplicationInfo> all) => all.Count == 0 ? null : new(
         all.First().Name, all.First().Address, all.Sum(one => one.Unanswered), all.Max(one => one.LongestWait), all.MaxBy(one => one.LongestWait)!.Held,
         all.Sum(one => one.Errors), all.Min(one => one.Back));

@@ -2,14 +2,12 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Redis.Applications;
 
-/// <summary>
-/// What a client library calls the settings that decide how an application comes through an outage. docs/your-app.md has the source of each.
-/// </summary>
-/// <param name="Reported">How it reports itself by CLIENT SETINFO; more may follow.</param>
-/// <param name="Name">As people call it.</param>
-/// <param name="Limit">What ends a wait on a connection that does not answer.</param>
-/// <param name="Request">What ends a single request while the connection stays; null: the same.</param>
-/// <param name="Pause">What sets the pause between its tries to connect; null: it connects when it is next used.</param>
+/// <summary>Names a client library's timeout and reconnect settings. docs/your-app.md gives the source for each.</summary>
+/// <param name="Reported">The prefix of the name that the library sends with CLIENT SETINFO.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Limit">The setting that limits the wait on an unresponsive connection.</param>
+/// <param name="Request">The setting that times out one request and keeps the connection; null if there is no separate one.</param>
+/// <param name="Pause">The setting for the reconnect delay; null if the library reconnects on next use.</param>
 internal sealed record ClientLibrary(string Reported, string Name, string Limit, string? Request, string? Pause)
 {
     public static readonly ClientLibrary Unknown = new("", "Its client", "the read timeout of that client", null, null);
@@ -25,7 +23,7 @@ internal sealed record ClientLibrary(string Reported, string Name, string Limit,
         new("go-redis", "go-redis", "ReadTimeout", null, null),
     ];
 
-    /// <param name="library">With its version.</param>
+    /// <param name="library">The reported name, followed by the version.</param>
     public static ClientLibrary Find(string? library) =>
         All.FirstOrDefault(one => library?.StartsWith(one.Reported, StringComparison.OrdinalIgnoreCase) == true) ?? Unknown;
 }

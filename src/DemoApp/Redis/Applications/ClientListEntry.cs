@@ -3,18 +3,18 @@ using System.Globalization;
 
 namespace DemoApp.Redis.Applications;
 
-/// <summary>A connection, as a line of CLIENT LIST tells of it.</summary>
-/// <param name="Application">How it names itself, by CLIENT SETNAME or else by its library, else where it comes from; empty for a passing one.</param>
-/// <param name="Host">Where it comes from.</param>
-/// <param name="Library">Its client library with the version, by CLIENT SETINFO; null: it does not say.</param>
-/// <param name="Age">Since it connected.</param>
-/// <param name="Commands">How many it has sent; null: a database before Redis 8 does not say.</param>
+/// <summary>A connection, parsed from a line of CLIENT LIST.</summary>
+/// <param name="Application">The client name, or else the library name, or else the host; empty for a new unnamed connection.</param>
+/// <param name="Host">The client's address without the port.</param>
+/// <param name="Library">The library and version from CLIENT SETINFO; null if the client sent none.</param>
+/// <param name="Age">The time since the client connected.</param>
+/// <param name="Commands">The number of commands sent; null before Redis 8.</param>
 internal sealed record ClientListEntry(string Application, string Host, string? Library, TimeSpan Age, long? Commands)
 {
-    private const int Longest = 80;
+    private const int MaxLength = 80;
 
-    /// <summary>Health checks, ours among them, connect for a moment and give no name.</summary>
-    private static readonly TimeSpan Passing = TimeSpan.FromSeconds(2);
+    /// <summary>Filters out health checks, including ours, which connect briefly and set no name.</summary>
+    private static readonly TimeSpan MinUnnamedAge = TimeSpan.FromSeconds(2);
 
     public static ImmutableArray<ClientListEntry> ReadAll(string list) =>
         [.. list.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read)];
@@ -25,15 +25,17 @@ internal sealed record ClientListEntry(string Application, string Host, string? 
         var (library, version) = (Text("lib-name"), Text("lib-ver"));
         var (host, age) = (HostOf(Text("addr") ?? ""), TimeSpan.FromSeconds(Number("age") ?? 0));
         return new(
-            Text("name") ?? library ?? (age >= Passing ? host : ""), host, library is null ? null : $"{library} {version}".TrimEnd(), age,
+            Text("name") ?? library ?? (age >= MinUnnamedAge ? host : ""), host,
+            library is null ? null : $"{library} {version}".TrimEnd(), age,
             Number("tot-cmds"));
 
-        string? Text(string name) => fields[name].FirstOrDefault() is { Length: > 0 } text ? text[..Math.Min(Longest, text.Length)] : null;
+        string? Text(string name) =>
+            fields[name].FirstOrDefault() is { Length: > 0 } text ? text[..Math.Min(MaxLength, text.Length)] : null;
 
         long? Number(string name) =>
             long.TryParse(fields[name].FirstOrDefault(), NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : null;
     }
 
-    /// <summary>Of "10.0.0.1:5" and "[::1]:5".</summary>
+    /// <summary>Strips the port from addresses such as "10.0.0.1:5" and "[::1]:5".</summary>
     private static string HostOf(string address) => address.LastIndexOf(':') is var at and > 0 ? address[..at].Trim('[', ']') : address;
 }

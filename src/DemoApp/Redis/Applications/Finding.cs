@@ -2,16 +2,16 @@ using System.Globalization;
 
 namespace DemoApp.Redis.Applications;
 
-/// <summary>What made the difference in an outage, in a sentence or two: what was observed, and the setting behind it.</summary>
+/// <summary>Explains an application's behaviour during an outage and names the client setting responsible.</summary>
 internal static class Finding
 {
-    /// <summary>Shorter than this nobody notices it.</summary>
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(1.5);
+    /// <summary>Shorter delays are not reported, because users do not notice them.</summary>
+    private static readonly TimeSpan Noticeable = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>Below it an application had so little to do that its return says nothing.</summary>
-    private const double Busy = 0.1;
+    /// <summary>Below this many commands per second, an application is too idle for its reconnect delay to mean anything.</summary>
+    private const double MinCommandRate = 0.1;
 
-    /// <returns>Null: there is nothing to say, or not yet.</returns>
+    /// <returns>Null if there is nothing to report or the outage has not ended.</returns>
     public static string? Of(ApplicationStatus one)
     {
         if (one.Outage is not { Site.EndedAt: not null } outage)
@@ -23,15 +23,16 @@ internal static class Finding
             return "This shop ends a request at a deadline of its own, Testdb:Deadline, and connects anew as soon as testdb answers.";
         }
         var library = ClientLibrary.Find(one.Library);
-        string?[] said = [Waited(outage, library), Returned(outage, library)];
-        return said.Any(sentence => sentence is not null) ? string.Join(' ', said.Where(sentence => sentence is not null)) : Well(outage);
+        string?[] sentences = [Waited(outage, library), Returned(outage, library)];
+        return sentences.Any(sentence => sentence is not null)
+            ? string.Join(' ', sentences.Where(sentence => sentence is not null)) : Well(outage);
     }
 
     private static string? Waited(ApplicationOutage outage, ClientLibrary library) => outage switch
     {
-        { LongestWait: { } wait, GaveUp: false } when wait >= Long =>
+        { LongestWait: { } wait, GaveUp: false } when wait >= Noticeable =>
             $"{library.Name} waited {Words(wait)} on a silent connection and had not given up when testdb returned. {Limits(library)}",
-        { LongestWait: { } wait } when wait >= Long =>
+        { LongestWait: { } wait } when wait >= Noticeable =>
             $"{library.Name} waited {Words(wait)} on a silent connection. {Limits(library)}",
         _ => null,
     };
@@ -43,17 +44,17 @@ internal static class Finding
     {
         { BackAfter: null } when library.Pause is { } pause => $"It is not connected yet. The pause between its tries is set by {pause}.",
         { BackAfter: null } => "It is not connected yet. It connects when it is next used.",
-        { CommandsBefore: < Busy } => null,
-        { BackAfter: { } back } when back >= Long && library.Pause is { } pause =>
+        { CommandsBefore: < MinCommandRate } => null,
+        { BackAfter: { } back } when back >= Noticeable && library.Pause is { } pause =>
             $"It was back {Words(back)} after testdb. The pause between its tries is set by {pause}.",
-        { BackAfter: { } back } when back >= Long => $"It was back {Words(back)} after testdb, when it was next used.",
+        { BackAfter: { } back } when back >= Noticeable => $"It was back {Words(back)} after testdb, when it was next used.",
         _ => null,
     };
 
     private static string? Well(ApplicationOutage outage) => outage switch
     {
         { Unanswered: > 0, LongestWait: { } wait } => $"No request waited longer than {Words(wait)}.",
-        { Unanswered: 0, Site.Silent: var silent } when silent >= Long => "It asked nothing while testdb was silent.",
+        { Unanswered: 0, Site.Silent: var silent } when silent >= Noticeable => "It asked nothing while testdb was silent.",
         _ => null,
     };
 

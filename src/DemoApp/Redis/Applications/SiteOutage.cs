@@ -1,17 +1,17 @@
 namespace DemoApp.Redis.Applications;
 
-/// <summary>The last time a site's testdb did not serve, as the probers saw it. All its applications met the same.</summary>
-/// <param name="Refused">For how long connections were refused. Whom they were of nobody knows: the operating system turns them away.</param>
-/// <param name="Silent">For how long it accepted connections and did not answer.</param>
-/// <param name="Failing">For how long it answered, but only with errors.</param>
-/// <param name="EndedAt">Since when it serves again; null: it does not.</param>
+/// <summary>The last outage of a site's testdb, as the probes observed it. It applies to all applications of the site.</summary>
+/// <param name="Refused">How long connections were refused. The operating system refuses them, so their clients are unknown.</param>
+/// <param name="Silent">How long the database accepted connections without responding.</param>
+/// <param name="Failing">How long the database responded only with errors.</param>
+/// <param name="EndedAt">When the database recovered; null while it is down.</param>
 internal sealed record SiteOutage(DateTimeOffset BeganAt, TimeSpan Refused, TimeSpan Silent, TimeSpan Failing, DateTimeOffset? EndedAt);
 
-/// <summary>Adds up what a site's testdb does, one change after the other. Pure.</summary>
+/// <summary>Accumulates the health changes of a site's testdb into its last outage.</summary>
 internal sealed record SiteHistory(SitePhase Phase, DateTimeOffset Since, SiteOutage? Outage)
 {
-    /// <summary>What fails again sooner than this is still the same outage: a database may stumble when it returns.</summary>
-    private static readonly TimeSpan Apart = TimeSpan.FromSeconds(10);
+    /// <summary>A failure within this time continues the previous outage, because a recovering database may flap.</summary>
+    private static readonly TimeSpan MinGap = TimeSpan.FromSeconds(10);
 
     public static SiteHistory Begin(DateTimeOffset now) => new(SitePhase.Unknown, now, null);
 
@@ -35,14 +35,14 @@ internal sealed record SiteHistory(SitePhase Phase, DateTimeOffset Since, SiteOu
         var next = new SiteHistory(phase, at, At(at));
         return (Fails, next.Fails) switch
         {
-            (false, true) when Outage?.EndedAt is { } ended && at - ended < Apart => next with { Outage = Outage with { EndedAt = null } },
+            (false, true) when Outage?.EndedAt is { } ended && at - ended < MinGap => next with { Outage = Outage with { EndedAt = null } },
             (_, true) when Outage is not { EndedAt: null } => next with { Outage = new(at, default, default, default, null) },
             (true, false) when phase == SitePhase.Serving => next with { Outage = next.Outage! with { EndedAt = at } },
             _ => next,
         };
     }
 
-    /// <summary>The outage with what has passed of it until now.</summary>
+    /// <summary>Returns the outage, including the time spent in the current phase.</summary>
     public SiteOutage? At(DateTimeOffset now) => (Phase, Outage) switch
     {
         (SitePhase.Refusing, { } outage) => outage with { Refused = outage.Refused + Passed(now) },
@@ -51,7 +51,7 @@ internal sealed record SiteHistory(SitePhase Phase, DateTimeOffset Since, SiteOu
         _ => Outage,
     };
 
-    /// <summary>None where the clock was set back.</summary>
+    /// <summary>Returns zero if the clock was set back.</summary>
     private TimeSpan Passed(DateTimeOffset now) => now > Since ? now - Since : TimeSpan.Zero;
 }
 

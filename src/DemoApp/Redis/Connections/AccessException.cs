@@ -1,6 +1,6 @@
 namespace DemoApp.Redis.Connections;
 
-/// <summary>It is not known how to connect.</summary>
+/// <summary>Thrown when the settings for a connection cannot be determined.</summary>
 internal sealed class AccessException : Exception
 {
     public AccessException(string message)
@@ -8,12 +8,12 @@ internal sealed class AccessException : Exception
     {
     }
 
-    /// <param name="setting">Names a file that is of no use.</param>
-    /// <param name="fault">Ends the sentence "The file …".</param>
+    /// <param name="setting">The setting that names the unusable file.</param>
+    /// <param name="fault">Completes the sentence "The file …".</param>
     public AccessException(string setting, string fault, Exception? cause = null)
         : base($"the file of {setting} {fault}", cause) => (Setting, Fault) = (setting, fault);
 
-    /// <summary>Null: it is not about a file.</summary>
+    /// <summary>Null if the error is not about a file.</summary>
     public string? Setting { get; }
 
     public string? Fault { get; }

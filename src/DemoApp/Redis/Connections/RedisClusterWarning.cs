@@ -3,7 +3,7 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;
 
-/// <summary>Says when the program starts what it does not support: one connection shows whether the database is a Redis Cluster.</summary>
+/// <summary>Logs a warning at startup if the database is a Redis Cluster, whose partial outages are not supported.</summary>
 internal static partial class RedisClusterWarning
 {
     public static void Say(ILogger logger, string site, IDatabase database)

@@ -3,43 +3,44 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;
 
-/// <summary>Where a database is and how to get in, for calls and probes alike.</summary>
+/// <summary>Builds a database's connection settings, which requests and probes share.</summary>
 /// <param name="address">host:port, followed by options of StackExchange.Redis after commas.</param>
-/// <param name="redb">The RedisEnterpriseDatabase that says what is missing in them; null: nothing is.</param>
+/// <param name="redb">The RedisEnterpriseDatabase that supplies a missing port or password; null if none is used.</param>
 internal sealed class TestdbAccess(string address, AccessFiles files, string? redb = null)
 {
-    private volatile RedbConnectionInfo? told = redb is null ? RedbConnectionInfo.Nothing : null;
+    private volatile RedbConnectionInfo? redbInfo = redb is null ? RedbConnectionInfo.Nothing : null;
     private volatile string obstacle = "Kubernetes has not answered yet";
-    private volatile Known? known;
+    private volatile CachedSettings? cached;
 
-    /// <summary>host:port, for people.</summary>
+    /// <summary>The host and port for display, without options.</summary>
     public string Endpoint { get; } = address.Split(',')[0];
 
-    /// <summary>Whether the address or a file has the password.</summary>
+    /// <summary>Whether the address or a file supplies the password.</summary>
     public bool HasPassword => files.Password is not null || !string.IsNullOrEmpty(ConfigurationOptions.Parse(address).Password);
 
-    /// <summary>From now on, connections are made with this.</summary>
-    public void Tell(RedbConnectionInfo now) => told = now;
+    /// <summary>Sets the REDB's connection details for all later connections.</summary>
+    public void Tell(RedbConnectionInfo now) => redbInfo = now;
 
-    /// <summary>Why Kubernetes does not say how to connect. What it said before stays in use.</summary>
+    /// <summary>Records why the REDB could not be read. Details that were read earlier stay in use.</summary>
     public void TellObstacle(string reason) => obstacle = reason;
 
     /// <summary>
-    /// The settings for a connection made now. They are the same object for as long as nothing has changed: copy it before changing it.
+    /// Returns the settings for a new connection. The same instance is returned until something changes, so clone it before modifying it.
     /// </summary>
-    /// <exception cref="AccessException">A file is of no use, or Kubernetes has not said how to connect.</exception>
+    /// <exception cref="AccessException">A file is unusable, or the REDB has not been read yet.</exception>
     public ConfigurationOptions Read()
     {
         var texts = files.Read();
-        var said = told ?? throw new AccessException($"port and password of the RedisEnterpriseDatabase {redb} are not known: {obstacle}");
-        if (known is not { } last || last.Texts != texts || last.Told != said)
+        var info = redbInfo
+            ?? throw new AccessException($"port and password of the RedisEnterpriseDatabase {redb} are not known: {obstacle}");
+        if (cached is not { } last || last.Texts != texts || last.Told != info)
         {
-            known = last = new(texts, said, Settings(texts, said));
+            cached = last = new(texts, info, Settings(texts, info));
         }
         return last.Settings;
     }
 
-    /// <summary>Whether a connection made now would have these settings.</summary>
+    /// <summary>Returns whether a new connection would use these settings.</summary>
     public bool IsUnchanged(ConfigurationOptions settings)
     {
         try
@@ -52,15 +53,15 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         }
     }
 
-    private ConfigurationOptions Settings(AccessFiles texts, RedbConnectionInfo said)
+    private ConfigurationOptions Settings(AccessFiles texts, RedbConnectionInfo info)
     {
-        // As other Redis clients do: where the lists of revoked certificates are out of reach, no connection would be made. Options that
-        // follow overrule it.
+        // Revocation checks are off by default, as in other Redis clients, because an unreachable revocation list would block every
+        // connection. An option in the address overrides this.
         var settings = ConfigurationOptions.Parse($"checkCertificateRevocation=false,{address}");
         settings.User = texts.User ?? settings.User;
-        settings.Password = texts.Password ?? settings.Password ?? said.Password;
-        settings.Ssl |= said.UsesTls;
-        if (said.Port is { } port && settings.EndPoints[0] is DnsEndPoint { Port: 0 } name)
+        settings.Password = texts.Password ?? settings.Password ?? info.Password;
+        settings.Ssl |= info.UsesTls;
+        if (info.Port is { } port && settings.EndPoints[0] is DnsEndPoint { Port: 0 } name)
         {
             settings.EndPoints[0] = new DnsEndPoint(name.Host, port);
         }
@@ -71,5 +72,5 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         return settings;
     }
 
-    private sealed record Known(AccessFiles Texts, RedbConnectionInfo Told, ConfigurationOptions Settings);
+    private sealed record CachedSettings(AccessFiles Texts, RedbConnectionInfo Told, ConfigurationOptions Settings);
 }

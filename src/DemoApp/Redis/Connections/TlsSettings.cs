@@ -7,8 +7,8 @@ using StackExchange.Redis;
 namespace DemoApp.Redis.Connections;
 
 /// <summary>
-/// TLS, for calls and probes alike. The library's own setting trusts a single authority; a file may hold several, as it must while one
-/// replaces another.
+/// Builds the TLS options for requests and probes. StackExchange.Redis's own setting trusts a single authority, but a CA file holds several
+/// during a rotation.
 /// </summary>
 internal sealed class TlsSettings
 {
@@ -18,7 +18,7 @@ internal sealed class TlsSettings
     private readonly SslStreamCertificateContext? certificate;
 
     /// <param name="texts">The contents of the files.</param>
-    /// <exception cref="AccessException">A text is no certificate, or the key is that of another one.</exception>
+    /// <exception cref="AccessException">A file has no certificate, or the key does not match the certificate.</exception>
     public TlsSettings(ConfigurationOptions settings, AccessFiles texts)
     {
         protocols = settings.SslProtocols ?? SslProtocols.None;
@@ -27,7 +27,7 @@ internal sealed class TlsSettings
         certificate = texts.Certificate is null ? null : Own(texts.Certificate, texts.Key);
     }
 
-    /// <param name="host">The name to ask for (SNI), and to find in the certificate.</param>
+    /// <param name="host">The host name for SNI and certificate validation.</param>
     public SslClientAuthenticationOptions For(string host) => new()
     {
         TargetHost = host,
@@ -70,7 +70,7 @@ internal sealed class TlsSettings
         }
         catch (CryptographicException)
         {
-            // Said below.
+            // The empty collection is reported below.
         }
         return certificates.Count > 0 ? certificates : throw new AccessException(setting, "has no certificate (PEM)");
     }

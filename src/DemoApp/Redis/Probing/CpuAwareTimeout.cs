@@ -1,56 +1,56 @@
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// A limit that passes only while this program runs. Where the machine is so busy that the program waits for a core itself, an answer is
-/// late through no fault of the database, and a limit by the clock would show an outage that nobody has made.
+/// A timeout that does not count the time in which this process is starved of CPU. On an overloaded machine, a wall-clock timeout would
+/// report an outage although the database is healthy.
 /// </summary>
 internal sealed class CpuAwareTimeout : IDisposable
 {
     private const int Ticks = 15;
     private readonly TimeSpan tick;
     private readonly TimeProvider time;
-    private readonly CancellationTokenSource over;
+    private readonly CancellationTokenSource cancellation;
     private readonly ITimer timer;
-    private TimeSpan left;
+    private TimeSpan remaining;
     private long began;
 
     public CpuAwareTimeout(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
-        (left, tick, this.time) = (limit, limit / Ticks, time);
-        over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        (remaining, tick, this.time) = (limit, limit / Ticks, time);
+        cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         began = time.GetTimestamp();
         timer = time.CreateTimer(static self => ((CpuAwareTimeout)self!).Tick(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         timer.Change(tick, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>Cancelled when the limit has passed, and with the caller's own.</summary>
-    public CancellationToken Token => over.Token;
+    /// <summary>Is cancelled when the timeout expires or the caller's token is cancelled.</summary>
+    public CancellationToken Token => cancellation.Token;
 
     public void Dispose()
     {
         timer.Dispose();
-        over.Dispose();
+        cancellation.Dispose();
     }
 
-    /// <summary>A tick that comes much too late counts as one: so long the program was kept waiting.</summary>
+    /// <summary>Counts a very late tick as one interval, because the process was not running for the rest of that time.</summary>
     private void Tick()
     {
         var now = time.GetTimestamp();
         var passed = time.GetElapsedTime(began, now);
-        left -= passed < tick * 2 ? passed : tick;
+        remaining -= passed < tick * 2 ? passed : tick;
         began = now;
-        if (left > TimeSpan.Zero)
+        if (remaining > TimeSpan.Zero)
         {
-            timer.Change(left < tick ? left : tick, Timeout.InfiniteTimeSpan);
+            timer.Change(remaining < tick ? remaining : tick, Timeout.InfiniteTimeSpan);
             return;
         }
         try
         {
-            over.Cancel();
+            cancellation.Cancel();
         }
         catch (ObjectDisposedException)
         {
-            // The answer came at the last moment.
+            // The caller finished and disposed the timeout during this tick.
         }
     }
 }

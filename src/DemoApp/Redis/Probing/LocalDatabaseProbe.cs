@@ -4,15 +4,15 @@ using Microsoft.Extensions.Logging;
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// Looks at the site's own database while its requests go another way: a PING on a fresh socket each time, and no connection kept. What
-/// is told of a cluster stays true, whichever route its page takes.
+/// Probes the site's local database while its requests use another route, so that the cluster's status stays accurate. Each PING uses a new
+/// socket.
 /// </summary>
 internal sealed partial class LocalDatabaseProbe(
     TestdbRoute own, TestdbAccess access, TestdbMonitor monitor, TestdbOptions options, TimeProvider time, ILogger<LocalDatabaseProbe> logger)
 {
     private readonly OutageBackoff outage = new(options.ProbeInterval, time);
 
-    /// <summary>Something has changed around the database: a long outage may be over.</summary>
+    /// <summary>Triggers a probe now, because a change in the cluster may have ended the outage.</summary>
     public void Wake() => outage.Hurry();
 
     /// <summary>Runs until cancelled; never throws otherwise.</summary>

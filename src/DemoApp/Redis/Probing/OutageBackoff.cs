@@ -1,48 +1,48 @@
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// How often a database that is down is asked: quickly at first, and less the longer it lasts, since an outage may last as long as the
-/// talk. When something around the database changes, it is asked quickly again for a while: that is how a repair is noticed at once.
+/// Slows the probing of a database as its outage goes on, because an outage may last a whole talk. After a change in the cluster it probes
+/// quickly for a while, so that a repair is noticed at once.
 /// </summary>
-internal sealed class OutageBackoff(TimeSpan quickest, TimeProvider time)
+internal sealed class OutageBackoff(TimeSpan minInterval, TimeProvider time)
 {
-    /// <summary>From here on the pause grows with the outage.</summary>
+    /// <summary>The interval starts to grow after this time.</summary>
     private static readonly TimeSpan QuickAtFirst = TimeSpan.FromSeconds(90);
 
-    /// <summary>A pod that has become ready may take a moment until its database answers.</summary>
+    /// <summary>Probing stays fast for this long, because a database may respond some time after its pod becomes ready.</summary>
     private static readonly TimeSpan QuickAfterChange = TimeSpan.FromSeconds(10);
 
-    /// <summary>Where no cluster is watched, the page's return is late by this much at most.</summary>
-    private static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(500);
+    /// <summary>Bounds how late a recovery is noticed if no cluster is watched.</summary>
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromMilliseconds(500);
 
     private TaskCompletionSource changed = NewSignal();
     private long began = time.GetTimestamp();
     private long changedAt = time.GetTimestamp();
 
-    /// <summary>The pause from now to the next question.</summary>
+    /// <summary>The delay until the next probe.</summary>
     public TimeSpan Pause
     {
         get
         {
             var now = time.GetTimestamp();
-            var grown = quickest * (time.GetElapsedTime(began, now) / QuickAtFirst);
-            return grown <= quickest || time.GetElapsedTime(Volatile.Read(ref changedAt), now) < QuickAfterChange ? quickest
-                : grown < Slowest ? grown
-                : quickest < Slowest ? Slowest : quickest;
+            var grown = minInterval * (time.GetElapsedTime(began, now) / QuickAtFirst);
+            return grown <= minInterval || time.GetElapsedTime(Volatile.Read(ref changedAt), now) < QuickAfterChange ? minInterval
+                : grown < MaxInterval ? grown
+                : minInterval < MaxInterval ? MaxInterval : minInterval;
         }
     }
 
-    /// <summary>The database answered a moment ago, or has just been found down: the outage is counted from now.</summary>
+    /// <summary>Restarts the backoff. Call it when the database responds or has just been found down.</summary>
     public void Begin() => began = time.GetTimestamp();
 
-    /// <summary>Something changed that may bring the database back.</summary>
+    /// <summary>Triggers a probe now, after a change that may have restored the database.</summary>
     public void Hurry()
     {
         Volatile.Write(ref changedAt, time.GetTimestamp());
         Interlocked.Exchange(ref changed, NewSignal()).TrySetResult();
     }
 
-    /// <summary>Ends when it is time for the next question.</summary>
+    /// <summary>Waits until the next probe is due.</summary>
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

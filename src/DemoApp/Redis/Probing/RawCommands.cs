@@ -2,12 +2,12 @@ using System.Text;
 
 namespace DemoApp.Redis.Probing;
 
-/// <summary>A PING by hand, signed in where there is a password: before that, a database does not even say that it is loading.</summary>
+/// <summary>Sends PING over a raw stream. It sends AUTH first, because Redis does not report LOADING to unauthenticated clients.</summary>
 internal static class RawCommands
 {
     private static readonly byte[] Ping = Command("PING");
 
-    /// <summary>The answer to the PING, or what came in its place; empty when the connection was closed.</summary>
+    /// <summary>Returns the reply to PING, or whatever arrived instead. The result is empty if the connection was closed.</summary>
     public static async Task<ReadOnlyMemory<byte>> PingAsync(
         Stream stream, string? user, string? password, CancellationToken cancellationToken)
     {

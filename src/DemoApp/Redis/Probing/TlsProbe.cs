@@ -4,7 +4,7 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis.Probing;
 
-/// <summary>One TLS handshake as the library makes it, and what stood in its way.</summary>
+/// <summary>Performs a TLS handshake as StackExchange.Redis would, and diagnoses a failure.</summary>
 internal sealed class TlsProbe(ConfigurationOptions settings, EndPoint endpoint)
 {
     private readonly string host = settings.SslHost
@@ -12,7 +12,7 @@ internal sealed class TlsProbe(ConfigurationOptions settings, EndPoint endpoint)
 
     private SslPolicyErrors? found;
 
-    /// <summary>What is said of a database that speaks only TLS, to who does not.</summary>
+    /// <summary>The result for a plain-text connection to a database that requires TLS.</summary>
     public static PingResult Missing { get; } = Complaint("requires TLS: its address needs ssl=true");
 
     public bool IsOpen { get; private set; }
@@ -35,7 +35,7 @@ internal sealed class TlsProbe(ConfigurationOptions settings, EndPoint endpoint)
         }
     }
 
-    /// <summary>After an error.</summary>
+    /// <summary>Explains a failed connection from the result of certificate validation.</summary>
     public PingResult Judge() => found switch
     {
         null => Complaint("does not speak TLS as its address says (ssl=true)"),
