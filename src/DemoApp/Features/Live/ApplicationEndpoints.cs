@@ -7,38 +7,43 @@ namespace DemoApp.Features.Live;
 
 internal static class ApplicationEndpoints
 {
-    public static void MapApplications(this IEndpointRouteBuilder app) => app.MapGet("/api/v1/applications", (ApplicationRegistry book, HttpContext http) =>
-    {
-        http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(book.Ask().Select(ApplicationView.Of).ToArray());
-    }).WithTags("Clusters").WithSummary("Returns the applications that use each testdb, and how they came through the last outage.");
+    public static void MapApplications(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/v1/applications", (ApplicationRegistry registry, HttpContext http) =>
+        {
+            http.Response.Headers.CacheControl = "no-store";
+            return TypedResults.Ok(registry.Ask().Select(ApplicationView.Of).ToArray());
+        }).WithTags("Clusters").WithSummary("Returns the applications that use each testdb, and how they came through the last outage.");
 }
 
-/// <param name="Site">The cluster whose testdb it uses.</param>
-/// <param name="GoneSince">Since when it has no connection; null: it has.</param>
-/// <param name="BackAfterSeconds">How long after testdb's return it was connected again; null: it has not lost it, or is not back.</param>
-/// <param name="IsOwn">It is this shop, to compare with.</param>
-/// <param name="SeenAt">When testdb was asked, or could not be.</param>
-/// <param name="Outage">The last one it came through; null: none was seen.</param>
-/// <param name="Finding">What made the difference, and the setting behind it; null: nothing to say, or not yet.</param>
+/// <param name="Site">The cluster whose testdb the application uses.</param>
+/// <param name="GoneSince">When the application lost its last connection; null while it is connected.</param>
+/// <param name="BackAfterSeconds">
+/// The time from testdb's recovery until it reconnected; null if it never disconnected or is not back.
+/// </param>
+/// <param name="IsOwn">Whether the application is this shop, which serves as the baseline.</param>
+/// <param name="SeenAt">The time of the last poll, successful or not.</param>
+/// <param name="Outage">The application's last outage, or null.</param>
+/// <param name="Finding">Explains the application's behaviour and names the client setting behind it; null if there is no finding.</param>
 internal sealed record ApplicationView(
     string Site, string Name, string? Library, int Connections, double? CommandsPerSecond, DateTimeOffset? GoneSince, double? BackAfterSeconds,
     bool IsOwn, DateTimeOffset SeenAt, ApplicationOutageView? Outage, string? Finding)
 {
-    public static ApplicationView Of(ApplicationStatus seen) => new(
-        seen.Site, seen.Name, seen.Library, seen.Connections, seen.CommandsPerSecond, seen.GoneSince, seen.Outage?.BackAfter?.TotalSeconds,
-        seen.Name == ApplicationStatus.Own, seen.At, seen.Outage is { } outage ? ApplicationOutageView.Of(outage) : null, Redis.Applications.Finding.Of(seen));
+    public static ApplicationView Of(ApplicationStatus status) => new(
+        status.Site, status.Name, status.Library, status.Connections, status.CommandsPerSecond, status.GoneSince,
+        status.Outage?.BackAfter?.TotalSeconds,
+        status.Name == ApplicationStatus.Own, status.At, status.Outage is { } outage ? ApplicationOutageView.Of(outage) : null,
+        Redis.Applications.Finding.Of(status));
 }
 
-/// <summary>In seconds. What is null this database does not tell.</summary>
-/// <param name="EndedAt">Since when testdb serves again; null: it does not.</param>
-/// <param name="RefusedSeconds">For how long testdb refused connections.</param>
-/// <param name="SilentSeconds">For how long it accepted them and did not answer.</param>
-/// <param name="FailingSeconds">For how long it answered with errors.</param>
-/// <param name="Unanswered">Connections on which the application asked something and got no answer.</param>
-/// <param name="LongestWaitSeconds">The longest that one of them waited.</param>
-/// <param name="GaveUp">It ended that one by itself; false: it still waited when testdb returned.</param>
-/// <param name="Errors">That it got because of the state of the database.</param>
+/// <summary>An application's outage, with durations in seconds. A value is null if the database does not report it.</summary>
+/// <param name="EndedAt">When testdb recovered; null while it is down.</param>
+/// <param name="RefusedSeconds">How long testdb refused connections.</param>
+/// <param name="SilentSeconds">How long testdb accepted connections without responding.</param>
+/// <param name="FailingSeconds">How long testdb responded with errors.</param>
+/// <param name="Unanswered">The number of connections with a request that got no response.</param>
+/// <param name="LongestWaitSeconds">The longest wait on one of those connections.</param>
+/// <param name="GaveUp">Whether the application closed that connection itself; false if it was still waiting when testdb recovered.</param>
+/// <param name="Errors">The number of error replies caused by the database's state.</param>
 internal sealed record ApplicationOutageView(
     DateTimeOffset BeganAt, DateTimeOffset? EndedAt, double RefusedSeconds, double SilentSeconds, double FailingSeconds,
     int? Unanswered, double? LongestWaitSeconds, bool? GaveUp, int? Errors)

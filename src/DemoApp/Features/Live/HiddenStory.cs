@@ -6,7 +6,7 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>Section <c>Story</c>.</summary>
+/// <summary>The settings in the section <c>Story</c>.</summary>
 internal sealed record StoryOptions
 {
     public bool Hidden { get; init; }
@@ -24,10 +24,10 @@ internal sealed class HiddenStory(StoryOptions options)
 
     public bool IsFrom(ClaimsPrincipal? caller) => IsOn && caller?.IsPresenter() != true;
 
-    /// <summary>How views are written for a caller.</summary>
+    /// <summary>Returns the serializer options that omit what the caller may not see.</summary>
     public JsonSerializerOptions JsonFor(ClaimsPrincipal? caller) => IsFrom(caller) ? WithoutCause.Value : LiveMessage.Options;
 
-    /// <summary>The order to recover is how a cluster is broken. That it recovers can be seen by its state.</summary>
+    /// <summary>Omits clusterRecovery, which reveals how the cluster was broken. The rec's state still shows the recovery.</summary>
     private static void LeaveOut(JsonTypeInfo type)
     {
         if (type.Type == typeof(RecSnapshot))

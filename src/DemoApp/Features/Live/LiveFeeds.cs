@@ -3,15 +3,15 @@ using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>The one feed; and while the story is hidden, another one without operations for those who are to find out.</summary>
+/// <summary>Selects a caller's feed. While the story is hidden, everyone but presenters gets a feed without operations.</summary>
 internal sealed class LiveFeeds(LiveFeed whole, HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode)
 {
-    /// <summary>Null: everyone follows the whole feed.</summary>
+    /// <summary>The filtered feed; null if the story is not hidden.</summary>
     public LiveFeed? WithoutCause { get; } = story.IsOn ? New(views, operations, time, mode, story) : null;
 
     public LiveFeed For(ClaimsPrincipal? caller) => story.IsFrom(caller) ? WithoutCause! : whole;
 
-    /// <param name="hidden">Null: everything is told.</param>
+    /// <param name="hidden">Null creates the unfiltered feed.</param>
     public static LiveFeed New(ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode, HiddenStory? hidden)
     {
         var json = hidden?.JsonFor(null) ?? LiveMessage.Options;
@@ -21,5 +21,5 @@ internal sealed class LiveFeeds(LiveFeed whole, HiddenStory story, ClusterViews 
     }
 }
 
-/// <param name="Name">lab or real: shown, nothing depends on it.</param>
+/// <param name="Name">Either lab or real. It is only displayed.</param>
 internal sealed record LiveMode(string Name);

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>Ages as kubectl prints them (HumanDuration in Kubernetes' apimachinery): one or two units, fewer the older it is.</summary>
+/// <summary>Formats ages as kubectl does (HumanDuration in apimachinery), with less precision for older pods.</summary>
 internal static class PodAge
 {
     private const long Minute = 60;
@@ -10,7 +10,7 @@ internal static class PodAge
     private const long Day = 24 * Hour;
     private const long Year = 365 * Day;
 
-    /// <summary>Up to which age which units are used.</summary>
+    /// <summary>Each row gives the units for ages below its limit.</summary>
     private static readonly (long Below, (long Seconds, char Name) Unit, (long Seconds, char Name)? Small)[] Forms =
     [
         (2 * Minute, (1, 's'), null),

@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http.Extensions;
 namespace DemoApp.Features.Live;
 
 /// <summary>
-/// SignalR's clients negotiate first unless they are told not to, and bring the id they got there. Only the replica that gave it knows it,
-/// and a proxy may choose another one. A WebSocket needs none: without an id it is a new connection.
+/// Removes the negotiated connection id from WebSocket requests. Only the replica that issued the id knows it, and a proxy may route the
+/// WebSocket to another one. Without an id, SignalR opens a new connection.
 /// </summary>
 internal static class ReplicaNegotiation
 {
@@ -25,7 +25,7 @@ internal static class ReplicaNegotiation
         };
     }
 
-    /// <summary>By its headers, or in HTTP/2 by its method: ASP.NET Core's own word for it comes further in.</summary>
+    /// <summary>Checks the header, or the method for HTTP/2, because the WebSocket middleware has not run yet.</summary>
     private static bool OpensWebSocket(HttpContext http) => HttpMethods.IsConnect(http.Request.Method)
         || http.Request.Headers.Upgrade.ToString().Equals("websocket", StringComparison.OrdinalIgnoreCase);
 }
