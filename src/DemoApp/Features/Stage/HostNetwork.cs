@@ -7,24 +7,26 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 
 namespace DemoApp.Features.Stage;
 
-/// <summary>What the operating system says of this machine and its network.</summary>
+/// <summary>Reads this machine's network configuration from the operating system.</summary>
 internal static class HostNetwork
 {
     private static string HostsFile => OperatingSystem.IsWindows()
         ? Path.Combine(Environment.SystemDirectory, "drivers", "etc", "hosts") : "/etc/hosts";
 
-    /// <summary>Its address is told to none but those who sit at it.</summary>
+    /// <summary>Reveals the machine's addresses only to callers on loopback.</summary>
     public static HostAddresses Machine(HttpContext http, IServer server) =>
         Machine(server, http.Connection.RemoteIpAddress is { } caller && IPAddress.IsLoopback(caller));
 
-    /// <summary>What to print for phones. Null: the program listens for this machine alone, or where it is reached is not known here.</summary>
-    /// <param name="isAsked">The program was to be opened to the room, so the lack of an address is worth a line.</param>
+    /// <summary>
+    /// Returns the address to print for phones, or null if the program listens on loopback only or the address is unknown.
+    /// </summary>
+    /// <param name="isAsked">Whether LAN access was requested. If so, a missing address yields a hint instead of null.</param>
     public static string? RoomAddressOf(IServer server, StageOptions options, bool isAsked) =>
-        Doors(server).All(door => door.IsLoopback) ? null
+        ListenUrls(server).All(listener => listener.IsLoopback) ? null
         : options.Address ?? Machine(server, isTold: true).AddressFor("/")
             ?? (isAsked ? "none yet: connect this machine to the room's network, then reload the stage" : null);
 
-    /// <summary>The hosts file's lines: a name in it may be known to this machine alone.</summary>
+    /// <summary>Reads the hosts file, whose names may resolve on this machine only.</summary>
     public static IReadOnlyList<string> Hosts()
     {
         try
@@ -37,15 +39,17 @@ internal static class HostNetwork
         }
     }
 
-    private static HostAddresses Machine(IServer server, bool isTold) => new(Doors(server), Addresses(), isTold);
+    private static HostAddresses Machine(IServer server, bool isTold) => new(ListenUrls(server), Addresses(), isTold);
 
-    private static ImmutableArray<Uri> Doors(IServer server) =>
+    private static ImmutableArray<Uri> ListenUrls(IServer server) =>
     [
         .. (server.Features.Get<IServerAddressesFeature>()?.Addresses ?? [])
             .Select(address => Uri.TryCreate(address, UriKind.Absolute, out var uri) ? uri : null).OfType<Uri>(),
     ];
 
-    /// <summary>IPv4, in a network that leads further. None in a container: its address is nobody else's.</summary>
+    /// <summary>
+    /// Returns the IPv4 addresses of interfaces with a gateway. A container gets none, because phones cannot reach its address.
+    /// </summary>
     private static ImmutableArray<IPAddress> Addresses()
     {
         if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null)
@@ -56,7 +60,7 @@ internal static class HostNetwork
         {
             return [.. NetworkInterface.GetAllNetworkInterfaces()
                 .Where(network => network.OperationalStatus == OperationalStatus.Up)
-                .OrderBy(network => IsOfTheRoom(network) ? 0 : 1)
+                .OrderBy(network => IsLan(network) ? 0 : 1)
                 .Select(network => network.GetIPProperties())
                 .Where(network => network.GatewayAddresses.Count > 0)
                 .SelectMany(network => network.UnicastAddresses)
@@ -69,7 +73,7 @@ internal static class HostNetwork
         }
     }
 
-    /// <summary>Others are tunnels to networks elsewhere.</summary>
-    private static bool IsOfTheRoom(NetworkInterface network) =>
+    /// <summary>Interfaces of other types are usually tunnels to remote networks.</summary>
+    private static bool IsLan(NetworkInterface network) =>
         network.NetworkInterfaceType is NetworkInterfaceType.Wireless80211 or NetworkInterfaceType.Ethernet or NetworkInterfaceType.GigabitEthernet;
 }

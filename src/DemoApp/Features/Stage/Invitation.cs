@@ -3,26 +3,26 @@ using System.Globalization;
 
 namespace DemoApp.Features.Stage;
 
-/// <summary>What the stage shows the room to come in by.</summary>
-/// <param name="Address">Of the shop.</param>
-/// <param name="StartWith">Empty where phones can open it; else what to start the program with, so that they can.</param>
+/// <summary>The address that the stage shows to attendees.</summary>
+/// <param name="Address">The shop's URL.</param>
+/// <param name="StartWith">The arguments that would make the address reachable from phones; empty if it already is.</param>
 internal sealed record Invitation(string Address, ImmutableArray<string> StartWith)
 {
     private const string Room = "--room";
 
-    /// <param name="address">Of the shop, as the room would get it.</param>
-    /// <param name="isKnown">Whether it means this machine to phones too.</param>
-    /// <param name="machine">How this machine is reached.</param>
+    /// <param name="address">The shop's URL as attendees would get it.</param>
+    /// <param name="isKnown">Whether phones resolve the address to this machine.</param>
+    /// <param name="machine">This machine's addresses.</param>
     public static Invitation Of(string address, bool isKnown, HostAddresses machine)
     {
-        // Behind a proxy it is right to listen for this machine alone. Before this very port there is none.
+        // Listening on loopback is correct behind a proxy, but an address with the program's own IP and port has no proxy.
         var isClosed = machine.IsClosed && (!isKnown || machine.IsOwnDoor(address));
         var settings = ImmutableArray.CreateBuilder<string>();
         if (isClosed)
         {
             settings.Add(Room);
         }
-        // Opened to the room, the program finds its address by itself, if it has one.
+        // With --room, the program detects its address by itself if the machine has one.
         if (!isKnown && (!isClosed || machine.Own.IsEmpty))
         {
             settings.Add(string.Create(

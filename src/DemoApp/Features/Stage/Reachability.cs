@@ -2,14 +2,14 @@ using System.Net;
 
 namespace DemoApp.Features.Stage;
 
-/// <summary>Tells addresses that no phone can open, because they mean the machine they are typed on or are known to it alone.</summary>
+/// <summary>Detects addresses that phones cannot open, such as loopback addresses and names that only this machine resolves.</summary>
 internal static class Reachability
 {
     private const string Localhost = "localhost";
 
     public static bool IsOpen(string address) => Uri.TryCreate(address, UriKind.Absolute, out var uri) && IsOpen(uri);
 
-    /// <summary>Whether a name is in a hosts file, given by its lines: then no other machine has to know it.</summary>
+    /// <summary>Returns whether the hosts file defines the address's name, in which case other machines may not resolve it.</summary>
     public static bool IsIn(IEnumerable<string> hosts, string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri) && hosts.Any(line =>
             line.Split('#')[0].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Skip(1)
@@ -22,7 +22,7 @@ internal static class Reachability
             ip = ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4() : ip;
             return !IPAddress.IsLoopback(ip) && !ip.Equals(IPAddress.Any) && !ip.Equals(IPAddress.IPv6Any) && !ip.IsIPv6LinkLocal;
         }
-        // A name without a dot is looked up in the network of who asks, and a phone has no such name there.
+        // A name without a dot depends on the client's search domain, so a phone is unlikely to resolve it.
         var name = uri.Host.TrimEnd('.');
         return name.Contains('.', StringComparison.Ordinal) && !name.EndsWith($".{Localhost}", StringComparison.OrdinalIgnoreCase);
     }
