@@ -2,21 +2,20 @@ using Microsoft.Net.Http.Headers;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>
-/// How a table is written. Excel reads a file by its user's region: where a comma is the decimal point, a semicolon separates.
-/// </summary>
+/// <summary>The CSV dialect. Excel parses by the user's locale, and expects semicolons where the decimal separator is a comma.</summary>
 /// <param name="Mark">
-/// A byte-order mark: without it Excel takes UTF-8 for the region's old character set. A first line <c>sep=,</c> would have it ignored.
+/// Whether to write a byte-order mark. Without it, Excel reads UTF-8 as the locale's legacy encoding. A first line <c>sep=,</c> would make
+/// Excel ignore the mark.
 /// </param>
 internal sealed record CsvStyle(char Separator, char Point, bool Mark)
 {
-    /// <summary>RFC 4180.</summary>
+    /// <summary>The RFC 4180 dialect, for scripts.</summary>
     public static readonly CsvStyle Script = new(',', '.', Mark: false);
 
     private static readonly CsvStyle WithPoint = new(',', '.', Mark: true);
     private static readonly CsvStyle WithComma = new(';', ',', Mark: true);
 
-    /// <summary>Languages that write a decimal comma, as ICU 78 has them, but for the regions below.</summary>
+    /// <summary>These languages use a decimal comma according to ICU 78, except in the regions below.</summary>
     private static readonly HashSet<string> CommaLanguages = new(StringComparer.OrdinalIgnoreCase)
     {
         "af", "az", "be", "bg", "bs", "ca", "cs", "da", "de", "el", "es", "et", "eu", "fi", "fr", "gl", "hr", "hu", "hy", "id",
@@ -29,7 +28,7 @@ internal sealed record CsvStyle(char Separator, char Point, bool Mark)
         "CH", "CU", "DO", "GT", "HN", "LI", "MX", "NI", "PA", "PE", "PR", "SV", "US",
     };
 
-    /// <summary>For a spreadsheet on the machine whose browser asks.</summary>
+    /// <summary>Selects the dialect for a spreadsheet from the browser's preferred language.</summary>
     public static CsvStyle ForSpreadsheet(IEnumerable<StringWithQualityHeaderValue> languages)
     {
         var parts = (languages.MaxBy(language => language.Quality ?? 1)?.Value.ToString() ?? "").Split('-');

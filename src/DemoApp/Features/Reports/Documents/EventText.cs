@@ -2,13 +2,13 @@ using DemoApp.Features.Reports.Events;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>Events as the screens speak of them. A record keeps its own values, so that those of every release can be read.</summary>
+/// <summary>Rewords events for display. Stored reports keep the original values, so that those of every release stay readable.</summary>
 internal static class EventText
 {
-    /// <summary>A cluster's state joins its rec and its testdb in one value, and each of them has an event of its own.</summary>
+    /// <summary>Omits state events, because they only combine the rec's and testdb's events.</summary>
     public static IEnumerable<TimelineEvent> Told(IEnumerable<TimelineEvent> events) => events.Where(e => e.Kind != EventKind.State)
         .Select(e => e.Kind is EventKind.Database or EventKind.Federated ? e with { Text = Of(e.Text) } : e);
 
-    /// <summary>A database that refuses connections is down.</summary>
+    /// <summary>Shows a database that refuses connections as down.</summary>
     public static string Of(string observed) => observed.Replace("Refused", "Down", StringComparison.Ordinal);
 }

@@ -2,7 +2,7 @@ using DemoApp.Features.Reports.Seconds;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>The report as one long table, a value a row, everything on the same time axis.</summary>
+/// <summary>Flattens a report into one table with one value per row and a common time axis.</summary>
 internal static class ReportTable
 {
     public static readonly IReadOnlyList<string> Columns = ["section", "at", "seconds_from_break", "site", "name", "value", "by"];
@@ -55,7 +55,7 @@ internal static class ReportTable
                 ("p50_ms", site.P50[i]), ("p99_ms", site.P99[i]), ("lag_ms", site.LagMs[i]), ("backlog", site.Backlog[i]),
             })
             {
-                // No request is no row; a lag of 0 was seen.
+                // A count of zero gets no row, but a lag or backlog of zero is a measurement.
                 if (value is not null && (value != 0 || name is "lag_ms" or "backlog"))
                 {
                     yield return new("second", site.Site, name, value) { At = at };
@@ -67,7 +67,7 @@ internal static class ReportTable
     private static double? Rounded(double? number) => number is { } known ? Math.Round(known, 3) : null;
 }
 
-/// <summary>Its value is either <see cref="Number"/> or <see cref="Text"/>; neither if nobody observed it.</summary>
+/// <summary>A row holds either <see cref="Number"/> or <see cref="Text"/>, or neither if the value was not observed.</summary>
 internal readonly record struct ReportRow(string Section, string? Site, string Name, double? Number = null)
 {
     public DateTimeOffset? At { get; init; }

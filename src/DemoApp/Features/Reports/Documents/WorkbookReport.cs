@@ -10,7 +10,7 @@ namespace DemoApp.Features.Reports.Documents;
 /// </summary>
 internal static class WorkbookReport
 {
-    /// <summary>In characters, in the order of <see cref="ReportTable.Columns"/>.</summary>
+    /// <summary>The column widths in characters, in the order of <see cref="ReportTable.Columns"/>.</summary>
     private static readonly int[] Widths = [12, 24, 21, 18, 64, 48, 16];
 
     public static async Task WriteAsync(Report report, Stream to, CancellationToken cancellationToken)

@@ -1,12 +1,12 @@
 namespace DemoApp.Features.Reports.Findings;
 
-/// <summary>What somebody holds for the cause of an outage that is hidden.</summary>
-/// <param name="Cluster">Where it began.</param>
-/// <param name="Cause">In one or two sentences.</param>
-/// <param name="Kind">The kind of operation that did it, such as break; null: not known.</param>
-/// <param name="By">Who found it; null: nobody says.</param>
+/// <summary>A participant's diagnosis of an outage whose cause is hidden.</summary>
+/// <param name="Cluster">The cluster in which the outage began.</param>
+/// <param name="Cause">The suspected cause, in one or two sentences.</param>
+/// <param name="Kind">The suspected kind of operation, such as break; null if unknown.</param>
+/// <param name="By">The participant's name; null if anonymous.</param>
 internal sealed record Finding(string? Cluster, string? Cause, string? Kind = null, string? By = null);
 
-/// <param name="At">When it was taken in.</param>
-/// <param name="Next">Where it is compared with what was done, and when.</param>
+/// <param name="At">When the finding was received.</param>
+/// <param name="Next">Says when and where the finding will be compared with the real cause.</param>
 internal sealed record FindingReceipt(DateTimeOffset At, string Cluster, string Cause, string? Kind, string By, string Next);

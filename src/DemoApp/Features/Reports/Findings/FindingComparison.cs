@@ -4,13 +4,13 @@ using DemoApp.Features.Reports.Events;
 
 namespace DemoApp.Features.Reports.Findings;
 
-/// <summary>Says at each finding of a report whether it is right, and what was really done. Pure.</summary>
+/// <summary>Marks each finding in a report as right or wrong, and adds the real cause.</summary>
 internal static class FindingComparison
 {
     public const string Right = "right";
     public const string Wrong = "wrong";
 
-    /// <summary>They heal, change only where pages lead, or start others that are told of: none of them is the cause of an outage.</summary>
+    /// <summary>These kinds cause no outage: they repair, change routes, or start operations that are recorded separately.</summary>
     private static readonly string[] Harmless = ["repair", "reset", "federate", "unfederate", "route", "story"];
 
     public static Report Of(Report report)
@@ -25,13 +25,14 @@ internal static class FindingComparison
         return report with { Events = [.. report.Events.Select(seen => seen.Kind == EventKind.Finding ? Compared(seen, deeds, done, report) : seen)] };
     }
 
-    /// <summary>By operation; for what was done by kubectl, the order to recover that was seen.</summary>
+    /// <summary>Returns the recorded operations, or else the observed recovery flags, which reveal a break made with kubectl.</summary>
     private static ImmutableArray<(string Kind, ImmutableArray<string> Clusters)> Deeds(Report report)
     {
-        var told = report.Operations.Where(one => !Harmless.Contains(one.Kind)).Select(one => (one.Kind, one.Clusters)).ToImmutableArray();
+        var recorded = report.Operations.Where(one => !Harmless.Contains(one.Kind))
+            .Select(one => (one.Kind, one.Clusters)).ToImmutableArray();
         var seen = report.Events.Where(one => one is { Kind: EventKind.Recovery, Value: "true", Cluster: not null })
             .Select(one => ("break", ImmutableArray.Create(one.Cluster!)));
-        return told.IsEmpty ? [.. seen] : told;
+        return recorded.IsEmpty ? [.. seen] : recorded;
     }
 
     private static TimelineEvent Compared(
@@ -39,7 +40,7 @@ internal static class FindingComparison
     {
         var there = deeds.Where(deed => deed.Clusters.Contains(finding.Cluster!)).ToArray();
         var isPlace = deeds.IsEmpty ? report.FirstBroken()?.Site == finding.Cluster : there.Length > 0;
-        // Where nobody told what was done, the kind can be neither right nor wrong.
+        // Without a recorded cause, the kind cannot be judged.
         bool? isKind = finding.Value is null || deeds.IsEmpty ? null : there.Any(deed => deed.Kind == finding.Value);
         var judged = isKind is { } known ? $", {finding.Value} is {Word(known)}" : "";
         return finding with

@@ -10,7 +10,7 @@ internal static class FindingEndpoints
         .ProducesProblem(400).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422)
         .WithSummary("Takes in what you hold for the cause of a hidden outage. Its report compares it with what was done.");
 
-    private static Results<Ok<FindingReceipt>, ProblemHttpResult> Take(Finding finding, FindingService desk, HttpContext http)
+    private static Results<Ok<FindingReceipt>, ProblemHttpResult> Take(Finding finding, FindingService findings, HttpContext http)
     {
         if (!OwnPages.Sent(http.Request))
         {
@@ -18,7 +18,7 @@ internal static class FindingEndpoints
         }
         try
         {
-            return TypedResults.Ok(desk.Take(finding));
+            return TypedResults.Ok(findings.Take(finding));
         }
         catch (OperationRefusedException e)
         {

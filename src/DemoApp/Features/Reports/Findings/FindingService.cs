@@ -6,15 +6,15 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Reports.Findings;
 
-/// <summary>Takes findings in while an outage is hidden. Each becomes an event of the run, and so a line of its report.</summary>
+/// <summary>Accepts findings during a hidden outage. Each becomes an event of the run and so appears in its report.</summary>
 internal sealed class FindingService(HiddenStory story, RunBook runs, EventLog log, ClusterWatchers clusters, TimeProvider time)
 {
-    private const int LongestCause = 250;
-    private const int LongestName = 40;
-    private const int MostOfARun = 200;
+    private const int MaxCauseLength = 250;
+    private const int MaxNameLength = 40;
+    private const int MaxPerRun = 200;
     private const string Unnamed = "somebody";
 
-    /// <exception cref="OperationRefusedException">It is not complete, or there is nothing to find out.</exception>
+    /// <exception cref="OperationRefusedException">The finding is invalid, or no hidden outage is in progress.</exception>
     public FindingReceipt Take(Finding finding)
     {
         if (!story.IsOn)
@@ -23,10 +23,10 @@ internal sealed class FindingService(HiddenStory story, RunBook runs, EventLog l
                 "Nothing is hidden", "Everyone can see what was done. Findings are for an outage whose cause is hidden (Story:Hidden=true)."));
         }
         var (cause, by) = (finding.Cause?.Trim() ?? "", finding.By?.Trim() is { Length: > 0 } name ? name : Unnamed);
-        if (cause.Length is 0 or > LongestCause || by.Length > LongestName || cause.Concat(by).Any(char.IsControl))
+        if (cause.Length is 0 or > MaxCauseLength || by.Length > MaxNameLength || cause.Concat(by).Any(char.IsControl))
         {
             throw Refused(OperationRefusal.Malformed(
-                $"cause must be one line of 1 to {LongestCause} characters, by one of at most {LongestName}."));
+                $"cause must be one line of 1 to {MaxCauseLength} characters, by one of at most {MaxNameLength}."));
         }
         if (clusters.Current.FirstOrDefault(known => known.Name == finding.Cluster)?.Name is not { } cluster)
         {
@@ -42,13 +42,14 @@ internal sealed class FindingService(HiddenStory story, RunBook runs, EventLog l
             throw Refused(OperationRefusal.Conflict(
                 "No outage", "No outage is going on. The report of the last one says what was done: GET /api/v1/report."));
         }
-        if (log.After(run.FirstEvent).Count(seen => seen.Kind == EventKind.Finding) >= MostOfARun)
+        if (log.After(run.FirstEvent).Count(seen => seen.Kind == EventKind.Finding) >= MaxPerRun)
         {
-            throw Refused(OperationRefusal.Conflict("Enough findings", $"This outage has {MostOfARun} findings already."));
+            throw Refused(OperationRefusal.Conflict("Enough findings", $"This outage has {MaxPerRun} findings already."));
         }
-        var kept = log.Add(new(0, time.GetUtcNow(), EventKind.Finding, cluster, $"finding: {PlainText.Of(cause)}", finding.Kind, By: PlainText.Of(by)));
+        var stored = log.Add(
+            new(0, time.GetUtcNow(), EventKind.Finding, cluster, $"finding: {PlainText.Of(cause)}", finding.Kind, By: PlainText.Of(by)));
         return new(
-            kept.At, cluster, cause, kept.Value, kept.By!,
+            stored.At, cluster, cause, stored.Value, stored.By!,
             $"Once everything is healthy again, the report compares it with what was done: GET /api/v1/reports/{run.Id}.");
     }
 

@@ -4,7 +4,7 @@ using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Findings;
 
-/// <summary>A report as whoever has to find the cause may read it: with everything that was observed, without what was done. Pure.</summary>
+/// <summary>Removes the cause from a report and keeps the observations, for participants who have to diagnose the outage.</summary>
 internal static class HiddenReport
 {
     public static Report Of(Report report) => report with
@@ -19,7 +19,7 @@ internal static class HiddenReport
 
     public static ReportSummary Of(ReportSummary report) => report with { Cause = CauseOf(null), By = null };
 
-    /// <summary>What was done, and what others hold for it.</summary>
+    /// <summary>Returns whether the event reveals the cause or another participant's diagnosis.</summary>
     public static bool TellsCause(TimelineEvent seen) => seen.Kind is EventKind.Operation or EventKind.Recovery or EventKind.Finding;
 
     private static string CauseOf(string? cluster) => $"{cluster ?? "a cluster"} is not healthy";

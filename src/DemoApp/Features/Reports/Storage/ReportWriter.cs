@@ -7,22 +7,22 @@ using Microsoft.Extensions.Hosting;
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>
-/// Writes the record of each run when it ends, and now and then while it goes on: where the program ends without a word, little is lost.
-/// A place that cannot be written loses its own records only.
+/// Saves each run's report when the run ends, and periodically before that, so that a crash loses little. A store that cannot be written
+/// loses only its own copies.
 /// </summary>
 internal sealed partial class ReportWriter(
-    RunBook runs, ReportBuilder builder, IReportKeeper keeper, TimeProvider time, ILogger<ReportWriter> logger) : BackgroundService
+    RunBook runs, ReportBuilder builder, IReportKeeper store, TimeProvider time, ILogger<ReportWriter> logger) : BackgroundService
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxSaveInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>In order, so that the end of a run is written last. Null: the run that goes on, as it is when its turn comes.</summary>
+    /// <summary>The queue keeps the order, so a run's final report is saved last. A null item stands for the current run.</summary>
     private readonly Channel<Report?> unwritten = Channel.CreateUnbounded<Report?>(new() { SingleReader = true });
     private Task writing = Task.CompletedTask;
     private volatile Report? last;
-    private string? notKept;
+    private string? lastFailedId;
 
-    /// <summary>The run that ended last since the start; null: none has.</summary>
+    /// <summary>The report of the last run that ended since startup, or null.</summary>
     public Report? Last => last;
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -32,7 +32,7 @@ internal sealed partial class ReportWriter(
         return base.StartAsync(cancellationToken);
     }
 
-    /// <summary>A run that goes on ends here, and is kept as far as it was seen.</summary>
+    /// <summary>Ends the current run and saves what was observed so far.</summary>
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
@@ -45,19 +45,19 @@ internal sealed partial class ReportWriter(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var next = DateTimeOffset.MinValue;
-        using var timer = new PeriodicTimer(LookEvery, time);
+        using var timer = new PeriodicTimer(PollInterval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            // Applications may be back later than their testdb, and with it the run's end.
+            // Applications may reconnect after the run has ended, so its report is updated.
             if (last is { } ended && builder.Follow(ended) is { } later && Interlocked.CompareExchange(ref last, later, ended) == ended)
             {
                 unwritten.Writer.TryWrite(later);
             }
             if (runs.Current is { Run: { Hurt: true } run } && time.GetUtcNow() is var now && now >= next)
             {
-                // The longer it lasts, the larger its record is, and the less the last seconds matter.
+                // A long run is saved less often, because its report is larger and its last seconds matter less.
                 var pause = (now - run.BeganAt) / 60;
-                next = now + (pause < LongestPause ? pause : LongestPause);
+                next = now + (pause < MaxSaveInterval ? pause : MaxSaveInterval);
                 unwritten.Writer.TryWrite(null);
             }
         }
@@ -75,22 +75,22 @@ internal sealed partial class ReportWriter(
             }
             try
             {
-                await keeper.KeepAsync(report, CancellationToken.None);
-                notKept = null;
+                await store.KeepAsync(report, CancellationToken.None);
+                lastFailedId = null;
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or ApiAnswerException)
             {
-                // Tried again and again while the run goes on: said once, and once more at its end.
-                if (ended is not null || notKept != report.Id)
+                // Saving repeats during a run, so a failure is logged only the first time and when the run ends.
+                if (ended is not null || lastFailedId != report.Id)
                 {
                     Log.NotKept(logger, report.Id, e.Message);
                 }
-                notKept = report.Id;
+                lastFailedId = report.Id;
             }
         }
     }
 
-    /// <summary>As it is to be found if nothing comes after it.</summary>
+    /// <summary>Builds the current run's report as interrupted, which is correct if the program stops before the next save.</summary>
     private Report? Unfinished() => runs.Current is { } page
         ? builder.Build(page, new(page.Run, time.GetUtcNow(), RunBook.Interrupted)) : null;
 
