@@ -4,16 +4,15 @@ using DemoApp.Redis;
 namespace DemoApp.Composition;
 
 /// <summary>
-/// Tells a site the port and the password of its database, as the REDB in its cluster and the Secret of that say. Clusters and Testdb do not
-/// know each other.
+/// Passes each site the port and password from its REDB and Secret, so that the Kubernetes and Redis code stay independent.
 /// </summary>
 internal sealed partial class DatabaseFollower(
     ClusterWatchers clusters, TestdbSites sites, TimeProvider time, ILogger<DatabaseFollower> logger) : BackgroundService
 {
-    /// <summary>The longest that a new password stays unnoticed.</summary>
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+    /// <summary>A changed password is noticed within this time.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan RetryEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -23,7 +22,7 @@ internal sealed partial class DatabaseFollower(
 
     private async Task FollowAsync(TestdbSite site, CancellationToken cancellationToken)
     {
-        string? told = null;
+        string? lastObstacle = null;
         var isFirst = true;
         while (site.Config.Redb is { } redb && !cancellationToken.IsCancellationRequested)
         {
@@ -38,17 +37,17 @@ internal sealed partial class DatabaseFollower(
             {
                 access.TellObstacle(obstacle = error.Message);
             }
-            if (obstacle is not null && obstacle != told && !cancellationToken.IsCancellationRequested)
+            if (obstacle is not null && obstacle != lastObstacle && !cancellationToken.IsCancellationRequested)
             {
                 Log.NotKnown(logger, redb, site.Config.Name, obstacle);
             }
-            if (obstacle is null && (isFirst || told is not null))
+            if (obstacle is null && (isFirst || lastObstacle is not null))
             {
                 Log.Known(logger, redb, site.Config.Name);
                 site.LookAgain();
             }
-            (told, isFirst) = (obstacle, false);
-            await Task.Delay(obstacle is null ? Every : RetryEvery, time, cancellationToken)
+            (lastObstacle, isFirst) = (obstacle, false);
+            await Task.Delay(obstacle is null ? PollInterval : RetryInterval, time, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
