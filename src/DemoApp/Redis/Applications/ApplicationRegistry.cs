@@ -48,7 +48,10 @@ internal sealed class ApplicationRegistry
             var info = await DatabaseFacts.ApplicationsAsync(database);
             var clients = ClientListEntry.ReadAll(list).Where(client => !IsIgnored(client.Application));
             info = info is null ? null
-                : info with { Applications = [.. info.Applications.Where(one => one.Name is not (Watching or Comparing)).Select(CapOwnWait)] };
+                : info with
+                {
+                    Applications = [.. info.Applications.Where(one => one.Name is not (Watching or Comparing)).Select(CapOwnWait)],
+                };
             var now = time.GetUtcNow();
             Put(site, ApplicationStatus.Seen(site, Of(site), clients, info, OutageOf(site, now), now));
         }
