@@ -31,11 +31,11 @@ internal sealed partial class DatabaseFollower(
             try
             {
                 var account = await clusters.Accounts(site.Config.Name).ReadAsync(redb, !access.HasPassword, cancellationToken);
-                access.Tell(new(account.Port, account.Password, account.RequiresTls));
+                access.SetRedbInfo(new(account.Port, account.Password, account.RequiresTls));
             }
             catch (Exception error) when (error is not OutOfMemoryException)
             {
-                access.TellObstacle(obstacle = error.Message);
+                access.SetError(obstacle = error.Message);
             }
             if (obstacle is not null && obstacle != lastObstacle && !cancellationToken.IsCancellationRequested)
             {

@@ -15,7 +15,7 @@ internal sealed class ApiReader(ClusterClient way)
     /// The server is asked to end each watch, and to be asked anew, after a while: one that it has not ended by then goes over a
     /// connection that died without a word. A quiet collection looks the same, so nothing else would tell.
     /// </summary>
-    public TimeSpan WatchLimit => TimeSpan.FromSeconds(WatchSeconds + 5);
+    public static TimeSpan WatchLimit => TimeSpan.FromSeconds(WatchSeconds + 5);
 
     /// <returns>Null when the server does not know the collection (404): the definition is not installed.</returns>
     /// <exception cref="ApiAnswerException">The server refused.</exception>

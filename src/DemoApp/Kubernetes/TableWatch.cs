@@ -80,7 +80,7 @@ internal sealed class TableWatch(ApiReader api, string path, TimeProvider time, 
     {
         while (true)
         {
-            using var limit = new CancellationTokenSource(api.WatchLimit, time);
+            using var limit = new CancellationTokenSource(ApiReader.WatchLimit, time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
             await foreach (var (type, table) in api.WatchAsync(path, version, allowed, either.Token))
             {

@@ -29,7 +29,7 @@ public sealed class OtherSitesTests(RunningApplication program) : IClassFixture<
         var shop = address.Contains("/cart", StringComparison.Ordinal);
         foreach (var mark in Marks.Where(mark => !shop || mark.Value != "same-site"))
         {
-            using var body = address.StartsWith("/api", StringComparison.Ordinal)
+            using var body = address.StartsWith("/api", StringComparison.Ordinal) || address == "/mcp"
                 ? new StringContent("""{"product":"none"}""", Encoding.UTF8, "application/json")
                 : new StringContent("passcode=" + RunningApplication.Passcode, Encoding.UTF8, "application/x-www-form-urlencoded");
             using var answer = await client.SendAsync(new(method), address, body, ("Cookie", cookie), mark);

@@ -75,10 +75,10 @@ internal static class OperationEndpoints
         Found(id, await engine.CancelAsync(id, Who(http), http.RequestAborted));
 
     private static async Task<IResult> PauseAsync(string id, HttpContext http, OperationEngine engine) =>
-        Found(id, await engine.TellAsync(id, StoryWord.Pause, http.RequestAborted));
+        Found(id, await engine.TellAsync(id, StoryCommand.Pause, http.RequestAborted));
 
     private static async Task<IResult> NextAsync(string id, HttpContext http, OperationEngine engine) =>
-        Found(id, await engine.TellAsync(id, StoryWord.Next, http.RequestAborted));
+        Found(id, await engine.TellAsync(id, StoryCommand.Next, http.RequestAborted));
 
     private static async Task<IResult> NoteStageAsync(string id, HttpContext http, OperationEngine engine, TimeProvider time)
     {

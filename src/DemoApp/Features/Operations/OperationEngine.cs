@@ -112,11 +112,11 @@ internal sealed class OperationEngine(
     /// <summary>Tells a story to pause, or to go on with its next act.</summary>
     /// <returns>As it is; while another replica tells it, that one is asked. Null when there is none.</returns>
     /// <exception cref="OperationRefusedException">It is no story that runs, or its replica cannot be told.</exception>
-    public async Task<OperationView?> TellAsync(string id, StoryWord word, CancellationToken ct) =>
+    public async Task<OperationView?> TellAsync(string id, StoryCommand word, CancellationToken ct) =>
         await TellAsync(id, view => StoryCommands.Obey(view, word, time.GetUtcNow()), () => OperationRecord.OfAsk(StoryCommands.Text(word)), ct);
 
     /// <summary>Notes that the projector's page is open, for a rehearsal.</summary>
-    /// <inheritdoc cref="TellAsync(string, StoryWord, CancellationToken)"/>
+    /// <inheritdoc cref="TellAsync(string, StoryCommand, CancellationToken)"/>
     public async Task<OperationView?> TellAsync(string id, StageSight stage, CancellationToken ct) =>
         // Anyone may say so: what is no news goes no further.
         log.Find(id) is { Story: { } story } known && !(known.IsRunning && StoryCommands.IsNews(story, stage))

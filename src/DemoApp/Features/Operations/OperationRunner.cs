@@ -162,7 +162,7 @@ internal sealed partial class OperationRunner(
         {
             if (view.Story is not null)
             {
-                await stories().TellAsync(id, either.Token);
+                await stories().RunAsync(id, either.Token);
                 return;
             }
             var run = new OperationRun(

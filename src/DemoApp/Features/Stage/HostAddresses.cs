@@ -7,29 +7,29 @@ namespace DemoApp.Features.Stage;
 /// <summary>The addresses at which this machine can be reached.</summary>
 /// <param name="Listens">The addresses the program listens on.</param>
 /// <param name="Own">The machine's LAN addresses, the most likely first.</param>
-/// <param name="IsTold">Whether the caller may see the LAN addresses.</param>
-internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray<IPAddress> Own, bool IsTold)
+/// <param name="IsVisible">Whether the caller may see the LAN addresses.</param>
+internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray<IPAddress> Own, bool IsVisible)
 {
     private const string Placeholder = "ADDRESS-OF-THIS-MACHINE";
     private static readonly Uri DefaultUrl = new("http://localhost:8080");
 
-    public Uri Door => Listens.IsEmpty ? DefaultUrl : Listens[0];
+    public Uri Listener => Listens.IsEmpty ? DefaultUrl : Listens[0];
 
     /// <summary>The host to put in a URL, or a placeholder if it is unknown or hidden.</summary>
-    public string Name => IsTold && Own is [var first, ..] ? first.ToString() : Placeholder;
+    public string Name => IsVisible && Own is [var first, ..] ? first.ToString() : Placeholder;
 
     /// <summary>Whether the program listens on loopback only.</summary>
     public bool IsClosed => !Listens.IsEmpty && Listens.All(listener => listener.IsLoopback);
 
     /// <summary>Returns whether the URL has one of this machine's IP addresses and a port that the program listens on.</summary>
-    public bool IsOwnDoor(string address) => Uri.TryCreate(address, UriKind.Absolute, out var uri)
+    public bool IsOwnListener(string address) => Uri.TryCreate(address, UriKind.Absolute, out var uri)
         && Listens.Any(listener => listener.Port == uri.Port) && IPAddress.TryParse(uri.Host, out var ip) && Own.Contains(ip);
 
     /// <summary>Returns a LAN URL that the program listens on, or null if there is none or the caller may not see it.</summary>
     /// <param name="path">The shop's base path.</param>
-    public string? AddressFor(string path) => !IsTold ? null : Listens
-        .Select(listener => (Door: listener, Host: HostOf(listener))).Where(one => one.Host is not null)
-        .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Door.Scheme}://{one.Host}:{one.Door.Port}{path}")).FirstOrDefault();
+    public string? AddressFor(string path) => !IsVisible ? null : Listens
+        .Select(listener => (Listener: listener, Host: HostOf(listener))).Where(one => one.Host is not null)
+        .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Listener.Scheme}://{one.Host}:{one.Listener.Port}{path}")).FirstOrDefault();
 
     /// <summary>A wildcard binding covers all of the machine's addresses, so the first one is used.</summary>
     private IPAddress? HostOf(Uri listener) =>

@@ -16,7 +16,7 @@ internal sealed record Invitation(string Address, ImmutableArray<string> StartWi
     public static Invitation Of(string address, bool isKnown, HostAddresses machine)
     {
         // Listening on loopback is correct behind a proxy, but an address with the program's own IP and port has no proxy.
-        var isClosed = machine.IsClosed && (!isKnown || machine.IsOwnDoor(address));
+        var isClosed = machine.IsClosed && (!isKnown || machine.IsOwnListener(address));
         var settings = ImmutableArray.CreateBuilder<string>();
         if (isClosed)
         {
@@ -26,7 +26,7 @@ internal sealed record Invitation(string Address, ImmutableArray<string> StartWi
         if (!isKnown && (!isClosed || machine.Own.IsEmpty))
         {
             settings.Add(string.Create(
-                CultureInfo.InvariantCulture, $"--{RoomAddress.Setting}={machine.Door.Scheme}://{machine.Name}:{machine.Door.Port}/"));
+                CultureInfo.InvariantCulture, $"--{RoomAddress.Setting}={machine.Listener.Scheme}://{machine.Name}:{machine.Listener.Port}/"));
         }
         return new(address, settings.ToImmutable());
     }

@@ -19,10 +19,10 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     public bool HasPassword => files.Password is not null || !string.IsNullOrEmpty(ConfigurationOptions.Parse(address).Password);
 
     /// <summary>Sets the REDB's connection details for all later connections.</summary>
-    public void Tell(RedbConnectionInfo now) => redbInfo = now;
+    public void SetRedbInfo(RedbConnectionInfo now) => redbInfo = now;
 
     /// <summary>Records why the REDB could not be read. Details that were read earlier stay in use.</summary>
-    public void TellObstacle(string reason) => obstacle = reason;
+    public void SetError(string reason) => obstacle = reason;
 
     /// <summary>
     /// Returns the settings for a new connection. The same instance is returned until something changes, so clone it before modifying it.

@@ -40,8 +40,8 @@ public sealed class InvitationTests
     public void AddressForPhones_IsTheMachinesOwn_WhereTheProgramListensThere(string listens, string? address)
     {
         Assert.Equal(address, Machine(listens).AddressFor("/demo/"));
-        Assert.Null((Machine(listens) with { IsTold = false }).AddressFor("/demo/"));
+        Assert.Null((Machine(listens) with { IsVisible = false }).AddressFor("/demo/"));
     }
 
-    private static HostAddresses Machine(string listens) => new([new Uri(listens)], [IPAddress.Parse(Own)], IsTold: true);
+    private static HostAddresses Machine(string listens) => new([new Uri(listens)], [IPAddress.Parse(Own)], IsVisible: true);
 }

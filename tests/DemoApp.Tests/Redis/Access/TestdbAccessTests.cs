@@ -10,19 +10,19 @@ public sealed class TestdbAccessTests
     public void Redb_Asked_GivesWhatTheSettingsLeaveOut()
     {
         var access = new TestdbAccess("testdb.redis.svc", AccessFiles.None, "testdb");
-        access.TellObstacle("not allowed: get secrets/redb-testdb");
+        access.SetError("not allowed: get secrets/redb-testdb");
         Assert.Contains("not allowed: get secrets/redb-testdb", Assert.Throws<AccessException>(() => access.Read()).Message, StringComparison.Ordinal);
 
-        access.Tell(new(12345, "first", UsesTls: true));
+        access.SetRedbInfo(new(12345, "first", UsesTls: true));
         var settings = access.Read();
         Assert.Equal((new DnsEndPoint("testdb.redis.svc", 12345), "first", true), (settings.EndPoints[0], settings.Password, settings.Ssl));
-        access.Tell(new(12345, "first", UsesTls: true));
+        access.SetRedbInfo(new(12345, "first", UsesTls: true));
         Assert.True(access.IsUnchanged(settings));
 
         // A later failure of Kubernetes changes nothing; a new password does.
-        access.TellObstacle("the API server did not answer");
+        access.SetError("the API server did not answer");
         Assert.True(access.IsUnchanged(settings));
-        access.Tell(new(12345, "second", UsesTls: true));
+        access.SetRedbInfo(new(12345, "second", UsesTls: true));
         Assert.False(access.IsUnchanged(settings));
     }
 
@@ -30,7 +30,7 @@ public sealed class TestdbAccessTests
     public void Redb_BesideSettings_ChangesNothingThatTheySay()
     {
         var access = new TestdbAccess("testdb.example:443,password=own", AccessFiles.None, "testdb");
-        access.Tell(new(12345, "theirs", UsesTls: false));
+        access.SetRedbInfo(new(12345, "theirs", UsesTls: false));
         Assert.Equal((new DnsEndPoint("testdb.example", 443), "own"), (access.Read().EndPoints[0], access.Read().Password));
     }
 }

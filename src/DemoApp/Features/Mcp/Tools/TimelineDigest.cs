@@ -19,7 +19,7 @@ internal sealed class TimelineDigest(EventLog events, SecondLog seconds, Request
     {
         var now = time.GetUtcNow();
         var from = now - TimeSpan.FromMinutes(Math.Clamp(minutes, 1, MaxMinutes));
-        var shown = EventText.Told(events.After(0).Where(one => one.At >= from && !(hideCause && HiddenReport.TellsCause(one)))).ToArray();
+        var shown = EventText.Visible(events.After(0).Where(one => one.At >= from && !(hideCause && HiddenReport.TellsCause(one)))).ToArray();
         var rows = seconds.Between(from.ToUnixTimeSeconds());
         return new(
             now, shown.Length > MaxEvents ? $"{shown.Length - MaxEvents} older events are left out. Ask for fewer minutes." : null,

@@ -5,7 +5,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// <summary>
 /// A presenter's command to a story, possibly sent through another replica. Stopping a story cancels its operation instead.
 /// </summary>
-internal enum StoryWord
+internal enum StoryCommand
 {
     Pause,
     Next,
@@ -14,8 +14,8 @@ internal enum StoryWord
 /// <summary>Applies presenters' commands to a story. A stored command carries a GUID, so that a repeated one counts as new.</summary>
 internal static class StoryCommands
 {
-    public static OperationView Obey(OperationView view, StoryWord word, DateTimeOffset now) =>
-        word == StoryWord.Pause ? StoryMachine.Pause(view) : StoryMachine.Next(view, now);
+    public static OperationView Obey(OperationView view, StoryCommand word, DateTimeOffset now) =>
+        word == StoryCommand.Pause ? StoryMachine.Pause(view) : StoryMachine.Next(view, now);
 
     /// <summary>
     /// Returns whether to record this stage report. The largest of several open pages wins, as it is likely the projector.
@@ -26,7 +26,7 @@ internal static class StoryCommands
 
     public static OperationView Note(OperationView view, StageSight stage) => view with { Story = view.Story! with { Stage = stage } };
 
-    public static string Text(StoryWord word) => string.Create(CultureInfo.InvariantCulture, $"{word} {Guid.NewGuid():N}");
+    public static string Text(StoryCommand word) => string.Create(CultureInfo.InvariantCulture, $"{word} {Guid.NewGuid():N}");
 
     /// <param name="ask">A command from <see cref="Text"/>, or null. A command that was already applied is ignored.</param>
     public static OperationView Hear(OperationView view, string? ask, StageSight? stage, DateTimeOffset now)
@@ -40,6 +40,6 @@ internal static class StoryCommands
             return view;
         }
         view = view with { Story = view.Story with { Asked = ask } };
-        return Enum.TryParse<StoryWord>(ask.Split(' ')[0], out var word) ? Obey(view, word, now) : view;
+        return Enum.TryParse<StoryCommand>(ask.Split(' ')[0], out var word) ? Obey(view, word, now) : view;
     }
 }

@@ -18,7 +18,7 @@ internal sealed partial class StoryRunner(
 
     /// <summary>Runs the story until it ends.</summary>
     /// <exception cref="OperationCanceledException">The story was cancelled, or the program is stopping.</exception>
-    public async Task TellAsync(string id, CancellationToken ct)
+    public async Task RunAsync(string id, CancellationToken ct)
     {
         while (log.Find(id) is { IsRunning: true })
         {

@@ -6,7 +6,7 @@ namespace DemoApp.Features.Reports.Documents;
 internal static class EventText
 {
     /// <summary>Omits state events, because they only combine the rec's and testdb's events.</summary>
-    public static IEnumerable<TimelineEvent> Told(IEnumerable<TimelineEvent> events) => events.Where(e => e.Kind != EventKind.State)
+    public static IEnumerable<TimelineEvent> Visible(IEnumerable<TimelineEvent> events) => events.Where(e => e.Kind != EventKind.State)
         .Select(e => e.Kind is EventKind.Database or EventKind.Federated ? e with { Text = Of(e.Text) } : e);
 
     /// <summary>Shows a database that refuses connections as down.</summary>

@@ -43,7 +43,7 @@ internal static class MarkdownReport
             }
         }
         Line(text, "\n## What happened\n");
-        Table(text, ["UTC", "s from the break", "cluster", "what", "by"], EventText.Told(report.Events).Select(e => new[]
+        Table(text, ["UTC", "s from the break", "cluster", "what", "by"], EventText.Visible(report.Events).Select(e => new[]
         {
             ReportWords.Clock(e.At), ReportWords.Offset(report, e), e.Cluster ?? "", e.Text, e.By ?? "",
         }));

@@ -104,7 +104,7 @@ public sealed class StoryMachineTests
     public void Word_FromAnotherReplica_IsObeyedOnce()
     {
         var view = Begin(new("story"));
-        var ask = StoryCommands.Text(StoryWord.Pause);
+        var ask = StoryCommands.Text(StoryCommand.Pause);
         view = StoryCommands.Hear(view, ask, null, now);
         Assert.Equal(OperationView.Paused, view.Status);
         Assert.Equal(OperationView.Playing, StoryCommands.Hear(StoryMachine.Next(view, now), ask, null, now).Status);
