@@ -86,6 +86,8 @@ internal sealed class Sites : IAsyncDisposable
         EndPoints = { endPoint },
         AllowAdmin = true,
         ConnectTimeout = (int)Timeout.TotalMilliseconds,
+        // The default policy waits half of ConnectTimeout between two attempts.
+        ReconnectRetryPolicy = new LinearRetry(100),
         SyncTimeout = (int)Timeout.TotalMilliseconds,
         AsyncTimeout = (int)Timeout.TotalMilliseconds,
     };
