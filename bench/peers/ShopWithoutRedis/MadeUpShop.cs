@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Catalog;
@@ -14,7 +13,7 @@ namespace ShopWithoutRedis;
 /// The shop's two endpoints with testdb's answers made up: a counter, five orders, and for an attendee who has been here three lines in
 /// the cart and all their writes.
 /// </summary>
-internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopPageWriter page, TimeProvider time)
+internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopPageWriter page)
 {
     private static readonly TimeSpan Elapsed = TimeSpan.FromMilliseconds(0.4);
     private static readonly Cart Filled = new([.. Catalogue.Products.Take(3).Select(product => new CartLine(product, 7))]);
@@ -25,18 +24,17 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
     {
         var site = sites.Home;
         var write = writes.Begin(context, site);
-        var shared = new SharedState([new SiteVisits(site.Config.Name, 123_456)], Orders, site.Route, Elapsed);
+        var state = new ShopState([new SiteVisits(site.Config.Name, 123_456)], Orders, site.Route, Elapsed);
         if (write is null)
         {
             CartCookie.Give(context);
         }
         else
         {
-            write.Attendee.Answered(Outcome.Ok, site.Config.Name, time.GetUtcNow());
             writes.Acknowledge(context, write);
         }
         var report = write is null ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.Count)]);
-        await page.WriteAsync(context, site.Config.Name, new(shared, write is null ? Cart.Empty : Filled, report));
+        await page.WriteAsync(context, site.Config.Name, state with { Cart = write is null ? Cart.Empty : Filled, Writes = report });
     }
 
     public async Task ChangeAsync(HttpContext context)
@@ -46,7 +44,6 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
         CartChange.Demand(form["action"], form["product"], form["quantity"]);
         RequestId.Demand(form[RequestId.Field]);
         var write = writes.BeginOrGive(context, sites.Home);
-        write.Attendee.Answered(Outcome.Ok, sites.Home.Config.Name, time.GetUtcNow());
         writes.Acknowledge(context, write);
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
         context.Response.Headers.Location = CartForm.PageOf(sites.Home.Config.Name) + "#cart";

@@ -13,6 +13,10 @@ internal sealed partial class ClusterFollower(
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
+        foreach (var site in sites.All)
+        {
+            site.ExpectRoute();
+        }
         clusters.Changed += Carry;
         foreach (var cluster in clusters.Current)
         {
@@ -34,12 +38,17 @@ internal sealed partial class ClusterFollower(
         if (sites.Find(cluster.Name) is { } site)
         {
             CarryRoute(cluster, site);
-            site.LookAgain();
+            site.ProbeNow();
         }
     }
 
     private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)
     {
+        if (cluster is { Route: null, Error: not null })
+        {
+            // The route cannot be read, so requests must not wait for it.
+            site.Follow(TestdbRoute.Own);
+        }
         var before = site.RefusedRoute;
         if (cluster.Route is { } service && !site.Follow(service) && before != service)
         {

@@ -44,7 +44,7 @@ internal sealed partial class DatabaseFollower(
             if (obstacle is null && (isFirst || lastObstacle is not null))
             {
                 Log.Known(logger, redb, site.Config.Name);
-                site.LookAgain();
+                site.ProbeNow();
             }
             (lastObstacle, isFirst) = (obstacle, false);
             await Task.Delay(obstacle is null ? PollInterval : RetryInterval, time, cancellationToken)

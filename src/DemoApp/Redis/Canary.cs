@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis.Connections;
+using Polly.RateLimiting;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis;
@@ -21,7 +23,7 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
             await sites.Find(site)!.CallAsync((database, _) => database.SetContainsAsync(key, member), ct);
             return TimeSpan.FromTicks(Math.Min(write.Ticks, (time.GetElapsedTime(started) - write).Ticks));
         }
-        catch (Exception e) when (e is RedisException or TimeoutException)
+        catch (Exception e) when (e is OutageException or RateLimiterRejectedException or RedisException)
         {
             return null;
         }

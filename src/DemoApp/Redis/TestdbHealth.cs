@@ -26,4 +26,6 @@ internal sealed record TestdbHealth(
 
     /// <summary>Whether the database rejects writes because it has reached its memory limit.</summary>
     public bool IsOutOfMemory { get; init; }
+
+    public bool IsDown => Status is TestdbStatus.Refused or TestdbStatus.Silent;
 }

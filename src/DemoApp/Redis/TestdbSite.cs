@@ -1,242 +1,223 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis.Connections;
 using DemoApp.Redis.Probing;
 using DemoApp.Redis.Routes;
 using DemoApp.Redis.Tracing;
-using Microsoft.Extensions.Logging;
-using Polly.CircuitBreaker;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis;
 
-/// <summary>
-/// The way to one site's database, by the route that was asked for last. A call meets its deadline whatever the database does, and fails
-/// as one of two exceptions: <see cref="RedisConnectionException"/> (not reachable, or no use) or <see cref="RedisTimeoutException"/> (no
-/// answer), as <see cref="TestdbFailure"/> makes them.
-/// </summary>
+/// <summary>One site's client for testdb. It sends each call through the pipeline of the current route, and switches routes.</summary>
 internal sealed partial class TestdbSite : IAsyncDisposable
 {
+    /// <summary>After a start, requests to a database that is down wait this long at most for the site's route.</summary>
+    private static readonly TimeSpan FirstRouteTimeout = TimeSpan.FromSeconds(10);
+
     private readonly TestdbOptions options;
+    private readonly ConcurrencyLimits limits;
     private readonly TestdbMonitor monitor;
     private readonly TimeProvider time;
     private readonly ILoggerFactory loggers;
     private readonly ILogger logger;
-    private readonly LocalDatabaseProbe lookout;
-    private readonly TestdbFailure failure;
-    private readonly Channel<string> wanted =
+    private readonly LocalDatabaseProbe localProbe;
+    private readonly Channel<string> requestedRoutes =
         Channel.CreateBounded<string>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
-    private readonly TaskCompletionSource verdict = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile TestdbPath path;
-    private volatile string? refused;
-    private volatile KnownFailure? failing;
+    private readonly TaskCompletionSource firstProbe = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource firstRoute = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile Task firstRouteWait = Task.CompletedTask;
+    private volatile ConnectionPool current;
+    private volatile string? refusedRoute;
     private long askedAt;
 
-    public TestdbSite(SiteConfig config, TestdbOptions options, TestdbMonitor monitor, TimeProvider time, ILoggerFactory loggers)
+    public TestdbSite(
+        SiteConfig config, TestdbOptions options, TestdbMonitor monitor, TimeProvider time, ILoggerFactory loggers,
+        ConcurrencyLimits? limits = null)
     {
         (Config, this.options, this.monitor, this.time, this.loggers) = (config, options, monitor, time, loggers);
+        this.limits = limits ?? ConcurrencyLimits.None;
         logger = loggers.CreateLogger<TestdbSite>();
         askedAt = time.GetTimestamp();
-        failure = new(monitor, time);
-        path = Path(TestdbRoute.Own);
-        lookout = new(path.Route, config.Access, monitor, options, time, loggers.CreateLogger<LocalDatabaseProbe>());
-        monitor.Changed += OnObserved;
+        current = CreatePool(TestdbRoute.Own);
+        localProbe = new(current.Route, config.Access, monitor, options, time, loggers.CreateLogger<LocalDatabaseProbe>());
+        monitor.Changed += OnHealthChanged;
     }
 
     public SiteConfig Config { get; }
 
-    /// <summary>The route of requests that come now.</summary>
-    public TestdbRoute Route => path.Route;
+    /// <summary>The route that new requests take.</summary>
+    public TestdbRoute Route => current.Route;
 
     /// <summary>The cluster that requests go to now. Only the group route leads to another one than the site's own.</summary>
-    public string ActiveCluster => path.Steering.Active.Route.Cluster;
+    public string ActiveCluster => current.Active.Route.Cluster;
 
-    /// <summary>The service that was asked for last and is none of this site, verbatim; null when there is nothing to refuse.</summary>
-    public string? RefusedRoute => refused;
+    /// <summary>The service that was requested last, if this site has none of that name.</summary>
+    public string? RefusedRoute => refusedRoute;
 
-    /// <summary>The services its requests may go through.</summary>
+    /// <summary>The services that can be this site's route.</summary>
     public ImmutableArray<string> Services =>
-        [.. new[] { TestdbRoute.Own, TestdbRoute.Federated, TestdbRoute.Group }.Where(
-            service => !Config.TargetsOf(service, options.Sites).IsEmpty)];
+        [.. new[] { TestdbRoute.Own, TestdbRoute.Federated, TestdbRoute.Group }.Where(HasService)];
 
-    /// <summary>The breaker of the route in use lets nothing through.</summary>
-    public bool IsBroken => path.Breaker.IsOpen;
+    public bool IsBreakerOpen => current.IsBreakerOpen;
 
     public AttemptCounts Attempts { get; } = new();
 
-    /// <summary>Timestamp of the last call.</summary>
+    /// <summary>The timestamp of the last call.</summary>
     public long AskedAt => Volatile.Read(ref askedAt);
 
-    /// <summary>Of the route in use.</summary>
-    public TestdbHealth Health => monitor[Config.Name, Route.Service];
-
-    /// <summary>Whether the route in use was last seen failing.</summary>
-    public bool IsDown => Health.Status is TestdbStatus.Refused or TestdbStatus.Silent;
-
-    /// <summary>
-    /// Asks for a route; requests take it once it is connected. False: this site has no such service, and nothing changes.
-    /// </summary>
-    public bool Follow(string service)
-    {
-        var known = !Config.TargetsOf(service, options.Sites).IsEmpty;
-        refused = known ? null : service;
-        return known && wanted.Writer.TryWrite(service);
-    }
-
-    /// <summary>
-    /// What a call would fail with at once, made and not thrown, and the same for all until the next look at the database: during an
-    /// outage there are many. Null: calls are let through.
-    /// </summary>
-    public Exception? Failing
+    /// <summary>The health of the current route. It is unknown while requests wait for the first route.</summary>
+    public TestdbHealth Health
     {
         get
         {
-            var taken = path;
-            if (!taken.Breaker.IsOpen)
+            var health = monitor[Config.Name, Route.Service];
+            if (health.IsDown && !firstRouteWait.IsCompleted)
             {
-                return null;
+                return health with { Status = TestdbStatus.Unknown, Detail = "the route has not been read yet" };
             }
-            var now = time.GetTimestamp();
-            Volatile.Write(ref askedAt, now);
-            taken.Asked(now);
-            TestdbTrace.Tell(taken.Route, null, 0, 0, isBroken: true);
-            var health = monitor[Config.Name, taken.Route.Service];
-            if (failing is not { } known || !ReferenceEquals(known.Health, health))
-            {
-                failing = known = new(health, failure.Of(taken, null));
-            }
-            return known.Error;
+            return health;
         }
     }
 
-    /// <summary>Something has changed around the database: looks at it now, however quiet it was.</summary>
-    public void LookAgain()
-    {
-        path.Wake();
-        lookout.Wake();
-    }
+    public bool IsDown => Health.IsDown;
 
     /// <summary>
-    /// Waits until the first connection is made, or the database is known to be down. A request's deadline begins after that, because
-    /// the first connection of a new process takes far longer than a round trip.
+    /// Runs the commands through the <see cref="TestdbPipeline"/>. <b>They must be idempotent</b>: they may run up to four times, in part
+    /// or at the same time, and in different databases.
     /// </summary>
-    public async ValueTask WaitForFirstProbeAsync(CancellationToken cancellationToken)
+    /// <exception cref="OutageException">Redis refused the call, or did not reply in time.</exception>
+    /// <exception cref="Polly.RateLimiting.RateLimiterRejectedException">Too many calls are in progress.</exception>
+    public Task<T> CallAsync<T>(Func<IDatabase, TestdbRoute, Task<T>> commands, CancellationToken cancellationToken)
+        where T : notnull => CallAsync(commands, isOrder: false, cancellationToken);
+
+    /// <inheritdoc cref="CallAsync{T}(Func{IDatabase, TestdbRoute, Task{T}}, CancellationToken)"/>
+    public async Task<T> CallAsync<T>(Func<IDatabase, TestdbRoute, Task<T>> commands, bool isOrder, CancellationToken cancellationToken)
+        where T : notnull
     {
-        if (!verdict.Task.IsCompleted)
+        await WaitForStartAsync(cancellationToken);
+        var pool = current;
+        Volatile.Write(ref askedAt, time.GetTimestamp());
+        pool.NoteRequest(AskedAt);
+
+        using var span = TestdbTrace.StartCall();
+        var selector = new ConnectionSelector(pool);
+        var pipeline = isOrder ? pool.OrderPipeline : pool.Pipeline;
+        var outcome = await pipeline.ExecuteAsync(selector, commands, cancellationToken);
+        Attempts.Add(selector.Attempts);
+        TestdbTrace.SetSummary(span, pool, selector);
+
+        if (FindOutage(pool, outcome.Exception) is { } outage)
         {
-            await verdict.Task.WaitAsync(options.ProbeLimit + ConnectionSettings.ConnectTimeout(options), time, cancellationToken)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            cancellationToken.ThrowIfCancellationRequested();
+            throw outage;
         }
+        outcome.ThrowIfException();
+        return outcome.Result!;
     }
 
-    /// <summary>Runs <paramref name="work"/> within the deadline of one request; it is told which way it goes and who answers.</summary>
-    /// <remarks>
-    /// <b>The work must be repeatable.</b> It may be run again after a lost connection or an error of the database, and a second time
-    /// beside the first when that is not answered for <see cref="TestdbOptions.HedgeAfter"/>, on another connection, on the route
-    /// <c>group</c> on another database: what it writes must come out the same once or four times, in part or whole. All runs share the one
-    /// budget of the request, <see cref="TestdbOptions.Deadline"/>, from here to the answer. The first answer is the result; a run that
-    /// comes too late is left to its own end. When the caller cancels, nothing is waited for any more.
-    /// </remarks>
-    public async Task<T> CallAsync<T>(Func<IDatabase, TestdbRoute, Task<T>> work, CancellationToken cancellationToken)
-    {
-        await WaitForFirstProbeAsync(cancellationToken);
-        var started = time.GetTimestamp();
-        Volatile.Write(ref askedAt, started);
-        var taken = path;
-        taken.Asked(started);
-        try
-        {
-            var call = new RepeatableCall<T>(taken, work, started, failure, Attempts, options, time);
-            return await taken.Breaker.ExecuteAsync(static async (call, token) => await call.RunAsync(token), call, cancellationToken);
-        }
-        catch (BrokenCircuitException open)
-        {
-            TestdbTrace.Tell(taken.Route, null, 0, 0, isBroken: true);
-            throw failure.Of(taken, null, open);
-        }
-    }
-
-    /// <summary>
-    /// Sends a PING the way <see cref="CallAsync"/> would, with the same deadline and retries. It does not count as a request: the attempt
-    /// counters and the breaker do not see it, and the probers stay at their idle pace.
-    /// </summary>
-    /// <returns>What a request would meet now; Unknown until the route has been probed.</returns>
+    /// <summary>Returns what a request would meet now, by a PING. It is not counted, and the probers stay at their idle pace.</summary>
     public async Task<TestdbStatus> SampleAsync(CancellationToken cancellationToken)
     {
-        var taken = path;
-        if (!verdict.Task.IsCompleted)
+        if (Health.Status == TestdbStatus.Unknown)
         {
             return TestdbStatus.Unknown;
         }
-        if (taken.Breaker.IsOpen)
+        var pool = current;
+        var outcome = await pool.Pipeline.ExecuteAsync(new(pool), (database, _) => database.PingAsync(), cancellationToken);
+        if (outcome.Exception is null)
         {
-            return StatusOf(failure.Of(taken, null));
-        }
-        try
-        {
-            await new RepeatableCall<TimeSpan>(
-                taken, static (database, _) => database.PingAsync(), time.GetTimestamp(), failure, new(), options, time)
-                .RunAsync(cancellationToken);
             return TestdbStatus.Serving;
         }
-        catch (Exception error) when (error is RedisException or RedisTimeoutException)
+        return FindOutage(pool, outcome.Exception)?.Kind switch
         {
-            return StatusOf(error);
-        }
-
-        static TestdbStatus StatusOf(Exception error) => error is RedisTimeoutException ? TestdbStatus.Silent : TestdbStatus.Refused;
+            FailureKind.NotReachable => TestdbStatus.Refused,
+            FailureKind.NoAnswer => TestdbStatus.Silent,
+            _ => TestdbStatus.Unknown,
+        };
     }
 
-    /// <summary>Probes the route in use, and changes it when another is asked for. Runs until cancelled.</summary>
-    internal async Task RunAsync(CancellationToken cancellationToken)
+    /// <summary>Announces a call of <see cref="Follow"/>. Until then, a local database that is down is not taken for an outage.</summary>
+    public void ExpectRoute() => firstRouteWait = firstRoute.Task.WaitAsync(FirstRouteTimeout, time);
+
+    /// <summary>Requests a route, which calls take once it is connected. Returns false if this site has no such service.</summary>
+    public bool Follow(string service)
     {
-        var retiring = Task.CompletedTask;
+        if (!HasService(service))
+        {
+            refusedRoute = service;
+            firstRoute.TrySetResult();
+            return false;
+        }
+        refusedRoute = null;
+        return requestedRoutes.Writer.TryWrite(service);
+    }
+
+    public void ProbeNow()
+    {
+        current.ProbeNow();
+        localProbe.Wake();
+    }
+
+    /// <summary>Probes the current route, and switches when another one is requested. Runs until it is cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var draining = Task.CompletedTask;
         while (!cancellationToken.IsCancellationRequested)
         {
-            using var leg = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            var old = path;
-            var probing = Task.WhenAll(
-                old.RunAsync(leg.Token), old.Route.Service == TestdbRoute.Own ? Task.CompletedTask : lookout.RunAsync(leg.Token));
-            if (await NextAsync(cancellationToken) is { } next)
+            var old = current;
+            var isLocal = old.Route.Service == TestdbRoute.Own;
+            using var stopProbing = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            var probing = Task.WhenAll(old.RunAsync(stopProbing.Token), isLocal ? Task.CompletedTask : localProbe.RunAsync(stopProbing.Token));
+            if (await ConnectNextRouteAsync(cancellationToken) is { } next)
             {
-                path = next;
+                current = next;
+                firstRoute.TrySetResult();
                 Log.Switched(logger, Config.Name, old.Route.Service, next.Route.Service);
-                retiring = Task.WhenAll(retiring, old.RetireAsync(cancellationToken));
+                draining = Task.WhenAll(draining, old.DrainAsync(cancellationToken));
             }
-            await leg.CancelAsync();
+            await stopProbing.CancelAsync();
             await probing;
-            if (old != path && old.Route.Service != TestdbRoute.Own)
+            if (old != current && !isLocal)
             {
                 monitor.Observe(old.Route, new(TestdbStatus.Unknown, null, "not in use"));
             }
         }
-        await retiring;
+        await draining;
     }
 
     public ValueTask DisposeAsync()
     {
-        monitor.Changed -= OnObserved;
-        return path.DisposeAsync();
+        monitor.Changed -= OnHealthChanged;
+        return current.DisposeAsync();
     }
 
-    private TestdbPath Path(string service) =>
-        new(Config.Name, service, Config.TargetsOf(service, options.Sites), options, monitor, time, loggers);
-
-    /// <summary>
-    /// Waits until another route is asked for and connects it ahead, while requests still go the old one. Null: cancelled.
-    /// </summary>
-    private async Task<TestdbPath?> NextAsync(CancellationToken cancellationToken)
+    /// <summary>A request's timeout begins after this, because a new process needs far longer than a round trip to connect.</summary>
+    private async ValueTask WaitForStartAsync(CancellationToken cancellationToken)
     {
-        TestdbPath? next = null;
+        if (!firstProbe.Task.IsCompleted)
+        {
+            var timeout = options.ProbeLimit + ConnectionSettings.ConnectTimeout(options);
+            await firstProbe.Task.WaitAsync(timeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        if (!firstRouteWait.IsCompleted && Health.Status == TestdbStatus.Unknown)
+        {
+            await firstRouteWait.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Waits until another route is requested, and connects it while calls still use the old one. Null if cancelled.</summary>
+    private async Task<ConnectionPool?> ConnectNextRouteAsync(CancellationToken cancellationToken)
+    {
+        ConnectionPool? next = null;
         try
         {
-            while (next is null)
+            string service;
+            while ((service = await requestedRoutes.Reader.ReadAsync(cancellationToken)) == Route.Service)
             {
-                var service = await wanted.Reader.ReadAsync(cancellationToken);
-                next = service == Route.Service ? null : Path(service);
+                firstRoute.TrySetResult();
             }
-            await next.PrepareAsync(cancellationToken);
+            next = CreatePool(service);
+            await next.ConnectAsync(cancellationToken);
             return next;
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -246,15 +227,21 @@ internal sealed partial class TestdbSite : IAsyncDisposable
         }
     }
 
-    private void OnObserved()
+    private OutageException? FindOutage(ConnectionPool pool, Exception? error) =>
+        error is null ? null : TestdbFailure.ToOutage(error, monitor[Config.Name, pool.Route.Service], time.GetUtcNow());
+
+    private bool HasService(string service) => !Config.TargetsOf(service, options.Sites).IsEmpty;
+
+    private ConnectionPool CreatePool(string service) =>
+        new(Config.Name, service, Config.TargetsOf(service, options.Sites), limits, options, monitor, time, loggers);
+
+    private void OnHealthChanged()
     {
-        if (Health.Status != TestdbStatus.Unknown)
+        if (monitor[Config.Name, Route.Service].Status != TestdbStatus.Unknown)
         {
-            verdict.TrySetResult();
+            firstProbe.TrySetResult();
         }
     }
-
-    private sealed record KnownFailure(TestdbHealth Health, Exception Error);
 
     private static partial class Log
     {

@@ -10,9 +10,10 @@ internal sealed class TestdbSites : BackgroundService
 {
     private readonly FrozenDictionary<string, TestdbSite> byName;
 
-    public TestdbSites(TestdbOptions options, TestdbMonitor monitor, TimeProvider time, ILoggerFactory loggers)
+    public TestdbSites(
+        TestdbOptions options, TestdbMonitor monitor, TimeProvider time, ILoggerFactory loggers, ConcurrencyLimits? limits = null)
     {
-        All = [.. options.Sites.Select(site => new TestdbSite(site, options, monitor, time, loggers))];
+        All = [.. options.Sites.Select(site => new TestdbSite(site, options, monitor, time, loggers, limits))];
         byName = All.ToFrozenDictionary(site => site.Config.Name, StringComparer.Ordinal);
     }
 

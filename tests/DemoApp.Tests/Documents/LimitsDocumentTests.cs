@@ -27,7 +27,7 @@ public sealed class LimitsDocumentTests
     [InlineData("connections", "ServerLimits", "Upgraded")]
     [InlineData("quantity", "CartChange", "MostOfOne")]
     [InlineData("carts and writes", "WriteQuota", "WritesPerUnit")]
-    [InlineData("orders kept", "OrderPlacing", "MostOrders")]
+    [InlineData("orders kept", "Checkout", "MaxOrders")]
     [InlineData("seconds between refreshes", "RefreshRate", "Most")]
     [InlineData("passcode", "PresenterOptions", "MinLength")]
     [InlineData("passcode", "KeyValidator", "MinLength")]

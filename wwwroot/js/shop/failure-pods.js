@@ -1,12 +1,39 @@
 // @ts-check
-// Shows the broken cluster's database pods on the fail page, in the shapes of the stage.
+// Shows the broken cluster's database pods on the fail page, in the shapes of the stage, and what the shop is waiting for.
+import { emptyHistory, historyOf } from "../shared/history.js";
 import { podsOf } from "../shared/pods.js";
+import { rooted } from "../shared/root.js";
+import { causeOf } from "./failure-cause.js";
 
 const list = /** @type {HTMLElement} */ (document.getElementById("pods"));
 const note = /** @type {HTMLElement} */ (document.getElementById("pods-note"));
+const cause = /** @type {HTMLElement} */ (document.getElementById("cause"));
+let history = emptyHistory, isHistoryRequested = false;
 
-/** @param {any} cluster The cluster as the feed describes it. */
-export function showPods(cluster) {
+/**
+ * @param {any} cluster The cluster as the feed describes it.
+ * @param {any} feed
+ */
+export function showCluster(cluster, feed) {
+  showPods(cluster);
+  if (cluster.needsRepair && !isHistoryRequested) void loadHistory();
+  const text = causeOf(cluster.name, feed, history);
+  if (cause.textContent !== text) cause.textContent = text;
+}
+
+/** Only the past tells a database that waits for a person from one that is about to return. A room of phones asks for it once each. */
+async function loadHistory() {
+  isHistoryRequested = true;
+  try {
+    const response = await fetch(rooted("/api/v1/timeline"), { cache: "no-store" });
+    history = historyOf(await response.json(), 0);
+  } catch {
+    // The stored operations still tell of a break by the console.
+  }
+}
+
+/** @param {any} cluster */
+function showPods(cluster) {
   const { pods, ready, total, quorum } = podsOf(cluster);
   list.replaceChildren(...pods.map((pod) => {
     const item = element("li", pod.label);

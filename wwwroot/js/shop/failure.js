@@ -16,7 +16,7 @@ const sentKey = `sent-again:${location.pathname}`;
 const told = { NotReachable: 'Refused', NoAnswer: 'Silent' }[kind];
 const code = { NotReachable: 500, NoAnswer: 504 }[kind];
 const GIVEN_MS = 1500, ASK_MS = 2000, REFRESH_TIMEOUT_MS = 10_000;
-let leaving = false, wasDown = false, shown = null, link = null, live = null, showPods = null;
+let leaving = false, wasDown = false, shownFeed = null, link = null, live = null, showCluster = null;
 
 // The browser would restore the shop's scroll position, which hides the status code.
 history.scrollRestoration = 'manual';
@@ -30,8 +30,10 @@ const age = (milliseconds) => {
   return seconds < 1 ? 'a moment' : seconds < 120 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`;
 };
 
-function showAll(clusters = []) {
-  show(clusters.find((cluster) => cluster.name === site));
+function showAll(feed) {
+  const { clusters = [] } = feed;
+  shownFeed = feed;
+  show();
   offer(clusters.filter((cluster) => cluster.name !== site && cluster.route?.status === 'Serving').map((cluster) => cluster.name));
 }
 
@@ -59,10 +61,10 @@ async function refresh() {
   }
 }
 
-function show(cluster) {
+function show() {
+  const cluster = shownFeed?.clusters?.find(({ name }) => name === site);
   if (!cluster) return;
-  shown = cluster;
-  showPods?.(cluster);
+  showCluster?.(cluster, shownFeed);
   const status = cluster.route?.status;
   if (status !== 'Serving') wasDown = true;
   // A page that came a moment before the feed knew must not flee from a feed that is late.
@@ -106,7 +108,7 @@ async function ask() {
   if (link === 'live' || leaving || document.visibilityState === 'hidden') return;
   try {
     const answer = await fetch(rooted('/api/v1/live'), { headers: { accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(ASK_MS) });
-    if (answer.ok) showAll((await answer.json()).clusters);
+    if (answer.ok) showAll(await answer.json());
     else if (!form && (await fetch(location.href, { method: 'HEAD', cache: 'no-store' })).ok) leave();
   } catch {
     note.textContent = 'Connection lost, retrying.';
@@ -119,18 +121,18 @@ if (since) {
   const began = Date.parse(since.dateTime);
   setInterval(() => { since.textContent = age(now() - began); }, 1000);
 }
-setInterval(() => { if (shown) show(shown); }, 1000);
+setInterval(show, 1000);
 setInterval(ask, ASK_MS);
 form?.addEventListener('submit', () => { leaving = true; });
 
 // The pages that say "your network is fine" must not say so when it is not.
 const suspect = guardAgainstTheNetwork(() => {});
 const followRate = startRefreshTimer({ refresh, onFailed: suspect });
-import('./failure-pods.js').then((pods) => { ({ showPods } = pods); if (shown) show(shown); }, () => {});
+import('./failure-pods.js').then((pods) => { ({ showCluster } = pods); show(); }, () => {});
 Promise.all([import('../shared/live.js'), import('./notice.js')]).then(([{ subscribe }, { showStop }]) => {
   live = subscribe({
-    onSnapshot: (feed) => { showAll(feed.clusters); showStop(feed.stop); },
-    onChange: (change, feed) => { if (change.kind === 'stop') showStop(change.stop); else showAll(feed.clusters); },
+    onSnapshot: (feed) => { showAll(feed); showStop(feed.stop); },
+    onChange: (change, feed) => { if (change.kind === 'stop') showStop(change.stop); else showAll(feed); },
     onStatus: (status) => {
       if (status.link === 'stale' && link !== 'stale') suspect();
       ({ link } = status);

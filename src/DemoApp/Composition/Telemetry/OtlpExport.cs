@@ -1,5 +1,4 @@
 using DemoApp.Features.Operations;
-using DemoApp.Features.Shop.Tracing;
 using DemoApp.Platform;
 using DemoApp.Platform.Telemetry;
 using DemoApp.Redis.Tracing;
@@ -40,7 +39,7 @@ internal static class OtlpExport
         traces
             .AddAspNetCoreInstrumentation(o => o.Filter = http => !Array.Exists(Untold, path => http.Request.Path.StartsWithSegments(path)))
             // What the runtime's own HTTP client asks of the API servers.
-            .AddSource(TestdbTrace.Name, ShopTrace.Name, OperationTrace.Name, "System.Net.Http");
+            .AddSource(TestdbTrace.Name, OperationTrace.Name, "System.Net.Http");
         if (configuration["OTEL_TRACES_SAMPLER"] is null)
         {
             traces.SetSampler(new ParentBasedSampler(new AskedForSampler()));

@@ -1,5 +1,5 @@
+using System.Diagnostics;
 using DemoApp.Features.Reports.Requests;
-using DemoApp.Features.Shop.Tracing;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
@@ -16,7 +16,7 @@ internal sealed class RequestMeter(
     {
         var started = time.GetTimestamp();
         var route = sites.Find(site)!.Route.Service;
-        ShopTrace.Begin(site, route);
+        Activity.Current?.SetTag("demoapp.site", site).SetTag("demoapp.route", route);
         var outcome = "failed";
         try
         {
@@ -25,7 +25,7 @@ internal sealed class RequestMeter(
         }
         finally
         {
-            ShopTrace.End(outcome);
+            Activity.Current?.SetTag("demoapp.outcome", outcome);
             instruments.Answered(site, route, outcome, time.GetElapsedTime(started));
         }
     }

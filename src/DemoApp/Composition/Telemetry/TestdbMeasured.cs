@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using DemoApp.Platform.Telemetry;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
+using DemoApp.Redis.Routes;
 using DemoApp.Redis.Tracing;
 using static DemoApp.Platform.Telemetry.Observed;
 
@@ -31,14 +32,14 @@ internal sealed class TestdbMeasured(TestdbSites sites, TestdbMonitor monitor, E
             () => endpoints.Current.Where(seen => seen.Status != TestdbStatus.Unknown)
                 .Select(seen => Of(seen.Status == TestdbStatus.Serving, Site(seen.Site), Label("endpoint", seen.Address))));
         meter.Gauge("demoapp.testdb.breaker_open", null, "1 while the circuit breaker of the route in use is open.",
-            () => sites.All.Select(site => Of(site.IsBroken, Site(site.Config.Name))));
+            () => sites.All.Select(site => Of(site.IsBreakerOpen, Site(site.Config.Name))));
         meter.Gauge("demoapp.route", null, "1 for the route that the site's pages use, 0 for its other routes.",
             () => sites.All.SelectMany(site => site.Services, (site, route) =>
                 Of(site.Route.Service == route, Site(site.Config.Name), Label("route", route))));
         meter.Counter(
             "demoapp.testdb.attempts", null, "Attempts to call testdb: first, retry (after an error), hedge (after a silence).",
-            () => sites.All.SelectMany(_ => AttemptCounts.Kinds, (site, kind) =>
-                Of(site.Attempts.Of(kind), Site(site.Config.Name), Label("kind", AttemptCounts.Word(kind)))));
+            () => sites.All.SelectMany(_ => Enum.GetValues<AttemptKind>(), (site, kind) =>
+                Of(site.Attempts[kind], Site(site.Config.Name), Label("kind", AttemptCounts.Label(kind)))));
     }
 
     /// <summary>The site's own, and the one its pages take.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Catalog;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Redis;
@@ -11,16 +12,21 @@ internal sealed record ShopAnswer(
     string Site, VisitsAnswer Visits, CartAnswer Cart, ImmutableArray<Order> Orders, WritesAnswer Writes, ServedBy ServedBy, string Route,
     double TestdbMs)
 {
+    public ImmutableArray<ProductAnswer> Products { get; } =
+        [.. Catalogue.Products.Select(product => new ProductAnswer(product.Id, product.Name, product.Price))];
+
     public static ShopAnswer From(TestdbSite site, ShopState state) => new(
         site.Config.Name,
-        VisitsAnswer.From(state.Shared.Visits),
+        VisitsAnswer.From(state.Visits),
         CartAnswer.From(state.Cart),
-        state.Shared.LatestOrders,
+        state.LatestOrders,
         WritesAnswer.From(state.Writes),
-        new(state.Shared.Route.Cluster, state.Shared.Route.Service, state.Shared.Route.Endpoint),
-        state.Shared.Route.Service,
-        Math.Round(state.Shared.Elapsed.TotalMilliseconds, 2));
+        new(state.Route.Cluster, state.Route.Service, state.Route.Endpoint),
+        state.Route.Service,
+        Math.Round(state.Elapsed.TotalMilliseconds, 2));
 }
+
+internal sealed record ProductAnswer(string Id, string Name, int Price);
 
 internal sealed record VisitsAnswer(long Total, ImmutableArray<SiteVisitsAnswer> Sites)
 {

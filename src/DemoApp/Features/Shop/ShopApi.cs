@@ -1,5 +1,4 @@
 using System.Globalization;
-using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Edge;
@@ -12,28 +11,15 @@ namespace DemoApp.Features.Shop;
 /// <summary>The shop for programs.</summary>
 internal static class ShopApi
 {
-    public static async Task<Results<Ok<ShopAnswer>, NotFound, StatusCodeHttpResult>> ReadAsync(
-        string cluster, HttpContext context, TestdbSites sites, ShopStore store, AttendeeWrites writes, TimeProvider time)
+    public static async Task<Results<Ok<ShopAnswer>, NotFound>> ReadAsync(
+        string cluster, HttpContext context, TestdbSites sites, ShopStore store, AttendeeWrites writes)
     {
         if (sites.Find(cluster) is not { } site)
         {
             return TypedResults.NotFound();
         }
         var write = writes.Begin(context, site);
-        ShopState? state;
-        try
-        {
-            state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
-        }
-        catch (Exception) when (AttendeeWatch.SeesFailure(context, write?.Attendee, cluster, time))
-        {
-            throw;
-        }
-        write?.Attendee.Answered(state is null ? Outcome.Other : Outcome.Ok, cluster, time.GetUtcNow());
-        if (state is null)
-        {
-            return Busy(context);
-        }
+        var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
         if (write is not null)
         {
             writes.Acknowledge(context, write);
@@ -42,9 +28,9 @@ internal static class ShopApi
         return TypedResults.Ok(ShopAnswer.From(site, state));
     }
 
-    public static async Task<Results<Ok<CartAnswer>, NotFound, StatusCodeHttpResult>> ChangeAsync(
+    public static async Task<Results<Ok<CartAnswer>, NotFound>> ChangeAsync(
         string cluster, CartRequest body, [FromHeader(Name = RequestId.Header)] string? request, HttpContext context, TestdbSites sites,
-        ShopStore store, AttendeeWrites writes, TimeProvider time)
+        ShopStore store, AttendeeWrites writes)
     {
         if (sites.Find(cluster) is not { } site)
         {
@@ -54,28 +40,9 @@ internal static class ShopApi
         var change = CartChange.Demand("add", body.Product, body.Quantity?.ToString(CultureInfo.InvariantCulture));
         var requestId = RequestId.Demand(request);
         var write = writes.BeginOrGive(context, site);
-        Cart? cart;
-        try
-        {
-            cart = await store.ChangeAndReadAsync(site, write, change, requestId, context.RequestAborted);
-        }
-        catch (Exception) when (AttendeeWatch.SeesFailure(context, write.Attendee, cluster, time))
-        {
-            throw;
-        }
-        write.Attendee.Answered(cart is null ? Outcome.Other : Outcome.Ok, cluster, time.GetUtcNow());
-        if (cart is null)
-        {
-            return Busy(context);
-        }
+        var cart = await store.ChangeAsync(site, write, change, requestId, needsCart: true, context.RequestAborted);
         writes.Acknowledge(context, write);
         context.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(CartAnswer.From(cart));
-    }
-
-    private static StatusCodeHttpResult Busy(HttpContext context)
-    {
-        TooMuch.Answer(context.Response);
-        return TypedResults.StatusCode(StatusCodes.Status429TooManyRequests);
+        return TypedResults.Ok(CartAnswer.From(cart!));
     }
 }

@@ -1,7 +1,6 @@
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
-using DemoApp.Platform;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -17,11 +16,13 @@ internal static class ShopEndpoints
         services.AddOptions<ShopOptions>().BindAndValidate(configuration.GetSection("Shop")).ValidateOnStart();
         services.AddSingleton<WriteQuota>();
         services.AddSingleton<AttendeeWrites>();
-        services.AddSingletonWithRunningClock<ShopStore>();
+        services.AddSingleton(provider => provider.GetRequiredService<ShopOptions>().ToLimits());
+        services.AddSingleton<ShopStore>();
         services.AddSingleton<ShopCleanup>();
         services.AddSingleton<ShopPageWriter>();
         services.AddSingleton<PageEndpoint>();
         services.AddSingleton<CartForm>();
+        services.ConfigureSwaggerGen(options => options.OperationFilter<ShopExamplesFilter>());
         return services;
     }
 

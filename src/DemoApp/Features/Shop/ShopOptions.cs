@@ -1,30 +1,30 @@
 using System.ComponentModel.DataAnnotations;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop;
 
 /// <summary>Section <c>Shop</c>: limits the work in progress per site, and what a client may store. Beyond that: 429.</summary>
 internal sealed record ShopOptions
 {
-    /// <summary>How many requests share one round trip.</summary>
+    /// <summary>Has no effect. Earlier releases merged requests into batches, and their settings files may still name it.</summary>
     [Range(1, 4096)]
     public int BatchSize { get; init; } = 256;
 
-    /// <summary>
-    /// How many round trips may be in flight; another one starts only when the others are slow. The default covers the time until a silent
-    /// database is noticed, so that no request queues behind those that will never be answered.
-    /// </summary>
+    /// <inheritdoc cref="BatchSize"/>
     [Range(1, 64)]
     public int Batches { get; init; } = 16;
 
-    /// <summary>How many requests may wait for the next round trip.</summary>
+    /// <summary>How many requests may wait for Redis at once. With a timeout of 1 s, the default allows 1,000 a second.</summary>
     [Range(1, 100_000)]
     public int Queue { get; init; } = 1024;
 
-    /// <summary>How many orders may be in flight. An order reads before it writes, so it cannot join a batch.</summary>
+    /// <summary>How many orders may be in progress at once.</summary>
     [Range(1, 4096)]
     public int Orders { get; init; } = 64;
 
     /// <summary>The units of <see cref="Writes.WriteQuota"/> for each client address. The default fits 300 phones behind it.</summary>
     [Range(1, 1_000_000)]
     public int Quota { get; init; } = 4000;
+
+    public ConcurrencyLimits ToLimits() => new(Queue, Orders);
 }

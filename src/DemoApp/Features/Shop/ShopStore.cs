@@ -1,156 +1,154 @@
-using System.Collections.Frozen;
-using DemoApp.Features.Audience;
-using DemoApp.Features.Shop.Batches;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Redis;
 using StackExchange.Redis;
+using Order = DemoApp.Features.Shop.Orders.Order;
 
 namespace DemoApp.Features.Shop;
 
 /// <summary>
-/// What the shop does with testdb. Every answer is null when the shop has too much to do; failures of testdb pass through.
+/// The shop's Redis commands. A request sends its commands in one batch, which is one round trip. The pipeline may run a batch again, so
+/// every value that is written is decided outside of it (docs/writes.md). Failures pass through to FailuresMiddleware.
 /// </summary>
-internal sealed class ShopStore : IDisposable
+internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time, ILogger<ShopStore> logger)
 {
-    /// <summary>The writes of one who never looks at the page, from one look to the next whether their cart has become long.</summary>
-    private const int LookEvery = 16;
+    /// <summary>A form post reads the cart only this often, to compact it for callers who never load the page.</summary>
+    private const int WritesPerCartRead = 16;
 
-    private readonly FrozenDictionary<string, ShopDesk> desks;
-    private readonly AttendeeWrites writes;
-    private readonly TimeProvider time;
-    private readonly ChangeClock clock;
+    private readonly VisitCounter visits = new();
+    private readonly ChangeClock clock = new(time);
 
-    public ShopStore(TestdbSites sites, ShopOptions options, TestdbOptions testdb, AttendeeWrites writes, TimeProvider time)
+    /// <summary>Reads everything that the page shows, and counts the visit.</summary>
+    /// <param name="write">Null for a caller without a cookie, who has no cart and no writes.</param>
+    public async Task<ShopState> VisitAsync(TestdbSite site, AttendeeWrite? write, bool isCounted, CancellationToken cancellationToken)
     {
-        (this.writes, this.time, clock) = (writes, time, new(time));
-        desks = sites.All.ToFrozenDictionary(
-            site => site.Config.Name, site => new ShopDesk(site, options, testdb.Deadline, time), StringComparer.Ordinal);
-    }
-
-    /// <summary>
-    /// Reads everything the page shows and counts the visit, in one round trip that concurrent requests share.
-    /// </summary>
-    public async Task<ShopState?> VisitAsync(TestdbSite site, AttendeeWrite? write, bool isCounted, CancellationToken cancellationToken)
-    {
-        await site.WaitForFirstProbeAsync(cancellationToken);
         if (write is { HasOlderMarks: true })
         {
             write.HasOlderMarks = !await site.CallAsync((database, _) => LegacyMarks.MoveAsync(database, write), cancellationToken);
         }
-        var request = new ShopRequest(time.GetTimestamp(), cancellationToken)
-        {
-            IsVisit = true,
-            IsCounted = isCounted,
-            Own = write,
-            ReadsCart = write is not null,
-        };
-        if (!desks[site.Config.Name].TryJoin(request))
-        {
-            return null;
-        }
-        var reply = await request.Task;
+
+        // The first attempt counts the visit. So a retry writes the same total, and a request that the breaker rejects counts nothing.
+        var total = isCounted ? new Lazy<SortedSetEntry>(() => visits.Increment(site.Config.Name)) : null;
+        var page = await site.CallAsync((database, route) => ReadPageAsync(database, route, total?.Value, write), cancellationToken);
+
+        var state = new ShopState(VisitCounter.Sum(page.Visits), Order.Latest(page.Orders), page.Route, page.Elapsed);
         if (write is null)
         {
-            return new(reply.Shared, Cart.Empty, WriteReport.None);
+            return state;
         }
-        var log = Shorten(site, write, reply.Cart!);
-        return new(reply.Shared, log.Cart, writes.Report(write, reply.Shared.Route, reply.Marks!))
+        var log = ReadCart(site, write, page.Cart);
+        return state with
         {
+            Cart = log.Cart,
+            Writes = writes.Report(write, page.Route, page.Marks),
             News = RecentCartChange.Of(log, write.Id, time.GetUtcNow()),
         };
     }
 
-    /// <summary>Makes the change and reads the cart in the same round trip.</summary>
-    public async Task<Cart?> ChangeAndReadAsync(
-        TestdbSite site, AttendeeWrite write, CartChange change, string requestId, CancellationToken cancellationToken)
+    /// <summary>Changes the cart.</summary>
+    /// <param name="needsCart">A form post does not need it, because it redirects to the page.</param>
+    /// <returns>The cart after the change, or null if it was not read.</returns>
+    public async Task<Cart?> ChangeAsync(
+        TestdbSite site, AttendeeWrite write, CartChange change, string requestId, bool needsCart, CancellationToken cancellationToken)
     {
-        var reply = await ChangeAsync(site, write, change, requestId, reads: true, cancellationToken);
-        return reply is null ? null : Shorten(site, write, reply.Cart!).Cart;
+        var entry = new HashEntry(CartEntry.FieldOf(requestId, change), clock.Next());
+        var readsCart = needsCart || write.Passes(WritesPerCartRead);
+        var fields = await site.CallAsync((database, _) => WriteChangeAsync(database, write, entry, readsCart), cancellationToken);
+        return readsCart ? ReadCart(site, write, fields).Cart : null;
     }
 
-    /// <summary>Makes the change. Reads nothing back: the answer is the way to the page, which does.</summary>
-    /// <returns>False: too much to do.</returns>
-    public async Task<bool> ChangeAsync(
-        TestdbSite site, AttendeeWrite write, CartChange change, string requestId, CancellationToken cancellationToken)
+    /// <summary>Orders what is in the cart. Returns false if it is empty.</summary>
+    public async Task<bool> OrderAsync(TestdbSite site, AttendeeWrite write, string requestId, CancellationToken cancellationToken)
     {
-        var reply = await ChangeAsync(site, write, change, requestId, reads: write.Passes(LookEvery), cancellationToken);
-        if (reply?.Cart is { } fields)
-        {
-            Shorten(site, write, fields);
-        }
-        return reply is not null;
+        var checkout = new Checkout(site.Config.Name, write, requestId, clock);
+        var (isPlaced, fields) = await site.CallAsync((database, _) => checkout.RunAsync(database), isOrder: true, cancellationToken);
+        ReadCart(site, write, fields);
+        return isPlaced;
     }
 
-    /// <summary>Reads what it sells, then sells it. <c>Wrote</c> is false when there was nothing to sell.</summary>
-    public async Task<(Cart Cart, bool Wrote)?> OrderAsync(
-        TestdbSite site, AttendeeWrite write, string requestId, CancellationToken cancellationToken)
+    private async Task<PageReply> ReadPageAsync(IDatabase database, TestdbRoute route, SortedSetEntry? total, AttendeeWrite? write)
     {
-        var desk = desks[site.Config.Name];
-        if (!desk.TryBeginOrder())
+        var started = time.GetTimestamp();
+        var batch = database.CreateBatch();
+        var counted = Task.CompletedTask;
+        if (total is { } visit)
         {
-            return null;
+            // GT keeps the larger score, so a total that arrives late or twice never lowers the count.
+            counted = batch.SortedSetAddAsync(ShopKeys.Visits, visit.Element, visit.Score, SortedSetWhen.GreaterThan);
         }
-        try
+        var totals = batch.SortedSetRangeByRankWithScoresAsync(ShopKeys.Visits);
+        var orders = batch.SortedSetRangeByRankAsync(ShopKeys.Orders, 0, Order.Read - 1, StackExchange.Redis.Order.Descending);
+        var marked = Task.CompletedTask;
+        var marks = Task.FromResult<long[]>([]);
+        var cart = Task.FromResult<HashEntry[]>([]);
+        if (write is not null)
         {
-            var placing = new OrderPlacing(site.Config.Name, write, requestId, clock);
-            var cart = await site.CallAsync((database, _) => placing.RunAsync(database), cancellationToken);
-            if (placing.Fields is { } fields)
-            {
-                Shorten(site, write, fields);
-            }
-            return (cart ?? Cart.Empty, cart is not null);
+            marked = WriteMarks.AddAsync(batch, write);
+            marks = WriteMarks.CountAsync(batch, write);
+            cart = batch.HashGetAllAsync(write.CartKey);
         }
-        finally
-        {
-            desk.EndOrder();
-        }
+        batch.Execute();
+
+        await Task.WhenAll(counted, totals, orders, marked, marks, cart);
+        return new(await totals, await orders, await cart, await marks, route, time.GetElapsedTime(started));
     }
 
-    public void Dispose()
+    private static async Task<HashEntry[]> WriteChangeAsync(IDatabase database, AttendeeWrite write, HashEntry entry, bool readsCart)
     {
-        foreach (var desk in desks.Values)
-        {
-            desk.Dispose();
-        }
+        var batch = database.CreateBatch();
+        // The field is named after the request, so a repeated request finds it there and changes nothing.
+        var changed = batch.HashSetAsync(write.CartKey, entry.Name, entry.Value, When.NotExists);
+        var expiry = write.KeepCart ? batch.KeyExpireAsync(write.CartKey, ShopKeys.Life) : Task.CompletedTask;
+        var marked = WriteMarks.AddAsync(batch, write);
+        var cart = readsCart ? batch.HashGetAllAsync(write.CartKey) : Task.FromResult<HashEntry[]>([]);
+        batch.Execute();
+
+        await Task.WhenAll(changed, expiry, marked, cart);
+        return await cart;
     }
 
-    private async Task<ShopReply?> ChangeAsync(
-        TestdbSite site, AttendeeWrite write, CartChange change, string requestId, bool reads, CancellationToken cancellationToken)
-    {
-        await site.WaitForFirstProbeAsync(cancellationToken);
-        var request = new ShopRequest(time.GetTimestamp(), cancellationToken)
-        {
-            Own = write,
-            Change = new(CartEntry.FieldOf(requestId, change), clock.Next()),
-            ReadsCart = reads,
-        };
-        return desks[site.Config.Name].TryJoin(request) ? await request.Task : null;
-    }
-
-    /// <summary>
-    /// A cart that has become long is folded along with the next round trip. Nobody waits for it: should it fail, the next look does it.
-    /// </summary>
-    private CartLog Shorten(TestdbSite site, AttendeeWrite write, HashEntry[] fields)
+    /// <summary>Parses the cart, and compacts it in the background if it has become long.</summary>
+    private CartLog ReadCart(TestdbSite site, AttendeeWrite write, HashEntry[] fields)
     {
         var log = CartLog.Read(fields);
         if (log.IsLong && write.Attendee.BeginShortening())
         {
-            var request = new ShopRequest(time.GetTimestamp(), CancellationToken.None) { Own = write, Fold = log.Fold() };
-            request.Task.ContinueWith(
-                static (done, attendee) =>
-                {
-                    // Read, so that nobody is told of it as forgotten.
-                    _ = done.Exception;
-                    ((Attendee)attendee!).EndShortening();
-                },
-                write.Attendee, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
-            if (!desks[site.Config.Name].TryJoin(request))
-            {
-                write.Attendee.EndShortening();
-            }
+            _ = CompactAsync(site, write, log.Fold());
         }
         return log;
+    }
+
+    private async Task CompactAsync(TestdbSite site, AttendeeWrite write, CartFold fold)
+    {
+        try
+        {
+            // This is no batch: a full database would reject the HSET but run the HDEL, and the cart would lose those changes.
+            await site.CallAsync(
+                async (database, _) =>
+                {
+                    await database.HashSetAsync(write.CartKey, fold.Field, fold.Lines);
+                    return await database.HashDeleteAsync(write.CartKey, fold.Gone);
+                },
+                CancellationToken.None);
+        }
+        catch (Exception error)
+        {
+            Log.NotCompacted(logger, error);
+        }
+        finally
+        {
+            write.Attendee.EndShortening();
+        }
+    }
+
+    /// <param name="Marks">For each site, how many of the attendee's writes the database has.</param>
+    private sealed record PageReply(
+        SortedSetEntry[] Visits, RedisValue[] Orders, HashEntry[] Cart, long[] Marks, TestdbRoute Route, TimeSpan Elapsed);
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Debug, Message = "A cart was not compacted; its next read tries again")]
+        public static partial void NotCompacted(ILogger logger, Exception error);
     }
 }

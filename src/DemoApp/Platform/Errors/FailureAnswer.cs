@@ -21,9 +21,9 @@ internal static class FailureAnswer
         response.Headers["X-Trace-Id"] = failure.TraceId;
         response.Headers.Remove(HeaderNames.ETag);
         response.Headers.Remove(HeaderNames.LastModified);
-        if (failure.IsOutage)
+        if (failure.IsOutage || failure.Status == StatusCodes.Status429TooManyRequests)
         {
-            response.Headers.RetryAfter = "1";
+            response.Headers.TryAdd(HeaderNames.RetryAfter, "1");
         }
         if (WantsHtml(context.Request))
         {

@@ -1,54 +1,47 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using Polly.RateLimiting;
 
 namespace DemoApp.Platform.Errors;
 
-/// <summary>Exception and request → <see cref="Failure"/>: what is known without asking anyone.</summary>
+/// <summary>Turns an exception or a bare status code into a <see cref="Failure"/>, without asking Redis or Kubernetes.</summary>
 internal static class FailureFacts
 {
     private const int MostFields = 20;
     private const int LongestField = 200;
 
-    public static async Task<Failure> OfAsync(HttpContext context, Exception error, FailureKind kind, DateTimeOffset now)
+    public static async Task<Failure> FromExceptionAsync(HttpContext context, Exception error, DateTimeOffset now) => error switch
     {
-        var failure = Of(context, kind, kind switch
+        OutageException outage => Create(context, outage.Kind, outage.StatusCode, now) with
         {
-            FailureKind.NoAnswer => StatusCodes.Status504GatewayTimeout,
-            FailureKind.Rejected => ((BadHttpRequestException)error).StatusCode,
-            _ => StatusCodes.Status500InternalServerError,
-        }, now);
-        failure = failure with { Message = error is BadHttpRequestException rejected ? RequestErrors.Describe(context, rejected) : null };
-        if (!failure.IsOutage)
-        {
-            return failure;
-        }
-        return failure with
-        {
-            Site = Told<string>(error, "site") ?? context.Request.RouteValues["cluster"] as string ?? "this site",
-            Service = Told<string>(error, "service") ?? "testdb",
-            Message = Told<string>(error, "sentence"),
-            Since = Told<object>(error, "since") as DateTimeOffset? ?? now,
+            Site = outage.Site,
+            Service = outage.Service,
+            Since = outage.Since,
+            Message = outage.Explanation,
             FormAction = HttpMethods.IsPost(context.Request.Method) ? context.Request.Path.ToUriComponent() : null,
             Form = await FormAsync(context.Request),
+        },
+        RateLimiterRejectedException => Create(context, FailureKind.Rejected, StatusCodes.Status429TooManyRequests, now),
+        BadHttpRequestException rejected => Create(context, FailureKind.Rejected, rejected.StatusCode, now) with
+        {
+            Message = RequestErrors.Describe(context, rejected),
+        },
+        _ => Create(context, FailureKind.Unexpected, StatusCodes.Status500InternalServerError, now),
+    };
+
+    public static Failure FromStatusCode(HttpContext context, DateTimeOffset now)
+    {
+        var failure = Create(context, FailureKind.Rejected, context.Response.StatusCode, now);
+        return failure.Status switch
+        {
+            400 => failure with { Message = RequestErrors.DescribeQuery(context) },
+            >= 500 and not 503 => failure with { Kind = FailureKind.Unexpected },
+            _ => failure,
         };
     }
 
-    public static Failure Of(HttpContext context, FailureKind kind, int status, DateTimeOffset now) =>
+    private static Failure Create(HttpContext context, FailureKind kind, int status, DateTimeOffset now) =>
         new(kind, status, Activity.Current?.TraceId.ToString() ?? context.TraceIdentifier, now);
-
-    /// <summary>What the thrower wrote on the exception; it may sit on the cause.</summary>
-    private static T? Told<T>(Exception error, string key)
-        where T : class
-    {
-        for (var each = error; each is not null; each = each.InnerException)
-        {
-            if (each.Data[key] is T told)
-            {
-                return told;
-            }
-        }
-        return null;
-    }
 
     private static async Task<ImmutableArray<KeyValuePair<string, string>>> FormAsync(HttpRequest request)
     {

@@ -14,7 +14,4 @@ internal enum FailureKind
 
     /// <summary>A mistake of ours, nothing to do with Redis: 500.</summary>
     Unexpected,
-
-    /// <summary>The caller left: nothing is written.</summary>
-    ClientGone,
 }

@@ -18,38 +18,24 @@ internal sealed partial class FailuresMiddleware(
         try
         {
             await next(context);
-            if (HandedOver.Of(context) is { } handed)
-            {
-                failure = await FailureFacts.OfAsync(context, handed, FailureClassifier.Classify(handed, false), time.GetUtcNow());
-            }
-            else if (context.Response.HasStarted || context.Response.StatusCode < 400
-                || context.Response.ContentLength is not null || !string.IsNullOrEmpty(context.Response.ContentType))
+            if (!IsBareError(context.Response))
             {
                 return;
             }
-            else
-            {
-                failure = FailureFacts.Of(context, FailureKind.Rejected, context.Response.StatusCode, time.GetUtcNow());
-                failure = failure.Status switch
-                {
-                    400 => failure with { Message = RequestErrors.DescribeQuery(context) },
-                    >= 500 and not 503 => failure with { Kind = FailureKind.Unexpected },
-                    _ => failure,
-                };
-            }
+            failure = FailureFacts.FromStatusCode(context, time.GetUtcNow());
+        }
+        catch (Exception error) when (error is OperationCanceledException or IOException && context.RequestAborted.IsCancellationRequested)
+        {
+            // The client has left, so nobody would read a response.
+            return;
         }
         catch (Exception error) when (!context.Response.HasStarted)
         {
-            var kind = FailureClassifier.Classify(error, context.RequestAborted.IsCancellationRequested);
-            if (kind == FailureKind.ClientGone)
-            {
-                return;
-            }
-            if (kind == FailureKind.Unexpected)
+            failure = await FailureFacts.FromExceptionAsync(context, error, time.GetUtcNow());
+            if (failure.Kind == FailureKind.Unexpected)
             {
                 Log.Unexpected(logger, context.Request.Method, context.Request.Path, error);
             }
-            failure = await FailureFacts.OfAsync(context, error, kind, time.GetUtcNow());
         }
         FailureMark.Set(context, failure.Kind);
         try
@@ -61,6 +47,9 @@ internal sealed partial class FailuresMiddleware(
             // Left while we wrote.
         }
     }
+
+    private static bool IsBareError(HttpResponse response) =>
+        response is { HasStarted: false, StatusCode: >= 400, ContentLength: null } && string.IsNullOrEmpty(response.ContentType);
 
     private static partial class Log
     {

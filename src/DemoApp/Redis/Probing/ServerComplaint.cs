@@ -21,6 +21,7 @@ internal static class ServerComplaint
         ("WRONGPASS", TestdbStatus.Refused, "rejects the password (WRONGPASS)"),
         ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)"),
         ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)"),
+        ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)"),
         ("ERR max number of clients", TestdbStatus.Refused, "accepts no more connections (max number of clients)"),
     ];
 

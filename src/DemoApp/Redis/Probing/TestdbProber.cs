@@ -95,13 +95,13 @@ internal sealed partial class TestdbProber(
     private async Task<(PingResult Seen, PingResult? Fresh)> AskAsync(CancellationToken cancellationToken)
     {
         var state = member.State;
-        if (state.Complaint is not null)
+        if (state.ServerError is not null)
         {
             return (await member.Connection.ProbeWritesAsync(cancellationToken), null);
         }
         var ping = member.Connection.PingAsync(cancellationToken);
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        if (state.Doubt == Doubt.None && await Task.WhenAny(ping, Task.Delay(options.HedgeAfter, time, enough.Token)) == ping)
+        if (state.Suspicion == Suspicion.None && await Task.WhenAny(ping, Task.Delay(options.HedgeAfter, time, enough.Token)) == ping)
         {
             await enough.CancelAsync();
             return (await ping, null);
@@ -136,7 +136,7 @@ internal sealed partial class TestdbProber(
             await SayAsync(old, fresh: false, cancellationToken);
             return true;
         }
-        if (obstacle is null && member.State.Complaint is not null
+        if (obstacle is null && member.State.ServerError is not null
             && await member.Connection.ProbeWritesAsync(cancellationToken) is { Talks: true } complaint)
         {
             // Connected, and asked on by writes: no need to connect again each time.
@@ -156,11 +156,11 @@ internal sealed partial class TestdbProber(
     {
         if (seen.IsServing)
         {
-            member.Answered(seen, fresh);
+            member.ProbeSucceeded(seen, fresh);
         }
         else
         {
-            member.Lost(tls.Judge(member.Connection.Access, seen));
+            member.ProbeFailed(tls.Judge(member.Connection.Access, seen));
         }
         await observed(member, cancellationToken);
     }

@@ -1,21 +1,21 @@
 using DemoApp.Redis.Connections;
-using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Redis.Routes;
 
 /// <summary>
-/// Brings a group back to its first member: when that has answered without a break for a while, takes writes and, where the databases
-/// tell, has what the other has and the other what it has. A member that is lost again soon after has to wait twice as long each time.
+/// Returns the group route to the site's own database once that has been healthy for a while, accepts writes and has caught up. If it
+/// fails again soon afterwards, the next failback waits twice as long.
 /// </summary>
-internal sealed partial class Failback(Steering steering, TestdbOptions options, TimeProvider time, ILogger<Failback> logger)
+internal sealed partial class Failback(ConnectionPool pool, TestdbOptions options, TimeProvider time, ILogger<Failback> logger)
 {
-    private static readonly TimeSpan LongestHold = TimeSpan.FromMinutes(1);
-    private TimeSpan hold = options.FailbackAfter;
-    private long? returned;
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
 
-    private RouteMember First => steering.Members[0];
+    private TimeSpan delay = options.FailbackAfter;
+    private long? failedBackAt;
 
-    /// <summary>Runs until cancelled; never throws.</summary>
+    private RouteMember Local => pool.Members[0];
+
+    /// <summary>Runs until it is cancelled, and never throws.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -23,49 +23,55 @@ internal sealed partial class Failback(Steering steering, TestdbOptions options,
             await Task.Delay(options.HedgeAfter, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             try
             {
-                await ConsiderAsync(cancellationToken);
+                UpdateDelay();
+                await FailBackIfDueAsync(cancellationToken);
             }
             catch (Exception error) when (error is not OutOfMemoryException)
             {
-                // One of the two did not answer: asked again next time.
-                Log.NotYet(logger, First.Route.Cluster, error.Message, error);
+                // One of the two databases did not reply, so the next round asks again.
+                Log.NotYet(logger, Local.Route.Cluster, error.Message, error);
             }
         }
     }
 
-    private async Task ConsiderAsync(CancellationToken cancellationToken)
+    private void UpdateDelay()
     {
-        var now = time.GetTimestamp();
-        var away = steering.Active;
-        if (away == First)
-        {
-            if (returned is { } since && time.GetElapsedTime(since, now) > LongestHold)
-            {
-                (hold, returned) = (options.FailbackAfter, null);
-            }
-            return;
-        }
-        if (returned is not null)
-        {
-            (hold, returned) = (hold * 2 < LongestHold ? hold * 2 : LongestHold, null);
-        }
-        if (First.State is not { IsServing: true, SteadySince: { } steady } || time.GetElapsedTime(steady, now) < hold
-            || !await IsCaughtUpAsync(away).WaitAsync(options.Deadline, time, cancellationToken))
+        if (failedBackAt is not { } since)
         {
             return;
         }
-        // Asking took a moment, in which it may have been lost again.
-        if (First.State.IsServing && First.State.SteadySince == steady)
+        if (pool.Active != Local)
         {
-            steering.Move(away, First);
-            returned = now;
-            Log.Back(logger, First.Route.Site, First.Route.Cluster, away.Route.Cluster);
+            delay = TimeSpan.FromTicks(Math.Min(delay.Ticks * 2, MaxDelay.Ticks));
+            failedBackAt = null;
+        }
+        else if (time.GetElapsedTime(since) > MaxDelay)
+        {
+            delay = options.FailbackAfter;
+            failedBackAt = null;
         }
     }
 
-    private async Task<bool> IsCaughtUpAsync(RouteMember away)
+    private async Task FailBackIfDueAsync(CancellationToken cancellationToken)
     {
-        if (First.Database is not { } mine || away.Database is not { } theirs || await DatabaseFacts.IsReplicaAsync(mine))
+        var remote = pool.Active;
+        if (remote == Local || Local.State is not { IsHealthy: true, HealthySince: { } since } || time.GetElapsedTime(since) < delay)
+        {
+            return;
+        }
+        var isCaughtUp = await IsCaughtUpAsync(remote).WaitAsync(options.Deadline, time, cancellationToken);
+        // The local database may have failed again during that check.
+        if (isCaughtUp && Local.State.IsHealthy && Local.State.HealthySince == since)
+        {
+            pool.Active = Local;
+            failedBackAt = time.GetTimestamp();
+            Log.Back(logger, Local.Route.Site, Local.Route.Cluster, remote.Route.Cluster);
+        }
+    }
+
+    private async Task<bool> IsCaughtUpAsync(RouteMember remote)
+    {
+        if (Local.Database is not { } mine || remote.Database is not { } theirs || await DatabaseFacts.IsReplicaAsync(mine))
         {
             return false;
         }

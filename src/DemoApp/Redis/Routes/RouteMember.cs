@@ -1,71 +1,67 @@
 using DemoApp.Redis.Connections;
 using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Logging;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis.Routes;
 
-/// <summary>One connection of a route, and what is known of it. Requests may only doubt it; what it is in truth the prober says.</summary>
-internal sealed class RouteMember : IAsyncDisposable
+/// <summary>One connection of a route, with its health. A request can only suspect it; its prober decides whether it is down.</summary>
+internal sealed class RouteMember
 {
-    private readonly TestdbProber prober;
+    private readonly Lock gate = new();
     private readonly TimeProvider time;
-    private volatile MemberState state = MemberState.Unseen;
+    private volatile MemberState state = MemberState.NotProbed;
 
+    /// <param name="onProbed">Is awaited after each probe.</param>
     public RouteMember(
-        TestdbRoute route, TestdbAccess access, int tries, ProbePace pace, Func<RouteMember, CancellationToken, Task> observed,
+        TestdbRoute route, TestdbAccess access, int tries, ProbePace pace, Func<RouteMember, CancellationToken, Task> onProbed,
         TestdbOptions options, TimeProvider time, ILoggerFactory loggers)
     {
-        (Route, this.time) = (route, time);
+        this.time = time;
+        Route = route;
         Connection = new(access, tries, options, time, loggers.CreateLogger<TestdbConnection>());
-        prober = new(this, observed, pace, options, time, loggers.CreateLogger<TestdbProber>());
+        Prober = new(this, onProbed, pace, options, time, loggers.CreateLogger<TestdbProber>());
     }
 
-    /// <summary>Who answers a request that goes this way.</summary>
     public TestdbRoute Route { get; }
 
     public TestdbConnection Connection { get; }
+
+    public TestdbProber Prober { get; }
 
     public MemberState State => state;
 
     public IDatabase? Database => Connection.Database;
 
-    /// <summary>Which database is at the other end, where the address alone does not say; null: not known.</summary>
+    /// <summary>Identifies the database behind a load-balanced address. Null while that is unknown.</summary>
     public string? Identity { get; set; }
 
-    /// <inheritdoc cref="TestdbProber.Wake"/>
-    public void Wake() => prober.Wake();
+    public bool ReachesSameDatabaseAs(RouteMember other) => other == this || (Identity is not null && Identity == other.Identity);
 
-    public Task PrepareAsync(TimeSpan patience, CancellationToken cancellationToken) => prober.PrepareAsync(patience, cancellationToken);
-
-    public Task ProbeAsync(CancellationToken cancellationToken) => prober.RunAsync(cancellationToken);
-
-    /// <summary>Has it looked at now.</summary>
-    /// <param name="doubt">How bad it was.</param>
-    /// <param name="epoch">The epoch the request used.</param>
-    /// <param name="complaint">The error reply, when it was one.</param>
-    public void Question(Doubt doubt, int epoch, PingResult? complaint = null)
+    /// <summary>Records what a request met on this connection, and has the prober check it now.</summary>
+    public void Suspect(Suspicion suspicion, int generation, PingResult? serverError = null)
     {
-        Change(before => before.Doubted(doubt, epoch, complaint));
-        prober.Wake();
+        if (Update(before => before.WithSuspicion(suspicion, generation, serverError)))
+        {
+            Prober.Wake();
+        }
     }
 
-    public void Answered(PingResult seen, bool fresh) => Change(before => before.Answered(seen, fresh, time.GetTimestamp()));
+    public void ProbeSucceeded(PingResult probe, bool isNewConnection) =>
+        Update(before => before.WithSuccess(probe, isNewConnection, time.GetTimestamp()));
 
-    public void Lost(PingResult seen) => Change(before => before.Lost(seen));
+    public void ProbeFailed(PingResult probe) => Update(before => before.WithFailure(probe));
 
-    /// <inheritdoc cref="MemberState.Unsettled"/>
-    public void Unsettle() => Change(static before => before.Unsettled());
+    /// <summary>Restarts the time for which the member must be healthy before a failback.</summary>
+    public void ResetHealthySince() => Update(before => before with { HealthySince = null });
 
-    public ValueTask DisposeAsync() => Connection.DisposeAsync();
-
-    private void Change(Func<MemberState, MemberState> change)
+    /// <returns>Whether the state has changed.</returns>
+    private bool Update(Func<MemberState, MemberState> change)
     {
-        MemberState before;
-        do
+        lock (gate)
         {
-            before = state;
+            var before = state;
+            state = change(before);
+            return state != before;
         }
-        while (Interlocked.CompareExchange(ref state, change(before), before) != before);
     }
 }

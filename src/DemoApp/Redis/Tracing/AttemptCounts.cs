@@ -1,34 +1,22 @@
-using System.Collections.Immutable;
+using DemoApp.Redis.Routes;
 
 namespace DemoApp.Redis.Tracing;
 
-/// <summary>Why a call was sent.</summary>
-internal enum AttemptKind
-{
-    First,
-
-    /// <summary>The one before failed.</summary>
-    Retry,
-
-    /// <summary>The one before is not answered yet; it runs beside.</summary>
-    Hedge,
-}
-
-/// <summary>What it took to get answers, since the program began.</summary>
+/// <summary>Counts a site's attempts by kind, since the program started.</summary>
 internal sealed class AttemptCounts
 {
-    private readonly long[] counts = new long[Kinds.Length];
+    private readonly long[] counts = new long[Enum.GetValues<AttemptKind>().Length];
 
-    public static ImmutableArray<AttemptKind> Kinds { get; } = [AttemptKind.First, AttemptKind.Retry, AttemptKind.Hedge];
+    public long this[AttemptKind kind] => Interlocked.Read(ref counts[(int)kind]);
 
-    public static string Word(AttemptKind kind) => kind switch
+    /// <summary>The name of a kind in metrics and traces.</summary>
+    public static string Label(AttemptKind kind) => kind.ToString().ToLowerInvariant();
+
+    public void Add(IEnumerable<Attempt> attempts)
     {
-        AttemptKind.First => "first",
-        AttemptKind.Retry => "retry",
-        _ => "hedge",
-    };
-
-    public void Count(AttemptKind kind) => Interlocked.Increment(ref counts[(int)kind]);
-
-    public long Of(AttemptKind kind) => Interlocked.Read(ref counts[(int)kind]);
+        foreach (var attempt in attempts)
+        {
+            Interlocked.Increment(ref counts[(int)attempt.Kind]);
+        }
+    }
 }

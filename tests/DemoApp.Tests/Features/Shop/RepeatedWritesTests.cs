@@ -3,8 +3,9 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Batches;
 using DemoApp.Redis;
+using DemoApp.Redis.Routes;
+using DemoApp.Tests.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
@@ -83,22 +84,43 @@ public sealed partial class RepeatedWritesTests
     }
 
     [Fact]
-    public async Task Batch_RunTwiceAndInTheWrongOrder_CountsEachVisitOnce()
+    public async Task Visit_ThatIsHedged_CountsOnce_AndItsLateCopyLowersNothing()
     {
         using var redis = new RedisServer();
-        using var testdb = await redis.ConnectAsync();
-        var visits = new VisitCounter("site-a");
-        var (first, second) = (BatchOf(2, visits), BatchOf(3, visits));
-        Assert.Equal(2, await VisitsAfterAsync(first));
-        Assert.Equal(5, await VisitsAfterAsync(second));
-        Assert.Equal(5, await VisitsAfterAsync(second));
-        Assert.Equal(5, await VisitsAfterAsync(first));
+        using var slow = new RoundTripCounter(redis.Port) { Latency = TimeSpan.FromMilliseconds(60) };
+        await using var host = await ShopHost.ServingAsync(
+            slow.Port, ("Testdb:HedgeAfter", "00:00:00.010"), ("Testdb:Deadline", "00:00:10"), ("Testdb:ProbeLimit", "00:00:10"));
+        host.Site.Follow(TestdbRoute.Group);
+        await host.Monitor.UntilAsync(() => host.Site is { Route.Service: TestdbRoute.Group, Health.Status: TestdbStatus.Serving });
 
-        async Task<double> VisitsAfterAsync(ShopBatch batch)
+        var visits = 0;
+        while (host.Site.Attempts[AttemptKind.Hedge] == 0)
         {
-            await batch.RunAsync(testdb.GetDatabase(), new("site-a", TestdbRoute.Own, "127.0.0.1:1"));
-            return Assert.Single(await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Visits)).Score;
+            visits++;
+            Assert.Equal(visits, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
         }
+
+        using var testdb = await redis.ConnectAsync();
+        var stored = Assert.Single(await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Visits));
+        Assert.Equal(visits, stored.Score);
+        // A larger total stands for later visits, which this copy arrives after.
+        await testdb.GetDatabase().SortedSetAddAsync(ShopKeys.Visits, stored.Element, 1000);
+        Assert.Equal(1000, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
+    }
+
+    [Fact]
+    public async Task Visit_ThatTheBreakerRejects_IsNotCounted()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        redis.Stop();
+        await Until.TrueAsync(() => host.Site.IsBreakerOpen);
+        await host.GetAsync("/");
+
+        redis.Start();
+        await host.UntilAsync(TestdbStatus.Serving);
+
+        Assert.Equal(1, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
     }
 
     [Fact]
@@ -144,9 +166,6 @@ public sealed partial class RepeatedWritesTests
             Assert.NotNull(await testdb.GetDatabase().KeyTimeToLiveAsync(key));
         }
     }
-
-    private static ShopBatch BatchOf(int visitors, VisitCounter visits) =>
-        new([.. Enumerable.Range(0, visitors).Select(_ => new ShopRequest(0, default) { IsVisit = true })], visits, TimeProvider.System);
 
     private static async Task<int?> AddAsync(ShopHost host, string? key)
     {

@@ -8,43 +8,50 @@ namespace DemoApp.Tests.Features.Shop;
 public sealed class SheddingTests
 {
     [Fact]
-    public async Task Shop_WithTooManyWaiting_TellsSoAtOnce()
+    public async Task Requests_BeyondTheLimit_Get429AtOnce()
     {
         using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(
-            redis.Port, ("Shop:BatchSize", "1"), ("Shop:Batches", "1"), ("Shop:Queue", "2"), ("Testdb:ProbeLimit", "00:00:02"));
+        await using var host = await StartAsync(redis, ("Shop:Queue", "2"));
         redis.Freeze();
-        var answers = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => host.GetAsync("/")));
+        var pending = Enumerable.Range(0, 10).Select(_ => host.GetAsync("/")).ToList();
+        await Until.TrueAsync(() => pending.Count(request => request.IsCompleted) == 8);
         redis.Thaw();
+
+        var answers = await Task.WhenAll(pending);
         var shed = answers.Where(answer => answer.Status == HttpStatusCode.TooManyRequests).ToList();
-        Assert.Equal(7, shed.Count);
+        Assert.Equal((8, 2), (shed.Count, answers.Count(answer => answer.Status == HttpStatusCode.OK)));
         Assert.All(shed, answer => Assert.NotNull(answer.Response.Headers.RetryAfter));
         Assert.All(shed, answer => Assert.Contains("429", answer.Body, StringComparison.Ordinal));
-        Assert.Equal(3, answers.Count(answer => answer.Status == HttpStatusCode.GatewayTimeout));
     }
 
     [Fact]
-    public async Task Storm_IntoAnOpenBreaker_WaitsInNoQueue()
+    public async Task Orders_BeyondTheirLimit_Get429WhilePagesAreAdmitted()
     {
         using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(
-            redis.Port, ("Shop:BatchSize", "1"), ("Shop:Batches", "1"), ("Shop:Queue", "500"));
-        redis.Stop();
-        await host.UntilAsync(TestdbStatus.Refused);
-        var answers = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => host.GetAsync("/")));
-        Assert.All(answers, answer => Assert.Equal(HttpStatusCode.InternalServerError, answer.Status));
+        await using var host = await StartAsync(redis, ("Shop:Orders", "1"));
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        redis.Freeze();
+        var orders = Enumerable.Range(0, 2).Select(_ => host.PostAsync("/sites/site-a/cart", ("action", "order"))).ToList();
+        var first = await await Task.WhenAny(orders);
+        var page = host.GetAsync("/");
+        redis.Thaw();
+
+        Assert.Equal(HttpStatusCode.TooManyRequests, first.StatusCode);
+        Assert.Single(await Task.WhenAll(orders), order => order.StatusCode == HttpStatusCode.SeeOther);
+        Assert.Equal(HttpStatusCode.OK, (await page).Status);
     }
 
     [Fact]
-    public async Task Requests_ThatComeAtOnce_ShareRoundTripsAndAllCount()
+    public async Task Requests_ThatComeAtOnce_AllCount()
     {
         using var redis = new RedisServer();
-        using var counter = new RoundTripCounter(redis.Port);
-        await using var host = await ShopHost.ServingAsync(counter.Port, ("Testdb:ProbeInterval", "00:00:30"));
-        var before = counter.Turns;
+        await using var host = await StartAsync(redis, ("Shop:BatchSize", "1"), ("Shop:Batches", "1"));
         var answers = await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => host.GetAsync("/")));
         Assert.All(answers, answer => Assert.Equal(HttpStatusCode.OK, answer.Status));
-        Assert.InRange(counter.Turns - before, 1, 150);
         Assert.Equal(301, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
     }
+
+    /// <summary>The timeouts are long, so that admitted requests hold their permits until the test lets Redis reply.</summary>
+    private static Task<ShopHost> StartAsync(RedisServer redis, params (string, string?)[] settings) =>
+        ShopHost.ServingAsync(redis.Port, [("Testdb:Deadline", "00:00:30"), ("Testdb:ProbeLimit", "00:00:30"), .. settings]);
 }

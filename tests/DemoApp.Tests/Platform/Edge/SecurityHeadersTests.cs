@@ -42,7 +42,7 @@ public sealed class SecurityHeadersTests
     {
         using var redis = new RedisServer();
         await using var host = await ShopHost.ServingAsync(
-            redis.Port, ("Shop:BatchSize", "1"), ("Shop:Batches", "1"), ("Shop:Queue", "1"), ("Testdb:ProbeLimit", "00:00:02"));
+            redis.Port, ("Shop:Queue", "1"), ("Testdb:ProbeLimit", "00:00:02"));
         redis.Freeze();
         var answers = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => host.GetAsync("/")));
         redis.Thaw();

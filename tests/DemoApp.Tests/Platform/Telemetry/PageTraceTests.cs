@@ -34,8 +34,8 @@ public sealed class PageTraceTests : IDisposable
         Assert.Equal(("site-a", "testdb", $"127.0.0.1:{redis.Port}", "closed"),
             (page.Told("demoapp.site"), page.Told("demoapp.route"), page.Told("demoapp.endpoint"), page.Told("demoapp.breaker")));
         Assert.Equal((1, 0, 0), (page.Told("demoapp.attempts"), page.Told("demoapp.retries"), page.Told("demoapp.hedges")));
-        var batch = await BelowAsync(page, "testdb batch");
-        var attempt = await BelowAsync(batch, "PIPELINE");
+        var batch = Below(page, "testdb batch");
+        var attempt = Below(batch, "PIPELINE");
         Assert.Equal(("first", "redis"), (attempt.Told("demoapp.attempt"), attempt.Told("db.system.name")));
     }
 
@@ -47,28 +47,13 @@ public sealed class PageTraceTests : IDisposable
         redis.Freeze();
 
         var silent = await TraceAsync(host, "/");
-        await Features.Shop.Until.TrueAsync(() => host.Site.IsBroken);
+        await Features.Shop.Until.TrueAsync(() => host.Site.IsBreakerOpen);
         var broken = await TraceAsync(host, "/");
         redis.Thaw();
 
-        Assert.NotNull(silent.Told("demoapp.attempts"));
+        Assert.Equal((1, 0), (silent.Told("demoapp.attempts"), silent.Told("demoapp.hedges")));
         Assert.Equal(("open", 0), (broken.Told("demoapp.breaker"), broken.Told("demoapp.attempts")));
-        Assert.DoesNotContain(ended, activity => activity.TraceId == broken.TraceId && activity.Source.Name == "DemoApp.Testdb");
-    }
-
-    [Fact]
-    public async Task Pages_ThatShareABatch_EachTellTheWay_AndLinkIt()
-    {
-        using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-
-        var pages = await Task.WhenAll(Enumerable.Range(0, 40).Select(_ => TraceAsync(host, "/")));
-
-        Assert.All(pages, page => Assert.Equal("testdb", page.Told("demoapp.route")));
-        foreach (var page in pages.Where(page => page.Links.Count() != 1))
-        {
-            await BelowAsync(page, "testdb batch");
-        }
+        Assert.DoesNotContain(ended, activity => activity.TraceId == broken.TraceId && activity.OperationName == "PIPELINE");
     }
 
     public void Dispose() => listener.Dispose();
@@ -86,13 +71,8 @@ public sealed class PageTraceTests : IDisposable
         return page!;
     }
 
-    /// <summary>Waits for the child, because a page can be answered before its batch has ended.</summary>
-    private async Task<Activity> BelowAsync(Activity parent, string name)
-    {
-        var children = ended.Where(activity => activity.ParentSpanId == parent.SpanId && activity.OperationName == name);
-        await Features.Shop.Until.TrueAsync(children.Any);
-        return Assert.Single(children);
-    }
+    private Activity Below(Activity parent, string name) =>
+        Assert.Single(ended, activity => activity.ParentSpanId == parent.SpanId && activity.OperationName == name);
 }
 
 internal static class ActivityWords

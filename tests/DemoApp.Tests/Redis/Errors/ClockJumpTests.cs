@@ -1,7 +1,7 @@
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Shop;
 using Microsoft.Extensions.Logging.Abstractions;
-using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Errors;
@@ -27,7 +27,7 @@ public sealed class ClockJumpTests
         var call = sites.Home.CallAsync((database, _) => database.StringSetAsync("k", "v"), TestContext.Current.CancellationToken);
         clock.Offset = TimeSpan.FromSeconds(seconds);
         var started = TimeProvider.System.GetTimestamp();
-        await Assert.ThrowsAsync<RedisTimeoutException>(() => call);
+        Assert.Equal(FailureKind.NoAnswer, (await Assert.ThrowsAsync<OutageException>(() => call)).Kind);
         Assert.True(TimeProvider.System.GetElapsedTime(started) < TimeSpan.FromSeconds(10));
 
         redis.Thaw();

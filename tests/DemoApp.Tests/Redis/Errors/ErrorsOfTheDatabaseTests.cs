@@ -1,7 +1,7 @@
 using System.Net;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Shop;
-using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Errors;
@@ -140,8 +140,7 @@ public sealed class ErrorsOfTheDatabaseTests
 
         Assert.Equal(code, first);
         Assert.DoesNotContain("mistake of the application", body, StringComparison.Ordinal);
-        Assert.Contains(detail, Assert.IsType<string>(failure!.Data["detail"]), StringComparison.Ordinal);
-        Assert.True(code == NoAnswer ? failure is RedisTimeoutException : failure is RedisConnectionException, failure.ToString());
+        Assert.Equal((int)code, Assert.IsType<OutageException>(failure).StatusCode);
         var again = await shop.GetAsync("/");
         Assert.Equal(code, again.Status);
         if (shop.Monitor["site-a"].Talks)

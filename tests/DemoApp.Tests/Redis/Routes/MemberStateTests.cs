@@ -9,41 +9,43 @@ public sealed class MemberStateTests
 {
     private static readonly PingResult Answer = new(TestdbStatus.Serving, TimeSpan.Zero, null);
     private static readonly PingResult Refusal = new(TestdbStatus.Refused, null, "connection refused");
-    private static readonly MemberState Serving = MemberState.Unseen.Answered(Answer, fresh: true, now: 1);
+    private static readonly MemberState Serving = MemberState.NotProbed.WithSuccess(Answer, isNewConnection: true, now: 1);
 
     [Fact]
     public void Request_ThatFailed_MayTryAgainAfterALook()
     {
-        var doubted = Serving.Doubted(Doubt.Failed, Serving.Epoch, null);
-        Assert.False(doubted.IsServing);
-        Assert.True(doubted.Answered(Answer, fresh: false, now: 2) is { IsServing: true, SteadySince: 2 } again && again.Epoch > Serving.Epoch);
+        var suspected = Serving.WithSuspicion(Suspicion.Failed, Serving.Generation, null);
+        Assert.False(suspected.IsHealthy);
+        var again = suspected.WithSuccess(Answer, isNewConnection: false, now: 2);
+        Assert.Equal((true, 2L, Serving.Generation + 1), (again.IsHealthy, again.HealthySince, again.Generation));
     }
 
     [Fact]
     public void Request_ThatWaits_TriesTheSameConnectionOnlyOnce()
     {
-        var doubted = Serving.Doubted(Doubt.Slow, Serving.Epoch, null);
-        Assert.Equal(Serving.Epoch, doubted.Answered(Answer, fresh: false, now: 2).Epoch);
-        Assert.NotEqual(Serving.Epoch, doubted.Answered(Answer, fresh: true, now: 2).Epoch);
+        var suspected = Serving.WithSuspicion(Suspicion.Slow, Serving.Generation, null);
+        Assert.Equal(Serving.Generation, suspected.WithSuccess(Answer, isNewConnection: false, now: 2).Generation);
+        Assert.NotEqual(Serving.Generation, suspected.WithSuccess(Answer, isNewConnection: true, now: 2).Generation);
     }
 
     [Fact]
-    public void Doubt_OfAnEpochThatIsOver_ChangesNothing() =>
-        Assert.Same(Serving, Serving.Doubted(Doubt.Failed, Serving.Epoch - 1, null));
+    public void Suspicion_OfAGenerationThatIsOver_ChangesNothing() =>
+        Assert.Same(Serving, Serving.WithSuspicion(Suspicion.Failed, Serving.Generation - 1, null));
 
     [Fact]
     public void Failure_WeighsMoreThanSlowness()
     {
-        var failed = Serving.Doubted(Doubt.Slow, Serving.Epoch, null).Doubted(Doubt.Failed, Serving.Epoch, Refusal);
-        Assert.Equal((Doubt.Failed, (PingResult?)Refusal), (failed.Doubt, failed.Complaint));
-        Assert.Same(failed, failed.Doubted(Doubt.Slow, Serving.Epoch, null));
+        var failed = Serving.WithSuspicion(Suspicion.Slow, Serving.Generation, null)
+            .WithSuspicion(Suspicion.Failed, Serving.Generation, Refusal);
+        Assert.Equal((Suspicion.Failed, (PingResult?)Refusal), (failed.Suspicion, failed.ServerError));
+        Assert.Same(failed, failed.WithSuspicion(Suspicion.Slow, Serving.Generation, null));
     }
 
     [Fact]
-    public void Complaint_StandsUntilAnAnswer()
+    public void ServerError_StandsUntilAnAnswer()
     {
-        var complaining = Serving.Doubted(Doubt.Failed, Serving.Epoch, Refusal).Lost(Refusal);
-        Assert.NotNull(complaining.Complaint);
-        Assert.Null(complaining.Answered(Answer, fresh: false, now: 3).Complaint);
+        var complaining = Serving.WithSuspicion(Suspicion.Failed, Serving.Generation, Refusal).WithFailure(Refusal);
+        Assert.NotNull(complaining.ServerError);
+        Assert.Null(complaining.WithSuccess(Answer, isNewConnection: false, now: 3).ServerError);
     }
 }

@@ -43,7 +43,7 @@ internal sealed record CartChange(CartAction Action, Product? Product, int Quant
         }
         if (Catalogue.Find(product) is not { } found)
         {
-            return (null, "There is no such product in this shop.");
+            return (null, $"There is no such product. The IDs are {string.Join(", ", Catalogue.Products.Select(known => known.Id))}.");
         }
         if (wish == CartAction.Remove)
         {

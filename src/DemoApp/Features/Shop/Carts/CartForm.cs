@@ -1,4 +1,3 @@
-using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Redis;
 
@@ -7,7 +6,7 @@ namespace DemoApp.Features.Shop.Carts;
 /// <summary>
 /// POST /sites/{cluster}/cart: a form of the page. The fail page keeps its fields, the request id among them, and sends them again.
 /// </summary>
-internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrites writes, TimeProvider time)
+internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrites writes)
 {
     public static string PageOf(string cluster) => $"/sites/{Uri.EscapeDataString(cluster)}";
 
@@ -29,24 +28,12 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrite
         var requestId = RequestId.Demand(form[RequestId.Field]);
         var hadCookie = CartCookie.Read(context.Request) is not null;
         var write = writes.BeginOrGive(context, site);
-        bool? wrote;
-        try
+        if (change.Action != CartAction.Order)
         {
-            wrote = change.Action == CartAction.Order
-                ? (await store.OrderAsync(site, write, requestId, context.RequestAborted))?.Wrote
-                : await store.ChangeAsync(site, write, change, requestId, context.RequestAborted) ? true : null;
+            await store.ChangeAsync(site, write, change, requestId, needsCart: false, context.RequestAborted);
+            writes.Acknowledge(context, write);
         }
-        catch (Exception) when (AttendeeWatch.SeesFailure(context, write.Attendee, cluster, time))
-        {
-            throw;
-        }
-        write.Attendee.Answered(wrote is null ? Outcome.Other : Outcome.Ok, cluster, time.GetUtcNow());
-        if (wrote is null)
-        {
-            TooMuch.Answer(context.Response);
-            return;
-        }
-        if (wrote is true)
+        else if (await store.OrderAsync(site, write, requestId, context.RequestAborted))
         {
             writes.Acknowledge(context, write);
         }

@@ -1,14 +1,12 @@
-using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Edge;
-using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Pages;
 
-/// <summary>GET /, GET /sites/{cluster}: the page.</summary>
-internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeWrites writes, ShopPageWriter page, TimeProvider time)
+/// <summary>Serves the shop page at / and /sites/{cluster}. If Redis fails, FailuresMiddleware writes the error page.</summary>
+internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeWrites writes, ShopPageWriter page)
 {
     public Task ShowHomeAsync(HttpContext context) => ShowAsync(context, sites.Home);
 
@@ -31,27 +29,9 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         {
             CartCookie.Give(context);
         }
-        if (site.Failing is { } failing)
-        {
-            AttendeeWatch.SeesFailure(context, write?.Attendee, site.Config.Name, time);
-            HandedOver.Give(context, failing);
-            return;
-        }
-        ShopState? state;
-        try
-        {
-            state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
-        }
-        catch (Exception) when (AttendeeWatch.SeesFailure(context, write?.Attendee, site.Config.Name, time))
-        {
-            throw;
-        }
-        write?.Attendee.Answered(state is null ? Outcome.Other : Outcome.Ok, site.Config.Name, time.GetUtcNow());
-        if (state is null)
-        {
-            TooMuch.Answer(context.Response);
-            return;
-        }
+
+        var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
+
         if (write is not null)
         {
             writes.Acknowledge(context, write);

@@ -28,8 +28,8 @@ public sealed class ShopPageModel
     /// <summary>The idempotency key of the page's forms. They can share one, because submitting a form leaves the page.</summary>
     internal string FormRequestId { get; } = RequestId.Make();
 
-    internal string Latency => State.Shared.Elapsed.TotalMilliseconds.ToString(
-        State.Shared.Elapsed.TotalMilliseconds < 10 ? "0.0 ms" : "0 ms", CultureInfo.InvariantCulture);
+    internal string Latency => State.Elapsed.TotalMilliseconds.ToString(
+        State.Elapsed.TotalMilliseconds < 10 ? "0.0 ms" : "0 ms", CultureInfo.InvariantCulture);
 
     /// <summary>The sites whose shops are failing.</summary>
     internal IReadOnlyCollection<string> DownSites { get; init; } = [];
@@ -60,8 +60,8 @@ public sealed class ShopPageModel
     /// <summary>Lists the configured sites first, including those without a visit, then any other site that testdb has counted.</summary>
     internal SiteVisits[] Visits() =>
     [
-        .. sites.Select(site => site.Name).Union(State.Shared.Visits.Select(visits => visits.Site))
-            .Select(name => new SiteVisits(name, State.Shared.Visits.FirstOrDefault(visits => visits.Site == name).Count)),
+        .. sites.Select(site => site.Name).Union(State.Visits.Select(visits => visits.Site))
+            .Select(name => new SiteVisits(name, State.Visits.FirstOrDefault(visits => visits.Site == name).Count)),
     ];
 
     /// <summary>Returns the address of a site's shop, which another deployment may serve.</summary>

@@ -15,7 +15,7 @@ internal sealed class ShopPageWriter(
         var model = new ShopPageModel(site, options.Sites, state)
         {
             RefreshSeconds = refresh.Seconds,
-            DataFrom = FindOtherCluster(state.Shared.Route),
+            DataFrom = FindOtherCluster(state.Route),
             Notice = notice.Text,
             DownSites = [.. sites.All.Where(one => one.IsDown).Select(one => one.Config.Name)],
         };
@@ -33,5 +33,5 @@ internal sealed class ShopPageWriter(
         return options.Sites.Where(site => !IsDown(site.Name)).ToArray() is [var only] ? only.Name : "another cluster";
     }
 
-    private bool IsDown(string site) => monitor[site].Status is TestdbStatus.Refused or TestdbStatus.Silent;
+    private bool IsDown(string site) => monitor[site].IsDown;
 }

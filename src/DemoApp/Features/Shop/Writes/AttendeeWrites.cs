@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Shop.Batches;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Edge;
 using DemoApp.Redis;
@@ -92,8 +91,19 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         (roster.Find(id) ?? (quota.TryTakeUnit(context, hasCookie: true) ? roster.Meet(id) : null)) is { } attendee
         && quota.TryWrite(context, attendee) ? attendee : null;
 
+    /// <summary>The stage shows the status code of each attendee's last request, which is known when the response starts.</summary>
+    private void RecordOutcome(HttpContext context, Attendee attendee, string site) => context.Response.OnStarting(() =>
+    {
+        if (!context.RequestAborted.IsCancellationRequested)
+        {
+            attendee.Answered(Outcomes.Of(context.Response.StatusCode), site, time.GetUtcNow());
+        }
+        return Task.CompletedTask;
+    });
+
     private AttendeeWrite Begin(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
     {
+        RecordOutcome(context, attendee, site.Config.Name);
         var claims = ClaimCookie.Read(context.Request, id, testdb.Sites, out var isOlder);
         var here = 0;
         for (var i = 0; i < claims.Length; i++)

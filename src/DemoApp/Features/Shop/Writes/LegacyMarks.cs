@@ -1,4 +1,3 @@
-using DemoApp.Features.Shop.Batches;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Writes;

@@ -1,0 +1,51 @@
+using DemoApp.Platform.Errors;
+using DemoApp.Redis.Probing;
+using Polly.CircuitBreaker;
+using Polly.Timeout;
+using StackExchange.Redis;
+
+namespace DemoApp.Redis;
+
+/// <summary>Decides which errors are worth another attempt, and whether a failed call is a 500 or a 504.</summary>
+internal static class TestdbFailure
+{
+    /// <summary>Another connection may succeed after these errors. Any other error is a bug, such as WRONGTYPE, and would repeat.</summary>
+    public static bool IsTransient(Exception? error) =>
+        error is RedisConnectionException or RedisTimeoutException or ObjectDisposedException || FindServerError(error) is not null;
+
+    /// <summary>Recognizes an error reply that is about the database and not about the command, such as LOADING or OOM.</summary>
+    public static PingResult? FindServerError(Exception? error) => error switch
+    {
+        RedisServerException => ServerComplaint.Of(error.Message),
+        RedisConnectionException => ServerComplaint.OfLibrary(error.Message),
+        _ => null,
+    };
+
+    /// <param name="error">What the pipeline returned.</param>
+    /// <param name="health">What the prober last saw on the route.</param>
+    /// <returns>Null if the error is no outage.</returns>
+    public static OutageException? ToOutage(Exception error, TestdbHealth health, DateTimeOffset now)
+    {
+        if (FindCause(error, new(health.Status, null, health.Detail) { Talks = health.Talks }) is not { } cause)
+        {
+            return null;
+        }
+
+        var kind = cause.Status == TestdbStatus.Silent ? FailureKind.NoAnswer : FailureKind.NotReachable;
+        // A request can meet an outage before the prober does.
+        var since = health.IsDown ? health.Since : now;
+        var hasExplanation = cause.Talks && health.Service != TestdbRoute.Group;
+        return new(kind, health.Site, health.Service, since, error)
+        {
+            Explanation = hasExplanation ? $"The service {health.Service} of {health.Site} {cause.Detail}." : null,
+        };
+    }
+
+    private static PingResult? FindCause(Exception error, PingResult lastProbe) => error switch
+    {
+        BrokenCircuitException => lastProbe,
+        TimeoutRejectedException or RedisTimeoutException => new(TestdbStatus.Silent, null, null),
+        _ when IsTransient(error) => FindServerError(error) ?? new(TestdbStatus.Refused, null, null),
+        _ => null,
+    };
+}
