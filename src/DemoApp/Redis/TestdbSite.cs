@@ -167,7 +167,8 @@ internal sealed partial class TestdbSite : IAsyncDisposable
             var old = current;
             var isLocal = old.Route.Service == TestdbRoute.Own;
             using var stopProbing = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            var probing = Task.WhenAll(old.RunAsync(stopProbing.Token), isLocal ? Task.CompletedTask : localProbe.RunAsync(stopProbing.Token));
+            var localProbing = isLocal ? Task.CompletedTask : localProbe.RunAsync(stopProbing.Token);
+            var probing = Task.WhenAll(old.RunAsync(stopProbing.Token), localProbing);
             if (await ConnectNextRouteAsync(cancellationToken) is { } next)
             {
                 current = next;

@@ -13,7 +13,7 @@ public sealed class TestdbFailureTests
 
     public static TheoryData<int?, bool, Exception> Errors => new()
     {
-        { 500, true, new RedisConnectionException(ConnectionFailureType.SocketClosed, CommandFlags.None, "no", null, CommandStatus.Unknown) },
+        { 500, true, new RedisConnectionException(ConnectionFailureType.SocketClosed, default, "no", null, CommandStatus.Unknown) },
         { 500, true, Reply("READONLY You can't write against a read only replica.") },
         { 500, true, Reply("OOM command not allowed when used memory > 'maxmemory'.") },
         { 500, true, Reply("NOAUTH Authentication required.") },

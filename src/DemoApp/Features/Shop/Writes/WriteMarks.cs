@@ -23,6 +23,9 @@ internal static class WriteMarks
     }
 
     /// <summary>Counts the marks that the database has for each of the attendee's claims.</summary>
-    public static Task<long[]> CountAsync(IBatch batch, AttendeeWrite write) => Task.WhenAll(write.Claims.Select(claim =>
-        claim.Last == 0 ? Task.FromResult(0L) : batch.SortedSetLengthAsync(ShopKeys.Writes(write.Id, claim.Site), claim.First, claim.Last)));
+    public static Task<long[]> CountAsync(IBatch batch, AttendeeWrite write) =>
+        Task.WhenAll(write.Claims.Select(claim => CountAsync(batch, write.Id, claim)));
+
+    private static Task<long> CountAsync(IBatch batch, string id, Claim claim) =>
+        claim.Last == 0 ? Task.FromResult(0L) : batch.SortedSetLengthAsync(ShopKeys.Writes(id, claim.Site), claim.First, claim.Last);
 }
