@@ -48,7 +48,7 @@ static WebApplication Build(StartOptions start)
     builder.Services.AddAudience(builder.Configuration);
     builder.Services.AddShop(builder.Configuration);
     builder.Services.AddOperations(builder.Configuration, mode);
-    builder.Services.AddDrill();
+    builder.Services.AddDrill(builder.Configuration, mode);
     builder.Services.AddStrategies();
     builder.Services.AddStage(builder.Configuration);
     builder.Services.AddLive(mode);

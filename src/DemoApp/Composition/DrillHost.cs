@@ -1,7 +1,6 @@
 using DemoApp.Cli;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Platform.Files;

@@ -1,6 +1,5 @@
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 
 namespace DemoApp.Composition;
 

@@ -2,6 +2,7 @@ using DemoApp.Auth;
 using DemoApp.Features.Drill.Pages;
 using DemoApp.Features.Operations;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
 
 namespace DemoApp.Features.Drill;
@@ -9,7 +10,16 @@ namespace DemoApp.Features.Drill;
 /// <summary>The page /drill and its API. A drill starts as an operation.</summary>
 internal static class DrillEndpoints
 {
-    public static void AddDrill(this IServiceCollection services) => services.AddSingleton<DrillService>();
+    /// <param name="mode">lab or real. Only the lab stores drills.</param>
+    public static void AddDrill(this IServiceCollection services, IConfiguration configuration, string mode)
+    {
+        services.AddSingleton(s => new DrillStore(
+            mode == "lab" ? LabFolder.Of(configuration, s.GetRequiredService<IHostEnvironment>().ContentRootPath) : null,
+            s.GetRequiredService<ILogger<DrillStore>>()));
+        services.AddSingleton<DrillRunner>();
+        services.AddSingleton<DrillService>();
+        services.AddHostedService<DrillCleanup>();
+    }
 
     public static void MapDrill(this IEndpointRouteBuilder app)
     {

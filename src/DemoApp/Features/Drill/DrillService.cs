@@ -1,5 +1,4 @@
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Features.Operations.Kinds;
 
 namespace DemoApp.Features.Drill;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Drills;
 
 namespace DemoApp.Features.Drill;
 

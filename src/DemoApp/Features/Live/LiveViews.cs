@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -60,7 +60,7 @@ internal sealed record SnapshotMessage(
     OperationStop? Stop, bool HiddenMode = false, bool CauseHidden = false)
 {
     /// <summary>The kinds that a finding can name.</summary>
-    public ImmutableArray<CauseKind> Causes { get; } = Features.Operations.Drills.Causes.All;
+    public ImmutableArray<CauseKind> Causes { get; } = Features.Drill.Causes.All;
 }
 
 internal sealed record ClusterMessage(string Kind, long Sequence, DateTimeOffset At, ClusterView Cluster);

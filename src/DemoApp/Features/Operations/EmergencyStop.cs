@@ -178,7 +178,7 @@ internal sealed partial class EmergencyStop(
         {
             obeyed = stop.Since;
             Log.Stopped(logger, stop.By, stop.Reason ?? "no reason given yet");
-            runner.CancelAll($"emergency stop by {stop.By}");
+            runner.CancelAll(stop.ToCancellation());
         }
     }
 

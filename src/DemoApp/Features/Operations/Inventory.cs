@@ -20,8 +20,7 @@ internal sealed record Inventory(
     {
         var world = states.Current;
         var experiments = ReadEachAsync(world, withExperiments, cluster => states.Commands(cluster.Name).Chaos.ListAsync(ct));
-        var federation =
-            ReadEachAsync(world, true, cluster => FederationRemoval.DryRunAsync(cluster, world, states.Commands(cluster.Name), ct));
+        var federation = ReadEachAsync(world, true, cluster => FederationRemoval.DryRunAsync(cluster, states, ct));
         await Task.WhenAll(experiments, federation);
         return new(await experiments, await federation);
     }

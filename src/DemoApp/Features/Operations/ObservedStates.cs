@@ -8,7 +8,7 @@ namespace DemoApp.Features.Operations;
 /// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication, ClusterHistories histories,
-    OperationOptions options, bool isLab, double pace = 1)
+    OperationOptions options, IServiceProvider services, bool isLab, double pace = 1)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => isLab;
@@ -33,6 +33,9 @@ internal sealed class ObservedStates(
     public Task Looked { get; } = Task.WhenAll(clusters.Looked, testdb.Looked);
 
     public ClusterCommands Commands(string cluster) => clusters.Commands(cluster);
+
+    /// <summary>Returns what a step in the cluster acts with. It has the current state, because a lane's queue may lag behind.</summary>
+    public StepContext CreateContext(string cluster) => new(Current, Commands(cluster), services);
 
     /// <summary>Repeats the discovery of federation products, so that no plan uses one that was uninstalled.</summary>
     public async Task<Inventory> RediscoverAsync(CancellationToken ct)

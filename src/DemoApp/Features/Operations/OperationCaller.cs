@@ -9,4 +9,7 @@ internal sealed record OperationCaller(string Name, ClusterToken? Token = null)
 {
     /// <summary>The story that wants it, which a reset does not end then; null: a person, or a time limit.</summary>
     public string? Story { get; init; }
+
+    /// <summary>Whether no person asks for it. During an emergency stop it is then refused, even if it heals.</summary>
+    public bool IsAutomatic { get; init; }
 }

@@ -57,6 +57,10 @@ internal sealed class OperationEngine(
                 }
                 draft = guards.Draft(kind, request, worlds.Current with { Inventory = inventory });
             }
+            if (caller.IsAutomatic && log.Stop is { } stop)
+            {
+                throw new OperationRefusedException(OperationGuards.Stopped(stop));
+            }
             if ((draft.Refusal ?? (await access.ReviewAsync(draft, caller, fresh: true, ct)).Refusal) is { } refusal)
             {
                 throw new OperationRefusedException(refusal);
@@ -92,7 +96,7 @@ internal sealed class OperationEngine(
     /// <exception cref="OperationRefusedException">The replica that runs it cannot be told.</exception>
     public async Task<OperationView?> CancelAsync(string id, string by, CancellationToken ct)
     {
-        if (runner.Cancel(id, "cancelled") is { } here)
+        if (runner.Cancel(id, new(by)) is { } here)
         {
             return here;
         }

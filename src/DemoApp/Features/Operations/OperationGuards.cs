@@ -21,9 +21,13 @@ internal sealed class OperationGuards(OperationLog log)
             StoryTimes = StoryTimes,
             Running = [.. log.Current.Where(o => o.IsRunning)],
         });
+        if (log.Stop is { } stop && !kind.Heals)
+        {
+            return draft with { Refusal = Stopped(stop) };
+        }
+
         var busy = log.Current.FirstOrDefault(o => IsInTheWay(o, kind, draft));
-        var refusal = Stopped(kind) ?? (busy is null ? null : Busy(busy, busy.Id));
-        return refusal is null ? draft : draft with { Refusal = refusal };
+        return busy is null ? draft : draft with { Refusal = Busy(busy, busy.Id) };
     }
 
     /// <summary>How long the acts took when the story was told last.</summary>
@@ -40,12 +44,8 @@ internal sealed class OperationGuards(OperationLog log)
             "Already running", $"Operation {id}{what} is already running. Wait until it ends, or cancel it.", id);
     }
 
-    private OperationRefusal? Stopped(OperationKind kind)
+    public static OperationRefusal Stopped(OperationStop stop)
     {
-        if (log.Stop is not { } stop || kind.Heals)
-        {
-            return null;
-        }
         var since = stop.Since.ToString("HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
         var why = stop.Reason is null ? "" : $" ({stop.Reason})";
         return OperationRefusal.Conflict(

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
+using System.Reflection;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 
 namespace DemoApp.Features.Operations;
 
-/// <summary>The registry of kinds. No other file lists them.</summary>
+/// <summary>The registry of kinds. Another feature adds its own with <see cref="RegisterKindAttribute{T}"/>.</summary>
 internal static class OperationKinds
 {
     public static ImmutableArray<OperationKind> All { get; } =
@@ -20,7 +21,7 @@ internal static class OperationKinds
         new StoryKind(),
         new FaultKind(),
         new EndFaultKind(),
-        new DrillKind(),
+        .. typeof(OperationKind).Assembly.GetCustomAttributes<RegisterKindAttribute>().Select(registration => registration.Kind),
     ];
 
     /// <summary>The kinds that can cause an outage.</summary>

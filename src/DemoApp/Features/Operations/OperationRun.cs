@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Threading.Channels;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations;
@@ -16,7 +15,7 @@ namespace DemoApp.Features.Operations;
 /// <param name="report">Receives a step's index, status and progress.</param>
 internal sealed class OperationRun(
     ImmutableArray<OperationStep> steps, ImmutableArray<OperationStepView> before, bool again, ObservedStates worlds,
-    Func<string, ClusterCommands> commands, FreeMemory freeMemory, Action<int, StepStatus, StepProgress> report, TimeProvider time)
+    Action<int, StepStatus, StepProgress> report, TimeProvider time)
 {
     private static readonly TimeSpan SuspectTimeout = TimeSpan.FromSeconds(3);
 
@@ -25,8 +24,6 @@ internal sealed class OperationRun(
 
     private readonly ConcurrentQueue<string> failures = [];
     private readonly bool[] hasBegun = [.. before.Select(step => step.Status != StepStatus.Pending)];
-
-    public DrillRunner? Drills { get; init; }
 
     /// <returns>The reason of each failed step.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled. Unfinished steps keep their status.</exception>
@@ -165,10 +162,9 @@ internal sealed class OperationRun(
         }
     }
 
-    /// <summary>An action decides from the current state, because the lane's queue of states may lag behind.</summary>
-    private StepContext CreateContext(OperationStep step, int index) => new(
-        worlds.Current, commands(step.Lane), freeMemory, line => report(index, StepStatus.Running, StepProgress.Waits(line)), again)
+    private StepContext CreateContext(OperationStep step, int index) => worlds.CreateContext(step.Lane) with
     {
-        Drills = Drills,
+        Progress = line => report(index, StepStatus.Running, StepProgress.Waits(line)),
+        Again = again,
     };
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using Microsoft.Extensions.Hosting;
@@ -13,7 +12,7 @@ namespace DemoApp.Features.Operations;
 /// </summary>
 internal sealed partial class OperationRunner(
     OperationLog log, ObservedStates worlds, OperationRegistry book, OperationKeeper keeper,
-    OperationOptions options, Func<StoryRunner> stories, DrillRunner drills, FreeMemory freeMemory, TimeProvider time,
+    OperationOptions options, IServiceProvider services, TimeProvider time,
     ILogger<OperationRunner> logger) : IHostedService, IDisposable
 {
     private static readonly TimeSpan Parting = TimeSpan.FromSeconds(5);
@@ -53,9 +52,8 @@ internal sealed partial class OperationRunner(
     }
 
     /// <summary>Does no further step. What a cluster has begun goes on: a recovery cannot be called back.</summary>
-    /// <param name="why">Said of the steps that are left out.</param>
     /// <returns>As it is then; null: it does not run here.</returns>
-    public OperationView? Cancel(string id, string why)
+    public OperationView? Cancel(string id, Cancellation why)
     {
         Ongoing? ongoing;
         lock (gate)
@@ -71,7 +69,7 @@ internal sealed partial class OperationRunner(
         return view;
     }
 
-    public void CancelAll(string why)
+    public void CancelAll(Cancellation why)
     {
         string[] ids;
         lock (gate)
@@ -85,8 +83,9 @@ internal sealed partial class OperationRunner(
     }
 
     /// <summary>Ends an operation; what of its steps was not over is told with the reason.</summary>
-    public OperationView? Finish(string id, OperationStatus status, string why) => log.Change(id, view => view with
+    public OperationView? Finish(string id, OperationStatus status, string why, Cancellation? cancellation = null) => log.Change(id, view => view with
     {
+        Cancellation = cancellation,
         Status = status,
         FinishedAt = time.GetUtcNow(),
         Steps = [.. view.Steps.Select(step => Ended(step, status, why))],
@@ -113,7 +112,7 @@ internal sealed partial class OperationRunner(
 
     public void Dispose() => stopping.Dispose();
 
-    private void OnStopAsked(string id, string by) => Cancel(id, $"cancelled by {by}");
+    private void OnStopAsked(string id, string by) => Cancel(id, new(by));
 
     private async Task RunAsync(
         OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again, Ongoing ongoing)
@@ -123,7 +122,7 @@ internal sealed partial class OperationRunner(
         // A stop that was pressed while the operation was being accepted, after the guards had looked.
         if (log.Stop is { } stop && OperationGuards.IsStoppedBy(stop, view))
         {
-            Cancel(id, $"emergency stop by {stop.By}");
+            Cancel(id, stop.ToCancellation());
         }
         using var span = OperationTrace.Begin(view, again);
         using var scope = logger.BeginScope(OperationTrace.Scope(view));
@@ -161,16 +160,12 @@ internal sealed partial class OperationRunner(
             isUnlimited ? Timeout.InfiniteTimeSpan : left > TimeSpan.Zero ? left : TimeSpan.Zero, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping.Token, claim.Lost, ongoing.Ends.Token);
         var run = new OperationRun(
-            steps, view.Steps, again, worlds, worlds.Commands, freeMemory,
-            (index, status, progress) => Report(id, index, status, progress), time)
-        {
-            Drills = drills,
-        };
+            steps, view.Steps, again, worlds, (index, status, progress) => Report(id, index, status, progress), time);
         try
         {
             if (view.Story is not null)
             {
-                await stories().RunAsync(id, either.Token);
+                await services.GetRequiredService<StoryRunner>().RunAsync(id, either.Token);
                 return;
             }
 
@@ -233,8 +228,8 @@ internal sealed partial class OperationRunner(
         }),
     });
 
-    private OperationView? FinishCancelled(string id, string why) =>
-        Finish(id, OperationStatus.Cancelled, $"{why}; the cluster finishes what it has started");
+    private OperationView? FinishCancelled(string id, Cancellation why) =>
+        Finish(id, OperationStatus.Cancelled, $"{why}; the cluster finishes what it has started", why);
 
     private static OperationStepView Ended(OperationStepView step, OperationStatus status, string why) => step.Status switch
     {
@@ -254,7 +249,7 @@ internal sealed partial class OperationRunner(
         public Task Run { get; set; } = Task.CompletedTask;
 
         /// <summary>Why it was cancelled; null: it was not.</summary>
-        public volatile string? Cancelled;
+        public volatile Cancellation? Cancelled;
     }
 
     private static partial class Log

@@ -1,9 +1,7 @@
 using System.Globalization;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
-using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,13 +30,7 @@ internal static class OperationServices
         services.AddSingleton<OperationClaims>();
         services.AddSingleton<BreakLock>();
         services.AddSingleton<OperationEngine>();
-        services.AddSingleton(s => new DrillStore(
-            mode == "lab" ? LabFolder.Of(configuration, s.GetRequiredService<IHostEnvironment>().ContentRootPath) : null,
-            s.GetRequiredService<ILogger<DrillStore>>()));
-        services.AddSingleton<DrillRunner>();
         services.AddSingleton<StoryRunner>();
-        // The runner tells stories, whose acts start operations, which it runs.
-        services.AddSingleton<Func<StoryRunner>>(s => s.GetRequiredService<StoryRunner>);
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
         services.AddShared<OperationRegistry>();
@@ -48,7 +40,6 @@ internal static class OperationServices
         services.AddHostedService<OperationTakeover>();
         services.AddHostedService<TimeLimits>();
         services.AddHostedService<EffectWatch>();
-        services.AddHostedService<DrillCleanup>();
         return services;
     }
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations;
@@ -50,18 +49,19 @@ internal sealed record OperationStep(string Lane, string Name, string? Command =
 /// <param name="mayDeleteOtherKeys">Whether all other keys are deleted too if the database is still nearly full.</param>
 internal delegate Task<long> FreeMemory(string cluster, bool mayDeleteOtherKeys, CancellationToken ct);
 
-/// <param name="World">The current state.</param>
-/// <param name="Commands">The commands for the lane's cluster.</param>
-/// <param name="Progress">Publishes a line of progress while the action runs.</param>
-/// <param name="Again">Whether the action may already have run before a restart.</param>
-internal sealed record StepContext(
-    ObservedState World, ClusterCommands Commands, FreeMemory FreeMemory, Action<string> Progress, bool Again)
+/// <summary>What a step acts with: the current state, the commands for its cluster, and the application's services.</summary>
+internal sealed record StepContext(ObservedState World, ClusterCommands Commands, IServiceProvider Services)
 {
+    /// <summary>Publishes a line of progress while the action runs.</summary>
+    public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>Whether the action may already have run before a restart.</summary>
+    public bool Again { get; init; }
+
     /// <summary>Whether the action only reports what it would do. Only the steps that remove a federation support that.</summary>
     public bool IsDryRun { get; init; }
 
-    /// <summary>Carries out the steps of a drill. A dry run has none.</summary>
-    public DrillRunner? Drills { get; init; }
+    public T Get<T>() where T : notnull => Services.GetRequiredService<T>();
 }
 
 internal readonly record struct StepProgress(bool UnderWay, bool Over, string? Detail)

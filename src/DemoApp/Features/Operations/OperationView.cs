@@ -28,6 +28,10 @@ internal sealed record OperationView(
     /// <summary>The id of the operation that it undoes.</summary>
     public string? Undoes { get; init; }
 
+    /// <summary>Who cancelled it; null if nobody did, and in the records of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Cancellation? Cancellation { get; init; }
+
     /// <summary>The trace of the request that started it.</summary>
     public string? TraceId { get; init; }
 
@@ -122,4 +126,13 @@ internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, Time
 
 /// <summary>The emergency stop. Until it is lifted, only operations that heal can start.</summary>
 /// <param name="Kept">Whether it is stored, so that every replica and a restart know of it.</param>
-internal sealed record OperationStop(DateTimeOffset Since, string By, string? Reason, bool Kept);
+internal sealed record OperationStop(DateTimeOffset Since, string By, string? Reason, bool Kept)
+{
+    public Cancellation ToCancellation() => new(By, EmergencyStop: true);
+}
+
+/// <param name="EmergencyStop">Whether the emergency stop cancelled the operation. It stays true after the stop is lifted.</param>
+internal sealed record Cancellation(string By, bool EmergencyStop = false)
+{
+    public override string ToString() => EmergencyStop ? $"emergency stop by {By}" : $"cancelled by {By}";
+}

@@ -11,6 +11,13 @@ namespace DemoApp.Tests.Features.Operations;
 
 public sealed class OperationRunTests
 {
+    private const string Kubeconfig = """
+        current-context: none
+        contexts: [{name: none, context: {cluster: none, user: none}}]
+        clusters: [{name: none, cluster: {server: "http://127.0.0.1:1"}}]
+        users: [{name: none, user: {token: none}}]
+        """;
+
     [Fact]
     public async Task Lane_ThatFails_StopsTheLanesThatWaitForIt_AndNoOthers()
     {
@@ -68,13 +75,18 @@ public sealed class OperationRunTests
         var monitor = new TestdbMonitor(options, time, NullLogger<TestdbMonitor>.Instance);
 
         // None of these services is started, so they connect to nothing.
-        using var clusters = new ClusterWatchers([], time, NullLogger<ClusterWatcher>.Instance);
+        var kubeconfig = Path.GetTempFileName();
+        await File.WriteAllTextAsync(kubeconfig, Kubeconfig, TestContext.Current.CancellationToken);
+        using var clusters = new ClusterWatchers(
+            [.. steps.Select(step => new ClusterConfig(step.Lane, kubeconfig, null, "redis", "rec", "testdb")).Distinct()],
+            time, NullLogger<ClusterWatcher>.Instance);
+        File.Delete(kubeconfig);
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
-        var states = new ObservedStates(clusters, monitor, sites, replication, new(clusters, monitor), new(), isLab: true);
+        var states = new ObservedStates(clusters, monitor, sites, replication, new(clusters, monitor), new(), services: null!, isLab: true);
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
-            steps, [.. steps.Select(step => step.Pending)], again: false, states, _ => null!, (_, _, _) => Task.FromResult(0L),
+            steps, [.. steps.Select(step => step.Pending)], again: false, states,
             (index, status, progress) => reports[index] = $"{steps[index].Name}: {status.Name()}, {progress.Detail}", time);
 
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));

@@ -13,7 +13,7 @@ internal static class MemoryCleanup
             // An Active-Active database fills up in all clusters together.
             IsConditional = world.Names.Any(world.IsOutOfMemory),
             Act = async (context, ct) => context.World.IsOutOfMemory(cluster.Name)
-                && await context.FreeMemory(cluster.Name, mayDeleteOtherKeys: context.World.IsLab, ct) is var deleted and > 0
+                && await context.Get<FreeMemory>()(cluster.Name, mayDeleteOtherKeys: context.World.IsLab, ct) is var deleted and > 0
                     ? StepProgress.Done($"{deleted} keys deleted") : StepProgress.Skipped("nothing deleted"),
         };
 

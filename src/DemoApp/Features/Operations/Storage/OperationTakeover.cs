@@ -58,15 +58,16 @@ internal sealed partial class OperationTakeover(
     private async Task GoOnAsync(OperationRecord record, OperationClaim claim, CancellationToken ct)
     {
         var id = record.View.Id;
-        if (record.Cancel is { } by)
-        {
-            await EndAsync(id, OperationStatus.Cancelled, $"cancelled by {by}; the cluster finishes what it has started", claim, ct);
-            return;
-        }
+        var cancellation = record.Cancel is { } by ? new Cancellation(by) : null;
         if (log.Stop is { } stop && OperationGuards.IsStoppedBy(stop, record.View))
         {
-            await EndAsync(
-                id, OperationStatus.Cancelled, $"emergency stop by {stop.By}; the cluster finishes what it has started", claim, ct);
+            cancellation ??= stop.ToCancellation();
+        }
+        if (cancellation is not null)
+        {
+            var why = $"{cancellation}; the cluster finishes what it has started";
+            runner.Finish(id, OperationStatus.Cancelled, why, cancellation);
+            await EndAsync(id, OperationStatus.Cancelled, why, claim, ct);
             return;
         }
         try

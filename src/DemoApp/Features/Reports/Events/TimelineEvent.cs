@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 
 namespace DemoApp.Features.Reports.Events;
 

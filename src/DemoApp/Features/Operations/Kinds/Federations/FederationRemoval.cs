@@ -10,11 +10,10 @@ internal static class FederationRemoval
             : cluster.OwnsFederatedService || (cluster.Federated is not null && !cluster.IsFederatedByOthers);
 
     /// <returns>What each of <see cref="Steps"/> would do; null for a step that only waits.</returns>
-    public static Task<StepProgress?[]> DryRunAsync(
-        ClusterSnapshot cluster, ObservedState world, ClusterCommands commands, CancellationToken ct)
+    public static Task<StepProgress?[]> DryRunAsync(ClusterSnapshot cluster, ObservedStates states, CancellationToken ct)
     {
-        var context = new StepContext(world, commands, (_, _, _) => Task.FromResult(0L), _ => { }, Again: false) { IsDryRun = true };
-        return Task.WhenAll(Steps(FederationProviders.Back(new(null), world), cluster)
+        var context = states.CreateContext(cluster.Name) with { IsDryRun = true };
+        return Task.WhenAll(Steps(FederationProviders.Back(new(null), context.World), cluster)
             .Select(async step => step.Act is { } act ? await act(context, ct) : (StepProgress?)null));
     }
 

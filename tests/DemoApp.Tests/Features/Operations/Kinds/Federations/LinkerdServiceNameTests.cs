@@ -74,7 +74,7 @@ public sealed class LinkerdServiceNameTests
         ObservedState World() => Worlds.Of(clusters.Current);
 
         Task<StepProgress> ActAsync(OperationStep step) =>
-            step.Act!(new(World(), clusters.Commands("a"), (_, _, _) => Task.FromResult(0L), _ => { }, Again: false), Ct);
+            step.Act!(new(World(), clusters.Commands("a"), Services: null!), Ct);
 
         async Task<bool> IsMemberAsync() =>
             (await api.CoreV1.ReadNamespacedServiceAsync("shopdb", Namespace, cancellationToken: Ct)).GetLabel(Member) == "member";

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <param name="Kind">Its name in the API.</param>
 /// <param name="Title">Its name for people.</param>

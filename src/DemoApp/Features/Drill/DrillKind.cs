@@ -1,8 +1,11 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Drills;
+using DemoApp.Features.Drill;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Stories;
 
-namespace DemoApp.Features.Operations.Kinds;
+[assembly: RegisterKind<DrillKind>]
+
+namespace DemoApp.Features.Drill;
 
 /// <summary>
 /// Causes an incident for a learner to fix. The learner can read the operation's record in the cluster, so its steps are the same for
@@ -46,9 +49,12 @@ internal sealed record DrillKind() : OperationKind(Id)
         return new(
             [.. world.Names],
             [
-                new(home, "cause the incident") { Act = (context, ct) => context.Drills!.CauseAsync(asked, ct) },
-                new(home, "wait until the shops serve and replicate") { Act = (context, ct) => context.Drills!.WatchAsync(ct) },
-                new(home, "restore the lab") { Act = (context, ct) => context.Drills!.RestoreAsync(ct) },
+                new(home, "cause the incident") { Act = (context, ct) => context.Get<DrillRunner>().CauseAsync(asked, ct) },
+                new(home, "wait until the shops serve and replicate")
+                {
+                    Act = (context, ct) => context.Get<DrillRunner>().WatchAsync(ct),
+                },
+                new(home, "restore the lab") { Act = (context, ct) => context.Get<DrillRunner>().RestoreAsync(ct) },
             ],
             [
                 "Causes an incident in one of the clusters, and hides its cause. /drill shows the symptom.",

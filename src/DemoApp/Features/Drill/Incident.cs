@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes.Federation;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>One exercise: how it is caused, and what the learner is told.</summary>
 /// <param name="Number">Users type it, and best times are stored under it, so it never changes.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>The findings for one incident, and the causes that they are judged by.</summary>
 internal sealed record FindingRound(string Id, ImmutableArray<Cause> Causes)

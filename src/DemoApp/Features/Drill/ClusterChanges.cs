@@ -1,6 +1,6 @@
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>Describes what a person changed in a cluster between two observations. It leaves out what the operator did.</summary>
 internal static class ClusterChanges

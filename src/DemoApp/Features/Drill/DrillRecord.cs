@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using DemoApp.Features.Operations;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 [JsonConverter(typeof(EnumNameConverter<DrillStatus>))]
 internal enum DrillStatus

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 internal enum ShopState
 {

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>The table of incidents. It contains the solutions.</summary>
 internal static class Incidents
@@ -95,7 +96,7 @@ internal static class Incidents
             Causes = setup => [new(Causes.Memory, setup.Cluster)],
             Steps = s =>
             [
-                s.Do((context, ct) => context.Drills!.FillAsync(FillerBytes, ct)),
+                s.Do((context, ct) => context.Get<DrillRunner>().FillAsync(FillerBytes, ct)),
                 s.Do((context, ct) => context.Commands.Drill.SetMemoryAsync("1MB", ct)),
             ],
             Script = s => new(

@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>Carries out the steps of a <see cref="DrillKind"/>. Each can run again after a restart.</summary>
 internal sealed class DrillRunner(
     DrillStore store, OperationLog log, ObservedStates states, TestdbSites sites, TestdbOptions testdb, OperationOptions options,
-    FreeMemory freeMemory, TimeProvider time, ILogger<DrillRunner> logger)
+    TimeProvider time, ILogger<DrillRunner> logger)
 {
     /// <summary>A drill is solved by this many good checks in a row.</summary>
     private const int ChecksToSolve = 5;
@@ -156,11 +157,7 @@ internal sealed class DrillRunner(
     private async Task RunPrivatelyAsync(IEnumerable<OperationStep> source, CancellationToken ct)
     {
         ImmutableArray<OperationStep> steps = [.. source];
-        var run = new OperationRun(
-            steps, [.. steps.Select(step => step.Pending)], again: false, states, states.Commands, freeMemory, (_, _, _) => { }, time)
-        {
-            Drills = this,
-        };
+        var run = new OperationRun(steps, [.. steps.Select(step => step.Pending)], again: false, states, (_, _, _) => { }, time);
         using var deadline = new CancellationTokenSource(options.Deadline, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, deadline.Token);
         try

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>The clusters of one run, with the steps and commands that incidents are made of.</summary>
 internal sealed record Scene(Setup Setup, ObservedState World)

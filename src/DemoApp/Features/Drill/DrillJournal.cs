@@ -1,6 +1,7 @@
+using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>Turns successive observations into the events of a debrief.</summary>
 internal sealed class DrillJournal(ObservedStates states)

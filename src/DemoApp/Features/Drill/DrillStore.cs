@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Platform.Files;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>Stores the last drill and the best times in the lab's data directory, where kubectl cannot read them.</summary>
 internal sealed partial class DrillStore

@@ -1,14 +1,14 @@
 using DemoApp.Composition;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Drills;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
+using DemoApp.Tests.Features.Operations;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
-namespace DemoApp.Tests.Features.Operations;
+namespace DemoApp.Tests.Features.Drill;
 
 public sealed class DrillTests : IDisposable
 {

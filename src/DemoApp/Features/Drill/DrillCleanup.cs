@@ -1,7 +1,8 @@
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Drills;
+namespace DemoApp.Features.Drill;
 
 /// <summary>Restores the lab after a drill that was cancelled or has failed, and so never reached its own last step.</summary>
 internal sealed partial class DrillCleanup(
@@ -32,7 +33,7 @@ internal sealed partial class DrillCleanup(
             // Whoever started another operation since, or pressed the emergency stop, has taken charge of the lab.
             if (log.Stop is null && !log.Current.Any(other => other.StartedAt >= operation.FinishedAt))
             {
-                await engine.StartAsync(ResetKind.Request, new("the drill"), key: null, ct);
+                await engine.StartAsync(ResetKind.Request, new("the drill") { IsAutomatic = true }, key: null, ct);
             }
         }
         catch (OperationRefusedException e) when (e.Refusal.Operation is not null)
