@@ -96,14 +96,16 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
 
     private async Task AnswerAsync(LiveSite serving)
     {
-        using var output = new ClientOutput(client, stop.Token);
+        var received = new ReceiveBuffer();
+        var readAhead = new ReadAhead(client, received, context.Time, stop.Token);
+        using var output = new ClientOutput(client, readAhead, stop.Token);
         try
         {
-            await ConverseAsync(serving, output);
+            await ConverseAsync(serving, received, readAhead, output);
         }
         catch (RequestException e)
         {
-            await EndAsync(output, e.Message);
+            await EndAsync(output, readAhead, e.Message);
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException or ObjectDisposedException or IOException)
         {
@@ -115,15 +117,15 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
         }
     }
 
-    private async Task ConverseAsync(LiveSite serving, ClientOutput output)
+    private async Task ConverseAsync(LiveSite serving, ReceiveBuffer received, ReadAhead readAhead, ClientOutput output)
     {
-        var (received, from) = (new ReceiveBuffer(), (IPEndPoint)client.RemoteEndPoint!);
-        using var conversation = new Conversation(
-            context, who, serving, output, until => received.ListenAsync(client, until, stop.Token), stop)
+        var from = (IPEndPoint)client.RemoteEndPoint!;
+        using var conversation = new Conversation(context, who, serving, output, readAhead.WhileBlockedAsync, stop)
         {
             Socket = (from, (IPEndPoint)client.LocalEndPoint!),
             Statistics = new(from.Address),
         };
+        readAhead.IsAuthenticated = () => conversation.IsAuthenticated;
         var pipeline = new Pipeline(conversation, received);
         context.Clients[conversation.Id] = conversation;
         try
@@ -175,14 +177,15 @@ internal sealed partial class ClientConnection(Socket client, ClientContext cont
     }
 
     /// <summary>What came before the mistake was answered; the rest is not read.</summary>
-    private static async Task EndAsync(ClientOutput output, string error)
+    private static async Task EndAsync(ClientOutput output, ReadAhead readAhead, string error)
     {
         try
         {
             output.Replies.Append(System.Text.Encoding.UTF8.GetBytes($"-{error}\r\n"));
             await output.FlushAsync();
+            await readAhead.FinishAsync();
         }
-        catch (Exception e) when (e is SocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception e) when (e is SocketException or OperationCanceledException or ObjectDisposedException or RequestException)
         {
             // It left without waiting for it.
         }

@@ -7,7 +7,7 @@ namespace DemoApp.Lab.Database.Endpoint;
 /// Sends a connection's replies, and the messages that other threads publish to it. A message that arrives while a command runs is sent
 /// after that command's reply.
 /// </summary>
-internal sealed class ClientOutput(Socket socket, CancellationToken ct) : IDisposable
+internal sealed class ClientOutput(Socket socket, ReadAhead readAhead, CancellationToken ct) : IDisposable
 {
     /// <summary>As with Redis' client-output-buffer-limit, a subscriber that does not read is dropped.</summary>
     private const int MaxMessageBytes = 32 * 1024 * 1024;
@@ -55,7 +55,12 @@ internal sealed class ClientOutput(Socket socket, CancellationToken ct) : IDispo
         }
     }
 
-    public ValueTask FlushAsync() => messages is null ? SendRepliesAsync() : FlushSubscriberAsync();
+    /// <inheritdoc cref="ReadAhead.WhileSendingAsync" path="/exception"/>
+    public ValueTask FlushAsync()
+    {
+        var flush = messages is null ? SendRepliesAsync() : FlushSubscriberAsync();
+        return flush.IsCompleted ? flush : new(readAhead.WhileSendingAsync(flush.AsTask()));
+    }
 
     public void Dispose() => sending.Dispose();
 

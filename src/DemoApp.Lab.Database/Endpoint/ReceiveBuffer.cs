@@ -11,41 +11,38 @@ internal sealed class ReceiveBuffer
 {
     private const int Initial = 16 * 1024;
 
-    /// <summary>What a client may send while it waits for a blocking command.</summary>
-    private const int Ahead = 64 * 1024;
-
     /// <summary>Redis' own limit of a command's buffer.</summary>
     private const int Largest = 1024 * 1024 * 1024;
 
     private readonly ByteBuffer data = new(Initial, Initial * 4);
     private int start;
     private Task<int>? underWay;
+    private bool hasReadAhead;
 
     public Span<byte> Span => data.Span[start..];
 
     public void Consume(int count) => start += count;
 
     /// <summary>Waits for more; false when the other side has ended.</summary>
-    public async ValueTask<bool> ReceiveAsync(Socket socket, CancellationToken ct)
+    public ValueTask<bool> ReceiveAsync(Socket socket, CancellationToken ct)
     {
-        if (underWay is { } begun)
+        if (hasReadAhead)
         {
-            underWay = null;
-            return Take(await begun);
+            hasReadAhead = false;
+            return new(true);
         }
 
-        MakeRoom();
-        return Take(await socket.ReceiveAsync(data.GetMemory(), SocketFlags.None, ct));
+        return ReadAsync(socket, ct);
     }
 
     /// <summary>
-    /// Ends with the other side, while nothing is asked of the buffer: only reading tells that a client has left. What comes instead is kept
-    /// for the next call of <see cref="ReceiveAsync"/>; beyond <see cref="Ahead"/> nobody listens.
+    /// Reads ahead until a task completes or the buffer holds <paramref name="maxBytes"/>. The next <see cref="ReceiveAsync"/> reports
+    /// what arrived.
     /// </summary>
-    /// <returns>False: the other side has ended. True: <paramref name="until"/> has.</returns>
-    public async ValueTask<bool> ListenAsync(Socket socket, Task until, CancellationToken ct)
+    /// <returns>False if the client has ended its side.</returns>
+    public async ValueTask<bool> ReadAheadAsync(Socket socket, Task until, int maxBytes, CancellationToken ct)
     {
-        while (data.Length - start < Ahead)
+        while (data.Length - start < maxBytes)
         {
             if (underWay is null)
             {
@@ -58,14 +55,37 @@ internal sealed class ReceiveBuffer
                 return true;
             }
 
-            if (!await ReceiveAsync(socket, ct))
+            if (!await ReadAsync(socket, ct))
             {
                 return false;
             }
+
+            hasReadAhead = true;
         }
 
-        await until.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return true;
+    }
+
+    /// <summary>Drops the buffered bytes, and all that arrive until the client ends its side.</summary>
+    public async Task DiscardAsync(Socket socket, CancellationToken ct)
+    {
+        do
+        {
+            start = data.Length;
+        }
+        while (await ReadAsync(socket, ct));
+    }
+
+    private async ValueTask<bool> ReadAsync(Socket socket, CancellationToken ct)
+    {
+        if (underWay is { } begun)
+        {
+            underWay = null;
+            return Take(await begun);
+        }
+
+        MakeRoom();
+        return Take(await socket.ReceiveAsync(data.GetMemory(), SocketFlags.None, ct));
     }
 
     private bool Take(int read)
