@@ -13,7 +13,6 @@ internal sealed class Conversation : IDisposable
 {
     private readonly Func<Task, ValueTask<bool>> listen;
     private readonly CancellationTokenSource stop;
-    private readonly List<ChannelMessage> published = [];
 
     /// <param name="listen">Implements <see cref="ListenAsync"/>.</param>
     /// <param name="stop">Ends the connection.</param>
@@ -114,23 +113,16 @@ internal sealed class Conversation : IDisposable
         }
     }
 
-    /// <summary>Delivers a message to this cluster's subscribers, and keeps it for <see cref="ForwardMessages"/>.</summary>
+    /// <summary>
+    /// Delivers a message to this cluster's subscribers. The other clusters get it in the same order, behind the writes of its script or
+    /// transaction.
+    /// </summary>
     /// <returns>The number of subscriptions in this cluster that got it.</returns>
     public int Publish(ChannelMessage message)
     {
-        published.Add(message);
-        return Context.Broker.Publish(message);
-    }
+        return Context.Broker.Publish(message, onDelivered: () => Live.Writer.AfterCommit.Run(Forward));
 
-    /// <summary>Sends what was published to the other clusters. The writes of the same transaction or script must be on disk.</summary>
-    public void ForwardMessages()
-    {
-        foreach (var message in published)
-        {
-            Context.Site.SendToPeers(message with { After = Live.Writer.Outgoing.Last });
-        }
-
-        published.Clear();
+        void Forward() => Context.Site.SendToPeers(message with { After = Live.Writer.Outgoing.Last });
     }
 
     /// <summary>Hands the job to the writer, and waits until its effects are on disk.</summary>
@@ -151,7 +143,6 @@ internal sealed class Conversation : IDisposable
                 }
 
                 Complaints += onlyReads ? 0 : ServerStateErrors.Count(Replies.Span[Job.FirstReply..]);
-                ForwardMessages();
                 if (Job.Answered == Job.Commands.Count)
                 {
                     return Job.Blocked;

@@ -40,8 +40,9 @@ internal sealed class MessageBroker
         }
     }
 
+    /// <param name="onDelivered">Runs before any later message is delivered.</param>
     /// <returns>The number of subscriptions that got the message.</returns>
-    public int Publish(ChannelMessage published)
+    public int Publish(ChannelMessage published, Action? onDelivered = null)
     {
         var (kind, channel, message) = (published.IsSharded ? ChannelKind.Shard : ChannelKind.Plain, published.Channel, published.Payload);
         lock (gate)
@@ -57,6 +58,7 @@ internal sealed class MessageBroker
                 }
             }
 
+            onDelivered?.Invoke();
             return count;
         }
     }

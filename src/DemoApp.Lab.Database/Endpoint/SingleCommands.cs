@@ -22,7 +22,6 @@ internal static class SingleCommands
         else if (info.Kind is CommandKind.Server)
         {
             client.Write(ServerCommands.Run(client, command));
-            client.ForwardMessages();
         }
         else if (info.Kind is CommandKind.Subscription)
         {

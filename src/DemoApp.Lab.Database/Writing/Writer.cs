@@ -51,6 +51,8 @@ internal sealed partial class Writer : IDisposable
 
     public LogBuilder Records => commit.Records;
 
+    public AfterCommit AfterCommit { get; } = new();
+
     public void Add(WriteJob job) => waiting.Add(job);
 
     /// <summary>Runs a job that only reads on the calling thread, which saves two thread switches.</summary>
@@ -158,6 +160,7 @@ internal sealed partial class Writer : IDisposable
 
     private void RunJobs()
     {
+        AfterCommit.BeginBatch();
         Primary.BeginBatch();
         foreach (var job in jobs)
         {
@@ -168,6 +171,8 @@ internal sealed partial class Writer : IDisposable
         {
             jobs.ForEach(job => Primary.Refuse(job, DiskState.FormatRefusal(failure)));
         }
+
+        AfterCommit.EndBatch();
     }
 
     private void Ask(IQuestion question)

@@ -46,6 +46,7 @@ public sealed class MessageReplicationTests
     [Theory]
     [InlineData("INCR version ; PUBLISH news changed")]
     [InlineData("MULTI ; INCR version ; PUBLISH news changed ; EXEC")]
+    [InlineData("EVAL redis.call('PUBLISH','news','changed')redis.call('INCR','version') 0")]
     [InlineData("EVAL redis.call('INCR','version')redis.call('PUBLISH','news','changed') 0")]
     public async Task Message_AfterAWrite_DoesNotOvertakeIt(string commands)
     {
@@ -59,6 +60,34 @@ public sealed class MessageReplicationTests
             subscriber.Read();
             Assert.Equal($"${version}", reader.AskText("GET version"));
         }
+    }
+
+    [Fact]
+    public async Task Messages_OfConcurrentScriptsAndClients_HaveOneOrderInBothClusters()
+    {
+        const int each = 200;
+        await using var sites = await StartAsync(2);
+        using RespClient near = new(sites[0].EndPoint), far = new(sites[1].EndPoint);
+        Array.ForEach([near, far], subscriber => subscriber.Ask("SUBSCRIBE news"));
+        string[] commands = [.. Enumerable.Repeat("EVAL redis.call('PUBLISH','news',redis.call('INCR','n')) 0", 7), "PUBLISH news plain"];
+
+        await Task.WhenAll(commands.Select(command => Task.Factory.StartNew(
+            () =>
+            {
+                using var publisher = new RespClient(sites[0].EndPoint);
+                for (var i = 0; i < each; i++)
+                {
+                    publisher.Ask(command);
+                }
+            },
+            Sites.Ct, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+
+        var order = ReadAll(near);
+        Assert.Equal(Enumerable.Range(1, 7 * each).Select(n => $"{n}"), order.Where(text => text != "plain"));
+        Assert.Equal(order, ReadAll(far));
+
+        string[] ReadAll(RespClient subscriber) =>
+            [.. Enumerable.Range(0, commands.Length * each).Select(_ => subscriber.Read().Items![2].Text)];
     }
 
     private static async Task<Sites> StartAsync(int count)
