@@ -15,11 +15,13 @@ internal sealed class LabNetworkFaults : INetworkFaults, IDisposable
     private readonly PodNetwork network;
     private readonly LabDatabaseHost host;
     private readonly LabLinks links;
+    private readonly FaultFile file;
     private IReadOnlyList<NetworkFault> programmed = [];
+    private bool holdsLinks;
 
-    public LabNetworkFaults(LabPodAddresses addresses, PodNetwork network, LabDatabaseHost host, LabLinks links)
+    public LabNetworkFaults(LabPodAddresses addresses, PodNetwork network, LabDatabaseHost host, LabLinks links, FaultFile file)
     {
-        (this.addresses, this.network, this.host, this.links) = (addresses, network, host, links);
+        (this.addresses, this.network, this.host, this.links, this.file) = (addresses, network, host, links, file);
         network.Changed += Apply;
     }
 
@@ -27,11 +29,26 @@ internal sealed class LabNetworkFaults : INetworkFaults, IDisposable
     public bool IsEndpointPartitioned =>
         host.Endpoint is { } pod && programmed.Any(f => f.To is null && f.Effect.Cut && f.Pods.Contains(pod));
 
+    /// <summary>Applies the faults of the last run until the controller programs the current ones.</summary>
+    /// <param name="holdLinksIfUnknown">Keeps the links cut until then if the file is missing or damaged.</param>
+    public void Restore(bool holdLinksIfUnknown)
+    {
+        var stored = file.Read();
+        lock (gate)
+        {
+            programmed = stored ?? [];
+            holdsLinks = stored is null && holdLinksIfUnknown;
+        }
+        Apply();
+    }
+
     public void Program(IReadOnlyList<NetworkFault> faults)
     {
         lock (gate)
         {
             programmed = faults;
+            holdsLinks = false;
+            file.Write(faults);
         }
         Apply();
     }
@@ -58,12 +75,17 @@ internal sealed class LabNetworkFaults : INetworkFaults, IDisposable
             var site = host.Site;
             foreach (var other in links.OthersThan(site))
             {
-                var met = programmed.Where(f => f.To == other && host.Endpoint is { } pod && f.Pods.Contains(pod)).ToArray();
+                NetworkFault[] met = holdsLinks
+                    ? [new([], other, Outwards: true, Inwards: true, NetworkEffect.Partition)]
+                    : [.. programmed.Where(f => f.To == other && f.Pods.Any(CarriesLinks))];
                 links.Set(site, site, other, Sum(met.Where(f => f.Outwards)));
                 links.Set(site, other, site, Sum(met.Where(f => f.Inwards)));
             }
         }
     }
+
+    /// <summary>A primary replicates even while its endpoint is closed. Any pod may be the primary then.</summary>
+    private bool CarriesLinks(string pod) => host.Endpoint is not { } endpoint || endpoint == pod;
 
     private static TrafficFault Sum(IEnumerable<NetworkFault> faults) => faults.Aggregate(
         TrafficFault.None,

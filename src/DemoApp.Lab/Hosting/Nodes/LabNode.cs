@@ -39,7 +39,7 @@ internal sealed class LabNode : IAsyncDisposable
         Host = new(Database, Pods, network, record, KubeconfigFile.Namespace);
         var listenAddress = IPAddress.Parse(plan.Options.TestdbAddress);
         Proxy = new(address.Services.ToDictionary(s => s.Key, s => new IPEndPoint(listenAddress, s.Value.Port)), network, time, loggers);
-        Faults = new(Pods, network, Host, links);
+        Faults = new(Pods, network, Host, links, new(Path.Combine(directory, "faults.json")));
     }
 
     /// <summary>The cluster began a moment ago, from its image: nothing that it says runs was interrupted.</summary>
@@ -54,6 +54,9 @@ internal sealed class LabNode : IAsyncDisposable
     public LabServiceProxy Proxy { get; }
 
     public LabNetworkFaults Faults { get; }
+
+    /// <summary>Must precede every start of the database. A cluster without stored objects has no faults to wait for.</summary>
+    public void RestoreFaults() => Faults.Restore(holdLinksIfUnknown: File.Exists(state));
 
     /// <summary>
     /// Starts the database where it served when the lab ended, and opens its address: the control plane finds it running, as it finds the

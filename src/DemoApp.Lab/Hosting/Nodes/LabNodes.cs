@@ -27,6 +27,11 @@ internal sealed class LabNodes : IAsyncDisposable
     /// <inheritdoc cref="LabNode.ResumeAsync"/>
     public async Task ResumeAsync(CancellationToken ct)
     {
+        foreach (var node in All)
+        {
+            node.RestoreFaults();
+        }
+
         foreach (var node in Own)
         {
             await node.ResumeAsync(ct);
