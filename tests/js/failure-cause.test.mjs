@@ -35,3 +35,9 @@ test("during a drill the fail page names no cause", () => {
   assert.equal(causeAfter(STORY.slice(0, 2), [], { hiddenMode: true }), "");
   assert.equal(causeAfter(STORY.slice(0, 4), [], { hiddenMode: true }), "");
 });
+
+test("Cause_BeforeTheTimelineHasLoaded_IsNotBlank", () => {
+  const feed = feedOf(record(STORY), 35);
+  feed.clusters[0].needsRepair = true;
+  assert.equal(causeOf("a", feed, emptyHistory), "The pods are ready, but the database does not answer.");
+});

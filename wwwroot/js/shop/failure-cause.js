@@ -26,5 +26,6 @@ export function causeOf(site, { clusters, operations, hiddenMode }, history) {
   }
   if (quorum === false) return "Without a quorum there is no database.";
   if (isRecovering(cluster)) return "The Redis cluster is in recovery. Its database is out until a person repairs it.";
-  return "";
+  // Only the timeline tells whether a person is needed. This much is true before it has loaded.
+  return cluster.needsRepair ? "The pods are ready, but the database does not answer." : "";
 }

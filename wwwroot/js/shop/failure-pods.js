@@ -1,7 +1,7 @@
 // @ts-check
 // Shows the broken cluster's database pods on the fail page, in the shapes of the stage, and what the shop is waiting for.
 import { emptyHistory, historyOf } from "../shared/history.js";
-import { podsOf } from "../shared/pods.js";
+import { isRecovering, podsOf } from "../shared/pods.js";
 import { rooted } from "../shared/root.js";
 import { causeOf } from "./failure-cause.js";
 
@@ -9,6 +9,8 @@ const list = /** @type {HTMLElement} */ (document.getElementById("pods"));
 const note = /** @type {HTMLElement} */ (document.getElementById("pods-note"));
 const cause = /** @type {HTMLElement} */ (document.getElementById("cause"));
 let history = emptyHistory, isHistoryRequested = false;
+/** @type {{ cluster: any, feed: any }} */
+let latest;
 
 /**
  * @param {any} cluster The cluster as the feed describes it.
@@ -16,7 +18,10 @@ let history = emptyHistory, isHistoryRequested = false;
  */
 export function showCluster(cluster, feed) {
   showPods(cluster);
-  if (cluster.needsRepair && !isHistoryRequested) void loadHistory();
+  latest = { cluster, feed };
+  // A page that opens during the recovery loads it then, so that it knows the cause at the moment when the pods are back.
+  const needsHistory = cluster.needsRepair || (isRecovering(cluster) && cluster.database?.status === "Silent");
+  if (needsHistory && !isHistoryRequested) void loadHistory();
   const text = causeOf(cluster.name, feed, history);
   if (cause.textContent !== text) cause.textContent = text;
 }
@@ -27,6 +32,7 @@ async function loadHistory() {
   try {
     const response = await fetch(rooted("/api/v1/timeline"), { cache: "no-store" });
     history = historyOf(await response.json(), 0);
+    showCluster(latest.cluster, latest.feed);
   } catch {
     // The stored operations still tell of a break by the console.
   }
