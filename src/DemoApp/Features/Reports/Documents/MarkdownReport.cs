@@ -21,12 +21,17 @@ internal static class MarkdownReport
             Line(text, "\n## Findings\n");
             Table(text, [.. ReportFindings.Head], ReportFindings.Rows(report));
         }
+        if (ReportHeadline.Figures(report).ToArray() is [_, ..] figures)
+        {
+            Line(text, "\n## Figures\n");
+            Table(text, ["figure", "meaning", "value"], figures.Select(figure => new[] { figure.Name, figure.Meaning, figure.Value }));
+        }
         foreach (var site in report.Sites)
         {
             Line(text, $"\n## {site.Site}\n");
             if (site.Times.BrokenAt is not null)
             {
-                Table(text, ["figure", "from → to", "time"], ReportWords.Times(site).Select(t => new[] { t.Name, t.From, t.Words }));
+                Table(text, ["figure", "from → to", "time"], ReportWords.ShownTimes(site));
                 Line(text, "");
             }
             var counts = ReportWords.Requests(site.Requests).ToArray();

@@ -1,10 +1,9 @@
-using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>Computes the bands of state: what each shop returned and what its database did, as segments on the time axis.</summary>
+/// <summary>Computes the bands of state: what each shop returned, and how its database and pods did, as segments on the time axis.</summary>
 internal sealed class ReportBands(Report report, TimeAxis axis)
 {
     /// <summary>Starts with the clusters that broke. The others get only their shop's band, if it was measured.</summary>
@@ -21,6 +20,10 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
             {
                 yield return new("Database", site.Site, Database(site));
             }
+            if (broken.Contains(site.Site) && Pods(site) is [_, ..] pods)
+            {
+                yield return new("Redis pods", site.Site, pods);
+            }
         }
     }
 
@@ -36,32 +39,52 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
         _ => ("refused", "500"),
     }));
 
-    private BandSegment[] Database(SiteColumns site) =>
-        Segments(site.Database is { } column ? Samples(i => StateOf(column[i])) : DatabaseEvents(site.Site));
-
-    private static (string, string)? StateOf(TestdbStatus status) => status switch
+    private BandSegment[] Database(SiteColumns site) => Segments(Observed(site, period => period.Database switch
     {
         TestdbStatus.Serving => ("ok", "serving"),
         TestdbStatus.Refused => ("refused", "down"),
         TestdbStatus.Silent => ("silent", "silent"),
         _ => null,
-    };
+    }));
+
+    private BandSegment[] Pods(SiteColumns site) => Segments(Observed(site, period => period switch
+    {
+        { ReadyPods: null } => null,
+        { HasQuorum: true } => ("ok", $"{period.ReadyPods} ready"),
+        _ => ("refused", $"{period.ReadyPods} ready"),
+    }));
 
     private IEnumerable<Period> Samples(Func<int, (string, string)?> stateAt) =>
         report.Seconds.At.Select((at, i) => new Period(at, at + report.Seconds.Step, stateAt(i)));
 
-    private IEnumerable<Period> DatabaseEvents(string site)
+    /// <summary>Returns the cluster's periods without the time in which DemoApp was not recording.</summary>
+    private IEnumerable<Period> Observed(SiteColumns site, Func<ClusterPeriod, (string, string)?> stateOf)
     {
-        var initial = report.Start.FirstOrDefault(cluster => cluster.Name == site)?.Values.GetValueOrDefault(EventKind.Database);
-        var changes = report.Events.Where(e => e.Kind == EventKind.Database && e.Cluster == site)
-            .Select(e => (At: TimeAxis.Seconds(e.At), e.Value)).Prepend((At: axis.From, Value: initial)).ToArray();
-        return changes.Select((change, i) => new Period(
-            change.At, i + 1 < changes.Length ? changes[i + 1].At : axis.From + axis.Length,
-            Enum.TryParse<TestdbStatus>(change.Value, out var status) ? StateOf(status) : null));
+        var recorded = Merge(Samples(_ => ("", "")));
+        return from period in ClusterPeriod.List(report, site.Site)
+               from stretch in recorded
+               let part = new Period(Math.Max(period.From, stretch.From), Math.Min(period.To, stretch.To), stateOf(period))
+               where part.To > part.From
+               select part;
+    }
+
+    private BandSegment[] Segments(IEnumerable<Period> periods) =>
+    [
+        .. Merge(periods).Select(period => new BandSegment(
+            period.State!.Value.Class, period.State.Value.Word, axis.Share(period.From), axis.Share(period.To) - axis.Share(period.From),
+            ReportWords.WholeSeconds(Seconds(period)))),
+    ];
+
+    /// <summary>The visitor's whole seconds can reach beyond the run, but a failure that it measured in the run cannot.</summary>
+    private double Seconds(Period period)
+    {
+        var end = report.EndedAt is { } ended ? TimeAxis.Seconds(ended) : period.To;
+        var inRun = Math.Min(period.To, end) - Math.Max(period.From, TimeAxis.Seconds(report.BeganAt));
+        return period.State?.Class != "ok" && inRun > 0 ? inRun : period.To - period.From;
     }
 
     /// <summary>Merges adjacent periods of the same state. Time that was not observed stays empty.</summary>
-    private BandSegment[] Segments(IEnumerable<Period> periods)
+    private static List<Period> Merge(IEnumerable<Period> periods)
     {
         var merged = new List<Period>();
         foreach (var period in periods.Where(period => period.State is not null))
@@ -75,18 +98,13 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
                 merged.Add(period);
             }
         }
-        return
-        [
-            .. merged.Select(period => new BandSegment(
-                period.State!.Value.Class, period.State.Value.Word, axis.Share(period.From),
-                axis.Share(period.To) - axis.Share(period.From), ReportWords.WholeSeconds(period.To - period.From))),
-        ];
+        return merged;
     }
 
     private readonly record struct Period(double From, double To, (string Class, string Word)? State);
 }
 
-/// <param name="Part">Shop or Database.</param>
+/// <param name="Part">Shop, Database or Redis pods.</param>
 public sealed record Band(string Part, string Site, IReadOnlyList<BandSegment> Segments)
 {
     public string Description => $"{Part} in {Site}: {string.Join(", then ", Segments.Select(one => $"{one.Word} for {one.Duration}"))}";

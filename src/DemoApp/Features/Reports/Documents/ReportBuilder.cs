@@ -30,7 +30,7 @@ internal sealed class ReportBuilder(
         var report = new Report(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
             run.BeganAt, end?.At, end?.How, run.Cause, run.By,
-            [.. names.Select((name, n) => SiteOf(name, run, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
+            [.. names.Select((name, n) => SiteOf(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
             WritesSince(page.WritesBefore),
             [.. operations.Current.Reverse().Where(o => o.StartedAt >= run.BeganAt && o.StartedAt <= until).Select(o =>
                 new OperationReport(o.Id, o.Kind, o.Status, o.Clusters, o.By, o.StartedAt, o.FinishedAt))],
@@ -70,13 +70,13 @@ internal sealed class ReportBuilder(
     /// <inheritdoc cref="ReportApplications.Follow"/>
     public Report? Follow(Report ended) => ReportApplications.Follow(ended, applications.Current, time.GetUtcNow());
 
-    private static SiteReport SiteOf(string name, Run run, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
+    private static SiteReport SiteOf(string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
         var requests = RequestsReport.Of(rows.Aggregate(default(RequestCounts), (sum, row) => sum + row.Second.Requests));
         return new(name, marks, SiteDurations.Of(marks), requests, latencies.Percentile(0.5), latencies.Percentile(0.99))
         {
-            Visitor = VisitorReport.From(rows.Select(row => (row.At, row.Second.Visit))),
+            Visitor = VisitorReport.From(rows.Select(row => (row.At, row.Second.Visit)), run.BeganAt, end?.At),
         };
     }
 

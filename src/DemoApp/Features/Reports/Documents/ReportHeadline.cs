@@ -1,4 +1,5 @@
 using System.Globalization;
+using DemoApp.Features.Operations;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -16,32 +17,47 @@ internal static class ReportHeadline
     /// <summary>For example "demo-clustera was down for 83 s; no acknowledged write was lost."</summary>
     public static string Sentence(Report report) => $"{Impact(report)}; {Writes(report)}.";
 
-    /// <summary>A figure that is not a measurement says why there is none.</summary>
-    public static IEnumerable<(string Name, string Value, bool IsMeasured, string Meaning)> Figures(Report report)
+    /// <summary>Returns the durations that the bands show, and the lost writes. One that was not measured says why.</summary>
+    public static IEnumerable<Figure> Figures(Report report)
     {
         if ((ShopsDown(report).FirstOrDefault() ?? report.FirstBroken()) is not { } site)
         {
             yield break;
         }
-        var (seconds, visitor) = (site.Seconds, site.Visitor);
-        var pending = IsRunning(report) ? "not yet" : ReportWords.NotSeen;
-        yield return visitor is not null
-            ? ("Downtime", ReportWords.WholeSeconds(Downtime(site) ?? 0), true, "measured by the built-in visitor")
-            : Time("Downtime", seconds.Unserved, pending, ReportWords.DowntimeSpan);
-        yield return Time("Time to detect", seconds.ToNotice, site.Times.IsTold ? pending : "unknown", ReportWords.DetectionSpan);
-        var noFailover = visitor is { IsFailing: false } ? "no failover" : pending;
-        yield return visitor?.ToFailOver is { } failover
-            ? ("Time to fail over", ReportWords.WholeSeconds(failover), true, ReportWords.FailoverSpan)
-            : Time("Time to fail over", seconds.ToFailOver, noFailover, ReportWords.FailoverSpan);
-        yield return Time(
-            "Time to repair", seconds.ToRepair, site.Times.StoppedAt is null ? "not needed" : pending, ReportWords.RepairSpan);
-        yield return (
-            "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
-            report.Writes is not null, IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run");
+        if (site.Visitor is not null)
+        {
+            var meaning = site.Visitor.ToFailOver is null ? "errors of the built-in visitor" : "errors, until a failover ended them";
+            yield return Figure.Duration("Shop downtime", Downtime(site) ?? 0, meaning);
+        }
+        else
+        {
+            // Only an attendee's requests measured the shop in earlier releases.
+            var unserved = site.Seconds.Unserved;
+            yield return new("Shop downtime", ReportWords.Duration(unserved), ReportWords.DowntimeSpan, unserved is not null);
+        }
 
-        static (string, string, bool, string) Time(string name, double? value, string otherwise, string span) =>
-            (name, value is null ? otherwise : ReportWords.Duration(value), value is not null, span);
+        var periods = ClusterPeriod.List(report, site.Site);
+        yield return Figure.Duration("Database downtime", DatabaseDowntime(report, site), "down or silent");
+        // A network partition also silences a database beside ready pods, but those pods never left.
+        var sincePodsLost = periods.SkipWhile(period => period.Lesson != Lesson.NoPods).ToArray();
+        if (Total(sincePodsLost, Lesson.NoPods) is > 0 and var noPods)
+        {
+            yield return Figure.Duration("No pod ready", noPods, "no pod, no quorum, no database");
+        }
+        if (Total(sincePodsLost, Lesson.PodsBack) is > 0 and var podsBack)
+        {
+            yield return Figure.Duration("Pods back, database not", podsBack, "cluster Running, database silent");
+        }
+        yield return new(
+            "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
+            IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", report.Writes is not null);
+
+        static double Total(ClusterPeriod[] periods, Lesson lesson) =>
+            periods.Where(period => period.Lesson == lesson).Sum(period => period.Seconds);
     }
+
+    private static double DatabaseDowntime(Report report, SiteReport site) =>
+        ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown).Sum(period => period.Seconds);
 
     private static string Impact(Report report)
     {
@@ -52,9 +68,8 @@ internal static class ReportHeadline
         }
         if (DatabasesDown(report) is [_, ..] databases)
         {
-            var outages = ReportWords.List(databases.Select(site => Down(
-                report, $"testdb in {site.Site}", ((site.Times.RepairedAt ?? LastSeen(report)) - site.Times.StoppedAt)?.TotalSeconds,
-                site.Times.RepairedAt is null)));
+            var outages = ReportWords.List(databases.Select(site =>
+                Down(report, $"testdb in {site.Site}", DatabaseDowntime(report, site), site.Times.RepairedAt is null)));
             return databases.All(site => WasServedElsewhere(report, site.Site)) ? $"{outages}, but no shop went down" : outages;
         }
         return IsRunning(report) ? $"{Subject(report)} is still serving" : $"{Subject(report)} kept serving";
@@ -67,7 +82,7 @@ internal static class ReportHeadline
 
     private static string Down(Report report, string name, double? seconds, bool isStillDown)
     {
-        var time = ReportWords.WholeSeconds(Math.Max(1, seconds ?? 0));
+        var time = ReportWords.WholeSeconds(seconds ?? 0);
         return (isStillDown, IsRunning(report)) switch
         {
             _ when seconds is null => IsRunning(report) ? $"{name} is down" : $"{name} was down",
@@ -108,12 +123,16 @@ internal static class ReportHeadline
     private static bool IsShopStillDown(SiteReport site) => site.Visitor is { Downtime: > 0 } visitor
         ? visitor.IsFailing : site.Times is { BackAt: null, StoppedAt: not null, RepairedAt: null };
 
-    private static DateTimeOffset? LastSeen(Report report) =>
-        report.EndedAt ?? (report.Seconds.At is [.., var last] ? DateTimeOffset.FromUnixTimeSeconds(last + 1) : null);
-
     private static bool IsRunning(Report report) => report.EndedAt is null;
 
     private static string Subject(Report report) => report.FirstBroken()?.Site ?? report.Start.FirstOrDefault()?.Name ?? "testdb";
 
     private static string Names(SiteReport[] sites) => ReportWords.List(sites.Select(site => site.Site));
+}
+
+/// <param name="Meaning">What was measured.</param>
+internal sealed record Figure(string Name, string Value, string Meaning, bool IsMeasured)
+{
+    public static Figure Duration(string name, double seconds, string meaning) =>
+        new(name, ReportWords.WholeSeconds(seconds), meaning, IsMeasured: true);
 }

@@ -7,17 +7,16 @@ namespace DemoApp.Features.Reports.Documents;
 internal static class ReportWords
 {
     public const string NotSeen = "not seen";
-    public const string DetectionSpan = "break → first unhealthy probe";
     public const string DowntimeSpan = "first error → first success";
-    public const string FailoverSpan = "first error → first success via failover";
-    public const string RepairSpan = "break → local testdb is stable again";
+    private const string FailoverSpan = "first error → first success via failover";
+    private const string RepairSpan = "break → local testdb is stable again";
 
     public static string Began(Report report) =>
         $"{At(report.BeganAt)}, {report.CauseLabel}{(report.By is { } by ? $", by {by}" : "")}";
 
     public static string Ended(Report report) => report switch
     {
-        { EndedAt: { } at, Ended: { } how } => $"{At(at)}, {how}, after {Duration((at - report.BeganAt).TotalSeconds)}",
+        { EndedAt: { } at, Ended: { } how } => $"{At(at)}, {how}, after {WholeSeconds((at - report.BeganAt).TotalSeconds)}",
         _ => "not yet",
     };
 
@@ -29,21 +28,26 @@ internal static class ReportWords
             "Detected by an attendee", "break → first failed request", seconds.ToFirstFailure,
             "Detected by an attendee: break → first request that failed", marks.FirstFailure is { } status ? $"{status}" : null);
         yield return new(
-            "Detected by the console", DetectionSpan, seconds.ToNotice,
+            "Detected by the console", "break → first change in Kubernetes or in a probe", seconds.ToNotice,
             "Detected by the console: break → first observation that is not a healthy one",
-            EventText.Describe(marks.Symptom, marks.NoticedAs));
+            EventText.Describe(marks.Symptom, marks.NoticedAs), IsShown: false);
         yield return new(
             "Failover for attendees", FailoverSpan, seconds.ToFailOver, "Failed over: first failure → first page another way",
-            marks.FailedOverBy is { } way ? $"via {way}" : null);
+            marks.FailedOverBy is { } way ? $"via {way}" : null, IsShown: seconds.ToFailOver > seconds.Unserved);
         yield return new("Repaired", RepairSpan, seconds.ToRepair, "Repaired: break → its own testdb answers for good");
         yield return new("Downtime for attendees", DowntimeSpan, seconds.Unserved, "Without a page: first failure → first page again");
         if (site.Visitor is { } visitor)
         {
             yield return new(
                 "Downtime for the built-in visitor", "total time with errors", visitor.Downtime, "visitor_downtime", IsWhole: true);
-            yield return new("Failover for the built-in visitor", FailoverSpan, visitor.ToFailOver, "visitor_failover", IsWhole: true);
+            yield return new(
+                "Failover for the built-in visitor", FailoverSpan, visitor.ToFailOver, "visitor_failover", IsWhole: true, IsShown: false);
         }
     }
+
+    /// <summary>Returns the cells of the durations that the page and Markdown show.</summary>
+    public static IEnumerable<string[]> ShownTimes(SiteReport site) =>
+        Times(site).Where(time => time.IsShown).Select(time => new[] { time.Name, time.From, time.Words });
 
     public static IEnumerable<(string Name, int Count)> Requests(RequestsReport requests) =>
     [
@@ -70,6 +74,7 @@ internal static class ReportWords
 
     public static string WholeSeconds(double seconds) => (long)Math.Round(seconds) switch
     {
+        0 when seconds > 0 => "under 1 s",
         < 120 and var whole => $"{whole} s",
         var whole => $"{whole / 60} min {whole % 60:00} s",
     };
@@ -97,7 +102,9 @@ internal static class ReportWords
 /// <param name="From">What the duration spans.</param>
 /// <param name="Detail">What was seen at its end.</param>
 /// <param name="IsWhole">Whether it was measured in whole seconds.</param>
-internal sealed record TimeRow(string Name, string From, double? Seconds, string CsvName, string? Detail = null, bool IsWhole = false)
+/// <param name="IsShown">False for a figure that repeats another or teaches nothing. CSV and the workbook keep it for scripts.</param>
+internal sealed record TimeRow(
+    string Name, string From, double? Seconds, string CsvName, string? Detail = null, bool IsWhole = false, bool IsShown = true)
 {
     public string Words => Seconds switch
     {

@@ -10,7 +10,9 @@ namespace DemoApp.Features.Reports.Documents;
 internal sealed record VisitorReport(long Downtime, long? ToFailOver, bool IsFailing)
 {
     /// <summary>A result holds until the next one, so a restart of DemoApp does not shorten an outage.</summary>
-    public static VisitorReport? From(IEnumerable<(long At, Visit Visit)> seconds)
+    /// <param name="began">The downtime is limited to the run, which does not begin or end on a whole second.</param>
+    /// <param name="ended">Null while the run goes on.</param>
+    public static VisitorReport? From(IEnumerable<(long At, Visit Visit)> seconds, DateTimeOffset began, DateTimeOffset? ended)
     {
         var visits = seconds.Where(second => second.Visit.Status is not null)
             .Select(second => (second.At, Failed: second.Visit.Status >= 500, second.Visit.Database)).ToArray();
@@ -18,7 +20,11 @@ internal sealed record VisitorReport(long Downtime, long? ToFailOver, bool IsFai
         {
             return null;
         }
-        var downtime = visits.Select((visit, i) => !visit.Failed ? 0 : i + 1 < visits.Length ? visits[i + 1].At - visit.At : 1).Sum();
+        var (from, until) = (TimeAxis.Seconds(began), TimeAxis.Seconds(ended ?? DateTimeOffset.MaxValue));
+        var ends = visits.Skip(1).Select(visit => visit.At).Append(visits[^1].At + 1);
+        var errors = visits.Zip(ends, (visit, end) => (visit.Failed, Seconds: Math.Min(end, until) - Math.Max(visit.At, from)))
+            .Where(visit => visit.Failed).Select(visit => Math.Max(0, visit.Seconds)).ToArray();
+        var downtime = errors.Length == 0 ? 0 : Math.Max(1, (long)Math.Round(errors.Sum()));
         var sinceError = visits.SkipWhile(visit => !visit.Failed).ToArray();
         var failover = sinceError.Where(visit => visit is { Failed: false, Database: TestdbStatus.Refused or TestdbStatus.Silent })
             .Select(visit => (long?)(visit.At - sinceError[0].At)).FirstOrDefault();

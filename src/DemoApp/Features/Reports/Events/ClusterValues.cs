@@ -37,17 +37,19 @@ internal static class ClusterValues
     public static IEnumerable<string[]> Rows(string value) => LinesOf(value).Select(line => line.Split(' '));
 
     /// <summary>Only the pods of the database belong to a StatefulSet, so only their names end in an ordinal.</summary>
-    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values)
-    {
-        var rec = Value(EventKind.Rec) is not None and var state
-            ? new RecSnapshot("", state == NoState ? null : state, null, Value(EventKind.Recovery) == "true") : null;
-        var pods = Rows(Value(EventKind.Pods)).Where(row => row.Length > 2)
+    public static IEnumerable<PodSnapshot> PodsOf(IReadOnlyDictionary<EventKind, string>? values) =>
+        Rows(values?.GetValueOrDefault(EventKind.Pods) ?? None).Where(row => row.Length > 2)
             .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null)
             {
                 IsNode = row[0].Split('-')[^1] is { Length: <= 2 } ordinal && ordinal.All(char.IsAsciiDigit),
             });
+
+    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values)
+    {
+        var rec = Value(EventKind.Rec) is not None and var state
+            ? new RecSnapshot("", state == NoState ? null : state, null, Value(EventKind.Recovery) == "true") : null;
         var testdb = Enum.TryParse<TestdbStatus>(Value(EventKind.Database), out var status) ? status : TestdbStatus.Unknown;
-        return ClusterHealth.From("", Value(EventKind.Reach) != "no", rec, pods, testdb);
+        return ClusterHealth.From("", Value(EventKind.Reach) != "no", rec, PodsOf(values), testdb);
 
         string Value(EventKind kind) => values?.GetValueOrDefault(kind) ?? None;
     }

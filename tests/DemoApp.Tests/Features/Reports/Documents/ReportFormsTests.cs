@@ -60,11 +60,9 @@ public sealed class ReportFormsTests
     [Fact]
     public async Task Page_StartsWithBandsAndFindings_AndEveryChartHasATimeAxis()
     {
-        var report = Samples.Visited("ok ok 500 500 500 504 504 failover ok ok") with
-        {
-            Events = [Samples.Event("finding: a node failed", "Team 3", EventKind.Finding) with { Diagnosis = "a node failed" }],
-        };
-        var html = await Samples.HtmlAsync(report);
+        var report = Samples.Visited("ok ok 500 500 500 504 504 failover ok ok");
+        var finding = Samples.Event("finding: a node failed", "Team 3", EventKind.Finding) with { Diagnosis = "a node failed" };
+        var html = await Samples.HtmlAsync(report with { Events = report.Events.Add(finding) });
 
         Assert.Contains(
             "Shop in demo-clustera: 200 for 2 s, then 500 for 3 s, then 504 for 2 s, then 200 for 3 s", html, StringComparison.Ordinal);

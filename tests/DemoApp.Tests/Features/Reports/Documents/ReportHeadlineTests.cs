@@ -1,4 +1,5 @@
 using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Redis;
 using Xunit;
@@ -22,7 +23,8 @@ public sealed class ReportHeadlineTests
     [Fact]
     public void Sentence_OfAnEarlierReleaseWithoutDowntime_NamesTheDatabase()
     {
-        var report = Samples.Report();
+        var stopped = new TimelineEvent(1, Samples.Began, EventKind.Database, "demo-clustera", "testdb Refused", "Refused");
+        var report = Samples.Report(seconds: 60, events: [stopped, stopped with { At = Samples.Began.AddSeconds(40), Value = "Serving" }]);
         var marks = report.Sites[0].Times with { StoppedAt = Samples.Began, RepairedAt = Samples.Began.AddSeconds(40) };
         Assert.Equal(
             "testdb in demo-clustera was down for 40 s; attendees made no writes.",
@@ -49,7 +51,15 @@ public sealed class ReportHeadlineTests
         [
             (100, new Visit(500, null, TestdbStatus.Refused)), (119, default), (120, new Visit(504, null, TestdbStatus.Silent)),
             (121, new Visit(200, 1, TestdbStatus.Silent)),
-        ]));
+        ], DateTimeOffset.FromUnixTimeSeconds(100), null));
+
+    [Fact]
+    public void Visitor_ThatFailedInEverySecondOfARun_IsNotDownForLongerThanTheRun()
+    {
+        var visits = Enumerable.Range(100, 6).Select(at => ((long)at, new Visit(504, null, TestdbStatus.Silent)));
+        var began = DateTimeOffset.FromUnixTimeMilliseconds(100_400);
+        Assert.Equal(5, VisitorReport.From(visits, began, began.AddSeconds(5.32))!.Downtime);
+    }
 
     [Fact]
     public void Report_AcrossARestart_HasTheEventsAndWritesOfBothParts()

@@ -47,7 +47,12 @@ internal static class Samples
         var site = new SiteReport("demo-clustera", marks, SiteDurations.Of(marks), new(0, 0, 0, 0, 0, 0), null, null);
         return Report() with
         {
-            Sites = [site with { Visitor = VisitorReport.From(visits) }],
+            Sites = [site with { Visitor = VisitorReport.From(visits, Began, null) }],
+            Events =
+            [
+                .. visits.Select((second, n) => new TimelineEvent(
+                    n + 1, Began.AddSeconds(n), EventKind.Database, site.Site, "testdb", $"{second.Visit.Database}")),
+            ],
             Seconds = SecondColumns.Of(
                 [site.Site], [.. visits.Select(second => new Second(second.At, [default(SiteSecond) with { Visit = second.Visit }]))]),
         };

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>
+/// The state of one cluster between two of its events. Bands and figures are both computed from these periods, so that they agree.
+/// </summary>
+/// <param name="From">Seconds since 1970, as is <paramref name="To"/>.</param>
+/// <param name="ReadyPods">Null while the pods could not be seen.</param>
+internal sealed record ClusterPeriod(double From, double To, TestdbStatus Database, int? ReadyPods, bool HasQuorum, Lesson? Lesson)
+{
+    private const int MinNodes = 3;
+
+    public double Seconds => To - From;
+
+    public bool IsDatabaseDown => Database is TestdbStatus.Refused or TestdbStatus.Silent;
+
+    /// <summary>Lists the periods from the first recorded second to the last.</summary>
+    public static List<ClusterPeriod> List(Report report, string site)
+    {
+        var values = report.Start.FirstOrDefault(cluster => cluster.Name == site)?.Values
+            ?? ImmutableSortedDictionary<EventKind, string>.Empty;
+        var changes = report.Events.Where(change => change.Cluster == site && change.Value is not null).ToArray();
+        var from = report.Seconds.At is [var first, ..] ? first : TimeAxis.Seconds(report.BeganAt);
+        var end = report.Seconds.At is [.., var last] ? last + report.Seconds.Step : from;
+        var periods = new List<ClusterPeriod>();
+        var nodes = 0;
+        foreach (var change in changes)
+        {
+            AddUntil(TimeAxis.Seconds(change.At));
+            values = values.SetItem(change.Kind, change.Value!);
+        }
+        AddUntil(end);
+        return periods;
+
+        void AddUntil(double at)
+        {
+            var pods = ClusterValues.PodsOf(values).Where(pod => pod.IsNode).ToArray();
+            // The size of a cluster is not recorded, so the most pods that were listed stand for it.
+            nodes = Math.Max(nodes, pods.Length);
+            var ready = pods.Count(pod => pod.IsReady);
+            var arePodsVisible = nodes > 0 && values.GetValueOrDefault(EventKind.Reach) != "no";
+            var database = Enum.TryParse<TestdbStatus>(values.GetValueOrDefault(EventKind.Database), out var status) ? status : default;
+            var to = Math.Max(from, at);
+            periods.Add(new(
+                from, to, database, arePodsVisible ? ready : null, ready > Math.Max(MinNodes, nodes) / 2,
+                arePodsVisible ? ClusterValues.HealthOf(values).Lesson : null));
+            from = to;
+        }
+    }
+}
