@@ -107,3 +107,19 @@ test("The headline never contradicts the diagram, whatever the act was before a 
   assert.deepEqual([titleOf(15, "healthy"), titleOf(15, "watch"), titleOf(35, "healthy"), titleOf(5, "break")],
     ["Break", "Break", "Watch", "Healthy"]);
 });
+
+const FEDERATED = { Federated: "a-0 Serving\nb/b-0 Serving" };
+
+test("Caption_InTheSecondRound_TellsBothLessons", () => {
+  const history = record(STORY.slice(0, 4), { start: { ...FEDERATED, Route: "testdb-federated" } });
+  assert.deepEqual([15, 35].map((second) => caption(history, second)), [
+    "Break: a lost all 3 Redis pods. Without a quorum there is no database. The shop works via b.",
+    "Watch: The pods in a are back, but the database is not: it needs a manual repair. The shop works via b.",
+  ]);
+});
+
+test("Caption_FederatedBeforeTheBreakButNotRouted_TellsBothLessons", () => {
+  const history = record(STORY.slice(0, 4), { start: FEDERATED });
+  assert.match(caption(history, 15), /Without a quorum there is no database\. The shop fails with 500\.$/);
+  assert.match(caption(history, 35), /needs a manual repair\. The shop times out with 504\.$/);
+});

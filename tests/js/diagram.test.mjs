@@ -100,3 +100,15 @@ test("The time axis has as many ticks as fit", () => {
   assert.deepEqual(ticksOf(120_000, 4).map(({ text }) => text), ["−2 min", "−1 min", "now"]);
   assert.deepEqual(ticksOf(60_000, 1).map(({ text }) => text), ["−1 min", "now"]);
 });
+
+test("Diagram_OfAFullDatabase_SaysNeitherRefusedNorPaused", () => {
+  const history = record([[1, { Database: "Refused" }]]), feed = feedOf(history, 5);
+  feed.clusters[0].database.rejects = true;
+  const [full] = sitesOf(feed, at(5), history);
+  assert.deepEqual([full.failure[0], full.replication.text], ["error reply", "unknown"]);
+  assert.deepEqual(sitesAt(story, 23)[0].failure, ["refused"]);
+});
+
+test("Diagram_InEveryWording_SaysThatARepairIsNeeded", () => {
+  assert.ok(sitesAt(story, 35)[0].database.status.every((wording) => wording.includes("needs repair")));
+});

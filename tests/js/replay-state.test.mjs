@@ -1,6 +1,8 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { answersAt, clockOf, eventsAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "../../wwwroot/js/report/replay-state.js";
+import {
+  answersAt, captionAt, clockOf, eventsAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf,
+} from "../../wwwroot/js/report/replay-state.js";
 import { sitesOf } from "../../wwwroot/js/shared/diagram/model.js";
 import { refreshWords } from "../../wwwroot/js/shared/audience.js";
 
@@ -43,24 +45,34 @@ test("Replay_OfAState_KnowsHowLongItHasHeld", () => {
   assert.deepEqual([5, 22].map((offset) => siteAt(offset).shop.note[0]), ["for 3 s", "for 12 s"]);
 });
 
-test("Replay_Stops_LeaveOutWhatIsOverAtOnce", () => {
-  const moments = [{ offset: 0 }, { offset: 5 }, { offset: 5.4 }, { offset: 20 }];
-  assert.deepEqual(stopsOf(moments, { from: 0, to: 30 }), [0, 5.4, 20, 30]);
-});
-
-test("Replay_Stops_AreAtBothLessons_AndNotAtAnErrorBesideReadyPods", () => {
+/** Returns the stops of a break by kubectl: the pods are gone after 2 s, return one by one, and are all back after 30 s. */
+function stopsOfBreak(...later) {
+  const ready = (count) => Array.from({ length: count }, (_, i) => `a-${i} 2/2 Running`).join("\n");
   const events = [
     event(1, 0, "Rec", "RecoveryReset"), event(2, 0.1, "Database", "Refused"), { ...event(3, 2, "Pods", "none"), lesson: "NoPods" },
-    event(4, 10, "Database", "Silent"), { ...event(5, 30, "Rec", "Running"), lesson: "PodsBack" }, event(6, 30.5, "Database", "Serving"),
+    event(4, 10, "Pods", ready(1)), event(5, 10, "Database", "Silent"), event(6, 29, "Pods", ready(3)),
+    { ...event(7, 30, "Rec", "Running"), lesson: "PodsBack" }, ...later,
   ];
-  const run = { ...report, events, operations: [] };
-  assert.deepEqual(stopsOf(momentsOf(run, historyOfRun(run)), spanOf(run)), [-15, 2, 10, 30, 30.5, 60]);
+  const run = { ...report, events, operations: [] }, past = historyOfRun(run), moments = momentsOf(run, past);
+  return stopsOf(run, past).map((offset) => ({ offset, text: captionAt(run, past, moments, offset).text }));
+}
+
+test("Replay_Stops_AreInsideBothLessons_AndNotAtAnErrorBesideReadyPods", () => {
+  const stops = stopsOfBreak(event(8, 30.5, "Database", "Serving"));
+  assert.deepEqual(stops.map(({ offset }) => offset), [-15, 8, 16, 30.49, 60]);
+  assert.match(stops[1].text, /Without a quorum there is no database/);
+  assert.match(stops[3].text, /The pods in a are back, but the database is not/);
+});
+
+test("Replay_Stops_NeverRepeatACaption", () => {
+  const texts = stopsOfBreak().map(({ text }) => text);
+  assert.deepEqual(texts, [...new Set(texts)]);
 });
 
 test("Replay_FirstStop_IsTheBeginningAtWhateverMillisecondTheBreakCame", () => {
   for (let milliseconds = 0; milliseconds < 1000; milliseconds++) {
     const run = { ...report, beganAt: new Date(began * 1000 + milliseconds).toISOString() }, span = spanOf(run);
-    assert.equal(stopsOf(momentsOf(run, historyOfRun(run)), span)[0], span.from);
+    assert.equal(stopsOf(run, historyOfRun(run))[0], span.from);
   }
 });
 

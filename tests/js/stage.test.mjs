@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { tileSize } from "../../wwwroot/js/stage/stage-wall.js";
 import { nextTheme, themeOf } from "../../wwwroot/js/stage/stage-theme.js";
 import { previewOf, walk } from "../../wwwroot/js/stage/stage-acts.js";
-import { isBlankKey, isLetter } from "../../wwwroot/js/shared/keys.js";
+import { clickerStep, isBlankKey, isLetter } from "../../wwwroot/js/shared/keys.js";
 import { unhurried } from "../../wwwroot/js/shared/room-caption.js";
 import { audienceWords, followRefreshPrompt, shouldRefresh } from "../../wwwroot/js/shared/audience.js";
 import { rateWords, ratesWith } from "../../wwwroot/js/console/refresh-rate.js";
@@ -19,12 +19,13 @@ test("Themes are walked in a round, and an unknown one is the light one", () => 
 });
 
 test("A clicker walks the acts in a round; another key leads nowhere", () => {
-  const acts = ["healthy", "break", "watch"];
-  assert.deepEqual(["PageDown", "PageUp", "a"].map((key) => walk(acts, "watch", key)), ["healthy", "break", "watch"]);
+  const acts = ["healthy", "break", "watch"], keys = ["PageDown", "ArrowRight", "PageUp", "ArrowLeft", "a"];
+  assert.deepEqual(keys.map((key) => walk(acts, "watch", clickerStep({ key }, true))), ["healthy", "healthy", "break", "break", "watch"]);
 });
 
-test("An act the clicker has gone ahead to says which one the room is in", () => {
-  assert.equal(previewOf("repair", { title: "Watch" }).text, "In this act a person recovers the database. Now: Watch.");
+test("Preview_OfAnotherAct_KeepsTheHeadlineOfTheObservedOne", () => {
+  assert.deepEqual(previewOf("repair", { act: "watch", title: "Watch" }),
+    { act: "watch", title: "Watch", text: "Preview of act 5, Repair: a person recovers the database." });
 });
 
 test("An act that is over at once is read all the same, and the next one told is the newest", () => {

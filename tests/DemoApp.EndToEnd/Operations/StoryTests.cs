@@ -27,7 +27,11 @@ public sealed class StoryTests
         await Browsers.PressAsync(console, "Play the story");
         await Expect(bar).ToContainTextAsync("Break begins when you press Next act.");
 
-        await console.Locator("h1").ClickAsync();
+        // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
+        await Expect(stage.Locator("#act")).ToHaveTextAsync("Healthy");
+        await stage.Keyboard.PressAsync("PageDown");
+        await Expect(stage.Locator("#act-words")).ToContainTextAsync("Sign in at /admin");
+        await console.GetByLabel("Auto-refresh phones").FocusAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(bar).ToContainTextAsync("Federate begins when");
         await Expect(stage.Locator("#act")).ToHaveTextAsync("Watch");

@@ -98,7 +98,7 @@ public sealed class ReportTests : IDisposable
         const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         foreach (var (accept, type, words) in new[]
         {
-            ("text/markdown", "text/markdown", "| Failover for attendees |"), ("text/csv", "text/csv", "section,at,seconds_from_break"),
+            ("text/markdown", "text/markdown", "| No pod ready |"), ("text/csv", "text/csv", "section,at,seconds_from_break"),
                 ("text/html", "text/html", "<svg class=\"chart\""),
             ("*/*", "application/json", "\"beganAt\""), (Workbook, Workbook, "xl/workbook.xml"),
         })
@@ -118,7 +118,7 @@ public sealed class ReportTests : IDisposable
         var page = await browsers.OpenAsync($"{away.Address}report/{id}");
         await axe.CheckAsync(page, "report");
         await page.Clock.InstallAsync();
-        await page.GotoAsync($"{away.Address}replay/{id}");
+        await page.GotoAsync($"{away.Address}replay");
         await Expect(page.Locator(".replay-mark")).ToHaveTextAsync("REPLAY");
         await page.ShopsAreAsync("Serving", "Serving");
         await Expect(page.Locator(".plot canvas")).ToHaveCountAsync(8);
@@ -147,9 +147,12 @@ public sealed class ReportTests : IDisposable
     {
         // The page's clock is paused, so that the replay cannot reach its next stop between two steps of the test.
         await page.Clock.PauseAtAsync(TimeProvider.System.GetUtcNow().UtcDateTime.AddMinutes(5));
+        await page.Locator("#speed").FocusAsync();
         await page.Keyboard.PressAsync("PageDown");
         await Expect(page.Locator("#play")).ToHaveTextAsync("Pause");
-        await page.Keyboard.PressAsync("PageDown");
+        await page.Keyboard.PressAsync("ArrowRight");
+        await Expect(page.Locator("#speed")).ToHaveValueAsync("4");
+        await page.Locator("#speed").BlurAsync();
         await Expect(page.Locator("#play")).ToHaveTextAsync("Play");
         await Expect(page.Locator("#act")).ToHaveTextAsync("Break");
         await Expect(page.Cluster(0)).Not.ToHaveAttributeAsync("data-shop", "Serving");

@@ -179,7 +179,7 @@ public sealed class StoryInPicturesTests
             "the run's end", () => program.Http.GetStringAsync("/api/v1/report"),
             report => System.Text.Json.Nodes.JsonNode.Parse(report)!["endedAt"] is not null);
         await console.GetByRole(AriaRole.Link, new() { Name = "Report" }).ClickAsync();
-        await Expect(console.Locator(".figures")).ToContainTextAsync("Downtime");
+        await Expect(console.Locator(".figures")).ToContainTextAsync("Pods back, database not");
         await Gallery.KeepAsync(console, "7-report");
         await console.GetByRole(AriaRole.Link, new() { Name = "Replay" }).First.ClickAsync();
         await Expect(console.Locator(".replay-mark")).ToHaveTextAsync("REPLAY");

@@ -48,7 +48,7 @@ export function createActPanel(act, { onSignedOut }) {
   let plan = null;
   /** @type {AbortController | null} */
   let planning = null;
-  let plannedRequest = "", observed = "", dismissedVerdict = "", starting = false, timer = 0;
+  let plannedRequest = "", plannedChoice = "", observed = "", dismissedVerdict = "", starting = false, timer = 0;
 
   const latestOperation = () => latestOf(act, feed.operations);
 
@@ -94,7 +94,10 @@ export function createActPanel(act, { onSignedOut }) {
     setSentence(hint, choices.hint?.() ?? "");
     planBlock.hidden = !hint.hidden || !verdict.element.hidden;
     kubectlBlock.hidden = planBlock.hidden || lines.children.length === 0 || (refused && shown === null);
-    setText(title, shown ? stepsTitle(shown) : refused ? "Not possible now" : "What will happen");
+    // The previous choice's plan keeps its space until the new one arrives, so that the panel does not jump, but it cannot be read.
+    const isOutdated = JSON.stringify(request) !== plannedChoice;
+    for (const part of [reasons, effects, lines]) part.toggleAttribute("data-outdated", isOutdated);
+    setText(title, shown ? stepsTitle(shown) : planTitle(isOutdated, refused));
     steps.hidden = shown === null;
     effects.hidden = shown !== null;
     reasons.hidden = shown !== null || reasons.children.length === 0;
@@ -127,6 +130,7 @@ export function createActPanel(act, { onSignedOut }) {
   /** @param {Plan} next */
   function showPlan(next) {
     plan = next;
+    plannedChoice = JSON.stringify(choices.request());
     const possible = plan.allowed || Boolean(plan.confirm);
     const unchecked = (plan.unknownRights ?? []).map((why) => `Permissions could not be checked: ${why}`);
     const listItem = (/** @type {string} */ text) => el(next.warnings?.includes(text) ? "li.plan-warning" : "li", {}, ...sentence(text));
@@ -169,6 +173,12 @@ export function createActPanel(act, { onSignedOut }) {
   }
 
   return { element, show };
+}
+
+/** @param {boolean} isOutdated @param {boolean} refused */
+function planTitle(isOutdated, refused) {
+  if (isOutdated) return "Planning …";
+  return refused ? "Not possible now" : "What will happen";
 }
 
 /** @param {import("./types.js").Operation} operation */

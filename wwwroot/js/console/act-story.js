@@ -3,6 +3,7 @@
 import { followActs } from "../shared/act-now.js";
 import { actNext, story } from "../shared/acts.js";
 import { el, keyed, setText } from "../shared/dom.js";
+import { clickerStep, isForClicker } from "../shared/keys.js";
 import { clickerWord, followStory, isTold } from "../shared/story.js";
 import { createActPanel } from "./act-panel.js";
 import { createExplanation } from "./explanations.js";
@@ -37,25 +38,27 @@ export function createActs({ onSignedOut, now }) {
   let feed;
   let selected = "", lastReset = "", played;
 
-  tabs.addEventListener("keydown", (event) => moveSelection(event, { ArrowRight: 1, ArrowLeft: -1 }[event.key], true));
-
   // A clicker controls the story while it plays. Otherwise it only moves between the acts.
   document.addEventListener("keydown", (event) => {
-    if (!tabs.isConnected || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isForField(event)) return;
+    if (!tabs.isConnected || !isForClicker(event)) return;
     const command = clickerWord(event, played, true);
-    if (command === null) return moveSelection(event, { PageDown: 1, PageUp: -1 }[event.key], false);
+    if (command === null) return moveSelection(event);
     event.preventDefault();
     if (!event.repeat) void storyBar.tell(command);
   });
 
-  /** @param {KeyboardEvent} event @param {number | undefined} step @param {boolean} focus */
-  function moveSelection(event, step, focus) {
-    const all = Array.from(tabs.children).filter((tab) => focus || tab.dataset.key !== PLAY_ALL);
-    if (!step || all.length === 0) return;
+  /** @param {KeyboardEvent} event */
+  function moveSelection(event) {
+    const step = clickerStep(event, true), target = /** @type {HTMLElement} */ (event.target);
+    const isArrow = event.key.startsWith("Arrow"), isInTabs = tabs.contains(target);
+    // The arrows are the only keys that scroll a wide table.
+    const scrollsSideways = isArrow && target.matches(".table-scroll") && target.scrollWidth > target.clientWidth;
+    const all = Array.from(tabs.children).filter((tab) => (isArrow && isInTabs) || tab.dataset.key !== PLAY_ALL);
+    if (step === 0 || scrollsSideways || all.length === 0) return;
     const next = all[(all.findIndex((tab) => tab.dataset.key === selected) + step + all.length) % all.length];
     event.preventDefault();
     select(next.dataset.key);
-    if (focus) next.focus();
+    if (isInTabs) next.focus();
   }
 
   /** @param {string} act */
@@ -123,10 +126,4 @@ export function createActs({ onSignedOut, now }) {
   }
 
   return { tabs, storyBar: storyBar.element, panel, show, tick: storyBar.tick };
-}
-
-/** Text fields and lists use every key themselves; radio buttons and checkboxes use the arrows. @param {KeyboardEvent} event */
-function isForField({ target, key }) {
-  const fields = key.startsWith("Arrow") ? "select, textarea, input" : "select, textarea, input:not([type=radio], [type=checkbox])";
-  return target instanceof Element && target.closest(fields) !== null;
 }

@@ -1,21 +1,28 @@
-// The keys of a replay. Page Down and Page Up move between its stops. The space bar and a clicker's blank key play and pause.
-import { isBlankKey } from "../shared/keys.js";
+// @ts-check
+// The keys of a replay. A clicker moves between its stops. The space bar and a clicker's blank key play and pause.
+import { clickerStep, isBlankKey, isForClicker } from "../shared/keys.js";
 
-const KEYS = {
-  PageDown: (player) => player.next(), PageUp: (player) => player.previous(),
-  " ": (player) => player.toggle(),
-  ArrowRight: (player) => player.skip(1), ArrowLeft: (player) => player.skip(-1),
-  Home: (player) => player.seek(-Infinity), End: (player) => player.seek(Infinity),
-};
-/** These elements handle keys themselves. Buttons and links handle only the space bar. */
+/** These elements need the space bar, Home and End themselves. */
 const OWN_KEYS = "select, summary, [tabindex='0']";
 
+/** @param {ReturnType<typeof import("./replay-player.js").createPlayer>} player */
 export function startKeys(player) {
   document.addEventListener("keydown", (event) => {
-    const act = KEYS[isBlankKey(event) ? " " : event.key];
-    if (!act || event.ctrlKey || event.metaKey || event.altKey || event.target.closest(OWN_KEYS)) return;
-    if (event.key === " " && event.target.closest("button, a")) return;
+    const action = isForClicker(event) ? actionOf(event, player) : null;
+    if (action === null) return;
     event.preventDefault();
-    act(player);
+    action();
   });
+}
+
+/** @param {KeyboardEvent} event @param {Parameters<typeof startKeys>[0]} player */
+function actionOf(event, player) {
+  const step = clickerStep(event, true), target = /** @type {Element} */ (event.target);
+  if (step !== 0 && event.shiftKey) return () => player.skip(step);
+  if (step !== 0) return step > 0 ? player.next : player.previous;
+  if (isBlankKey(event)) return player.toggle;
+  if (target.closest(OWN_KEYS)) return null;
+  if (event.key === "Home") return () => player.seek(-Infinity);
+  if (event.key === "End") return () => player.seek(Infinity);
+  return event.key === " " && !target.closest("button, a") ? player.toggle : null;
 }

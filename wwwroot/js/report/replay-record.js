@@ -9,6 +9,8 @@ import { eventsAt } from "./replay-state.js";
 import { spoken } from "../shared/timeline.js";
 
 const MOST_EVENTS = 60;
+/** The report has UTC, and readers compare the two. */
+const IS_UTC = true;
 
 /** Returns show(offset). */
 export function createRecord({ charts, events }, { report, span }) {
@@ -31,10 +33,10 @@ export function createRecord({ charts, events }, { report, span }) {
 
   async function prepare() {
     const uPlot = data.at.length > 0 ? await loadPlots() : null;
-    const table = createChartTable("Requests, latency and replication lag of the run");
+    const table = createChartTable("Requests, latency and replication lag of the run", IS_UTC);
     table.show(data, began + span.from, began + span.to);
     const details = el("details.chart-details", { open: uPlot === null }, el("summary", {}, "The whole run as a table"), table.element);
-    plots = uPlot === null ? null : createPlots(uPlot, data.sites.map((site) => site.site));
+    plots = uPlot === null ? null : createPlots(uPlot, data.sites.map((site) => site.site), IS_UTC);
     charts.replaceChildren(...[plots?.element, details].filter(Boolean));
     draw();
   }
@@ -50,7 +52,7 @@ export function createRecord({ charts, events }, { report, span }) {
 function fill(node, event) {
   const [time, cluster, words] = node.children;
   time.dateTime = event.at;
-  setText(time, timeOfDay(event.at));
+  setText(time, timeOfDay(event.at, IS_UTC));
   setText(cluster, event.cluster ?? "");
   setText(words, event.by ? `${event.text}, by ${event.by}` : event.text);
   if (event.state) {

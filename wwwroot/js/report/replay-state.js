@@ -1,11 +1,16 @@
 // A stored run at one moment, as the feed would have shown it then. Pure.
 import { followActs } from "../shared/act-now.js";
+import { captionOf } from "../shared/caption.js";
 import { frameAt, historyOf } from "../shared/history.js";
 import { pageState } from "../shared/words.js";
 
 const ANSWERS = [["ok", "Ok"], ["refused", "Refused"], ["silent", "Silent"], ["busy", "Other"], ["other", "Other"]];
 /** A clicker does not stop at a moment that lasts fewer seconds than this. */
 const SHORTEST = 1;
+/** A stop is at least this many seconds before the next moment. */
+const MARGIN = 0.01;
+/** The requests of this many seconds stand for the room. */
+export const SEEN_S = 5;
 
 /** Seconds from the break at which the record begins and ends. */
 export function spanOf(report) {
@@ -37,19 +42,31 @@ export function momentsOf(report, history) {
   return moments;
 }
 
+/** Returns the stage's headline and caption at an offset. */
+export function captionAt(report, history, moments, offset) {
+  const { act } = moments.findLast((moment) => moment.offset <= offset) ?? moments[0], now = momentOf(report, offset);
+  return captionOf(feedAt(report, history, now), now, act ?? "healthy", history);
+}
+
 /**
- * Offsets at which a clicker stops: where a lesson begins, the other moments that last, and the end. What leads up to the loss of the pods
- * is no stop, because it would show the effect without its cause.
+ * Returns the offsets at which a clicker stops: the start, both lessons, the other moments that last, and the end. What leads up to the
+ * loss of the pods is no stop, because it would show the effect without its cause.
  */
-export function stopsOf(moments, span) {
-  const beginsLesson = (i) => moments[i]?.lessons?.some((lesson) => !moments[i - 1]?.lessons.includes(lesson));
-  const leadsUp = (i) => moments[i].act === "break" && moments[i + 1]?.lessons?.includes("NoPods");
-  const onlyEndsLesson = (i) => moments[i - 1]?.lessons?.length > 0 && moments[i - 1].act === moments[i].act
+export function stopsOf(report, history) {
+  const span = spanOf(report), moments = momentsOf(report, history);
+  const endOf = (i) => moments[i + 1]?.offset ?? span.to;
+  const beginsLesson = (i) => moments[i].lessons.some((lesson) => !moments[i - 1]?.lessons.includes(lesson));
+  const leadsUp = (i) => moments[i].act === "break" && moments[i + 1]?.lessons.includes("NoPods");
+  const onlyEndsLesson = (i) => moments[i - 1].lessons.length > 0 && moments[i - 1].act === moments[i].act
     && moments[i - 1].states.join() === moments[i].states.join();
-  const lasts = (i) => (moments[i + 1]?.offset ?? span.to) - moments[i].offset >= SHORTEST;
-  // Several events can have the same time, and a stop shows the last of them.
-  const stops = moments.filter((_, i) => beginsLesson(i) || (lasts(i) && !leadsUp(i) && !onlyEndsLesson(i)));
-  return [...new Set([...stops.map(({ offset }) => offset), span.to])];
+  const isStop = (i) => beginsLesson(i) || (endOf(i) - moments[i].offset >= SHORTEST && !leadsUp(i) && !onlyEndsLesson(i));
+  // A stop is some seconds into its moment, so that the bands and the requests show that moment and not the one before.
+  const inner = moments.flatMap(({ offset }, i) =>
+    (i > 0 && isStop(i) ? [Math.max(offset, Math.min(offset + SEEN_S + 1, endOf(i) - MARGIN))] : []));
+
+  // Of two stops in a row that tell the same, the later one stays.
+  const stops = [...inner, span.to], texts = stops.map((offset) => captionAt(report, history, moments, offset).text);
+  return [span.from, ...stops.filter((_, i) => texts[i] !== texts[i + 1])];
 }
 
 /** Events that had happened by then, newest first. */

@@ -1,9 +1,8 @@
 // Plays a stored run as the stage showed it. It reads only the report, and contacts no cluster.
 import { el, setText } from "../shared/dom.js";
 import { createBands } from "../shared/bands.js";
-import { captionOf } from "../shared/caption.js";
 import { createDiagram } from "../shared/diagram.js";
-import { answersAt, clockOf, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
+import { SEEN_S, answersAt, captionAt, clockOf, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
 import { startKeys } from "./replay-keys.js";
 import { createPlayer } from "./replay-player.js";
 import { createRecord } from "./replay-record.js";
@@ -15,9 +14,8 @@ import { createWall, MAX_TILES } from "../stage/stage-wall.js";
 import { refreshWords } from "../shared/audience.js";
 import { rooted } from "../shared/root.js";
 
-const SEEN_S = 5;  // refreshes of so many seconds are the room
 const part = (id) => document.getElementById(id);
-const id = decodeURIComponent(location.pathname.split("/").filter(Boolean).at(-1));
+const [, requestedId] = /\/replay\/([^/]+)\/?$/i.exec(location.pathname) ?? [];
 const wall = createWall(part("wall"), part("wall-words"));
 const head = { title: part("act"), text: part("act-words"), steps: part("steps") };
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
@@ -25,13 +23,21 @@ const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"
 async function load() {
   let answer;
   try {
-    answer = await fetch(`${rooted("/api/v1/reports/")}${encodeURIComponent(id)}?format=json`, { cache: "no-store" });
+    const id = requestedId ?? await latestId();
+    answer = await fetch(`${rooted(id ? `/api/v1/reports/${id}` : "/api/v1/report")}?format=json`, { cache: "no-store" });
   } catch {
     return fail("DemoApp did not respond. Reload the page.");
   }
   const body = await answer.json().catch(() => null);
   if (!answer.ok || body === null) return fail(body?.detail ?? `DemoApp responded with status ${answer.status}.`);
   begin(body);
+}
+
+/** Prefers a complete run: a presenter opens /replay because the current one has gone wrong. */
+async function latestId() {
+  const response = await fetch(rooted("/api/v1/reports"), { cache: "no-store" });
+  const runs = response.ok ? await response.json() : [];
+  return runs.find(({ status }) => status === "ended")?.id;
 }
 
 function begin(report) {
@@ -43,7 +49,7 @@ function begin(report) {
   createTrack({ track: part("track"), marks: part("marks") }, { report, site, span, moments });
   const showRecord = createRecord({ charts: part("charts"), events: part("events") }, { report, span });
   const player = createPlayer({
-    span, stops: stopsOf(moments, span), speed: () => Number(part("speed").value),
+    span, stops: stopsOf(report, history), speed: () => Number(part("speed").value),
     onMove(offset) {
       show({ report, history, moments, span }, offset);
       showRecord(offset);
@@ -61,14 +67,14 @@ function name(report, site) {
   setText(part("title"), title);
   document.title = `REPLAY · ${title} · Quorum Supply`;
   const cause = `${report.causeLabel}, ${report.by ? `by ${report.by}` : "observed"}`;
-  setText(part("facts"), `${report.mode.toUpperCase()} · ${new Date(report.beganAt).toLocaleString()} · ${cause}`);
+  const began = new Date(report.beganAt).toISOString().slice(0, 19).replace("T", " ");
+  setText(part("facts"), `${report.mode.toUpperCase()} · ${began} UTC · ${cause}`);
   part("report").href = `${rooted("/report/")}${encodeURIComponent(report.id)}`;
 }
 
 function show({ report, history, moments, span }, offset) {
-  const { act } = moments.findLast((moment) => moment.offset <= offset) ?? moments[0];
   const now = momentOf(report, offset), feed = feedAt(report, history, now);
-  showCaption(head, captionOf(feed, now, act ?? "healthy", history));
+  showCaption(head, captionAt(report, history, moments, offset));
   diagram.update(feed, now, { history });
   bands.update(feed, now, { history });
   const answers = answersAt(report, offset, SEEN_S);

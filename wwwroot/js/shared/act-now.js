@@ -17,6 +17,8 @@ export function followActs() {
     if (fails(was) && is === "Serving" && broken.delete(cluster.name)) return "repair";
     if ((!isFederated(old) && isFederated(cluster)) || (!isElsewhere(old) && isElsewhere(cluster))) return "federate";
     if (pageState(old) === "Down" && pageState(cluster) === "Silent") return "watch";
+    // In the second round the shop keeps serving, so only its database shows the next act.
+    if (act === "break" && was === "Down" && is === "Silent") return "watch";
     return (was === "Serving" && fails(is)) || (!hasFaults(old) && hasFaults(cluster)) ? "break" : null;
   }
 

@@ -19,6 +19,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  */
 
 const FAULT = "Network fault";
+const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." };
 
 /**
  * @param {{ clusters: any[], operations: any[] }} feed
@@ -72,15 +73,16 @@ function actOfOutage(cluster, act) {
  */
 function outage(cluster, clusters, incident, operations) {
   const { name } = cluster, { ready, total, quorum } = podsOf(cluster), shop = pageState(cluster), fault = blockingFault(cluster);
-  const effect = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." }[shop] ?? "";
-  const service = cluster.route?.service ?? OWN;
+  const service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
+  const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
+  const effect = isFailedOver ? ` The shop works via ${target}.` : EFFECTS[shop] ?? "";
 
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
   if (operations.some((one) => one.kind === "repair" && one.status === "running" && one.clusters?.includes(name))) {
     return { act: "repair", text: `rladmin is recovering the database in ${name}.` };
   }
-  if (shop === "Serving" && service !== OWN) {
-    const servers = serversOf(cluster, clusters), target = servers.length === 1 ? servers[0] : "the other clusters";
+  // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the lessons instead.
+  if (isFailedOver && service !== incident.routeBefore) {
     const router = service === GROUP ? "the Redis client" : service;
     return { text: `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.` };
   }
@@ -89,7 +91,8 @@ function outage(cluster, clusters, incident, operations) {
     const pods = quorum && ready === total ? " Its pods are fine." : "";
     return { title: FAULT, text: `A network ${what} the database in ${name}.${pods}${effect}` };
   }
-  if (service === OWN && (cluster.federated ?? []).some((endpoint) => endpoint.ready && endpoint.status === "Serving")) {
+  const reachesOthers = (cluster.federated ?? []).some((endpoint) => endpoint.ready && endpoint.status === "Serving");
+  if (service === OWN && reachesOthers && !incident.wasFederated) {
     return { text: `testdb-federated now reaches the other clusters, but the shop in ${name} does not use it yet.` };
   }
   // The operator never recovers a database, so the room must not expect that while it is still rebuilding the cluster.

@@ -1,5 +1,6 @@
 // The plots: each site has its own, under each other on one time axis, so that two sites are read as easily as six.
 import { el, setText } from "./dom.js";
+import { timeOfDay } from "./format.js";
 import { windowOf } from "./chart-data.js";
 import { marksOf } from "./chart-marks.js";
 import { chartColours } from "./chart-colours.js";
@@ -10,7 +11,7 @@ import { drawMarks, MARKS_ROOM, tintOutages } from "./chart-drawing.js";
 const TOLD_WITHIN = 15;
 
 /** Draws with uPlot. draw(data, from, to, until): seconds since 1970; of what was seen after until nothing is shown yet. */
-export function createPlots(uPlot, names) {
+export function createPlots(uPlot, names, isUtc = false) {
   const charts = [];
   const element = el("div.plots", {}, ...names.map((name, n) => el("section.plot-site", { "aria-label": `Charts for ${name}` }, el("h3", {}, el("code", {}, name)),
     ...CHARTS.map((kind, i) => {
@@ -31,7 +32,7 @@ export function createPlots(uPlot, names) {
         cursor: { sync: { key: "demoapp" }, y: false, drag: { x: false, y: false }, points: { show: false } },
         scales: { x: { time: true, range: () => shown?.range ?? [0, 1] }, y: chart.scale },
         axes: [
-          axis(colours, { space: 70, size: 22, values: (_u, at) => at.map(clock) }),
+          axis(colours, { space: 70, size: 22, values: (_u, at) => at.map((second) => timeOfDay(second * 1000, isUtc)) }),
           axis(colours, { size: 54, space: 20, ...chart.axis(colours) }),
         ],
         series: [{}, ...series],
@@ -76,9 +77,4 @@ function isKnown(chart, all) {
 function axis(colours, more) {
   const grid = { stroke: colours.hairline, width: 1 };
   return { stroke: colours.soft, font: "11px system-ui, sans-serif", grid, ticks: { show: false }, ...more };
-}
-
-function clock(second) {
-  const time = new Date(second * 1000);
-  return [time.getHours(), time.getMinutes(), time.getSeconds()].map((part) => String(part).padStart(2, "0")).join(":");
 }

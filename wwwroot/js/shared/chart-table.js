@@ -9,7 +9,7 @@ const HEADS = [
   ["p50", "p50 ms"], ["p99", "p99 ms"], ["lagMs", "lag ms"], ["backlog", "backlog"],
 ];
 
-export function createChartTable(label) {
+export function createChartTable(label, isUtc = false) {
   const body = el("tbody"), head = el("thead");
   const table = el("table.chart-table", {}, el("caption.visually-hidden", {}, label), head, body);
   const element = el("div.table-scroll.chart-table-room", { tabindex: "0", role: "region", "aria-label": label }, table);
@@ -19,7 +19,7 @@ export function createChartTable(label) {
     const seen = windowOf(data, from, to);
     heads(seen.sites.map((site) => site.site));
     body.replaceChildren(...binned(seen, WIDTH).map((row) => el("tr", {},
-      el("th", { scope: "row" }, timeOfDay(new Date(row.from * 1000).toISOString())),
+      el("th", { scope: "row" }, timeOfDay(new Date(row.from * 1000).toISOString(), isUtc)),
       ...row.sites.flatMap((site) => HEADS.map(([name]) => el("td.number", {}, cell(site[name])))),
       el("td.chart-said", {}, toldOf(data.events, row.from, row.from + WIDTH).map(wordsOf).join("; ")))));
   }

@@ -42,10 +42,11 @@ export function listOf(names) {
   return names.length <= 1 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 
-/** 14:02:11 of the reader's day. */
-export function timeOfDay(iso) {
+/** 14:02:11 of the reader's day, or in UTC. */
+export function timeOfDay(iso, isUtc = false) {
   const time = new Date(iso ?? NaN);
   if (Number.isNaN(time.getTime())) return "";
+  if (isUtc) return time.toISOString().slice(11, 19);
   return [time.getHours(), time.getMinutes(), time.getSeconds()].map((part) => String(part).padStart(2, "0")).join(":");
 }
 

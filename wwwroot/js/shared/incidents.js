@@ -1,7 +1,7 @@
 // @ts-check
 // What has happened to each cluster since it was last healthy. Captions need it, because one observation does not show a cause. Pure.
 import { isRecovering, podsOf } from "./pods.js";
-import { activeFaults, clusterState } from "./words.js";
+import { OWN, activeFaults, clusterState } from "./words.js";
 
 /**
  * @typedef {object} Incident
@@ -13,6 +13,8 @@ import { activeFaults, clusterState } from "./words.js";
  * @property {boolean} recovery The operator rebuilt the cluster.
  * @property {boolean} downtime The database stopped serving.
  * @property {string[]} faults The kinds of network fault that were seen.
+ * @property {string} routeBefore The shop's route when it began.
+ * @property {boolean} wasFederated Whether testdb-federated existed when it began.
  */
 /**
  * By cluster name: the ready pods when it was last healthy, and its latest incident.
@@ -86,6 +88,8 @@ function track(known, cluster, at) {
     recovery: open?.recovery || isRecovering(cluster),
     downtime: open?.downtime || isFailing(state),
     faults: [...new Set([...(open?.faults ?? []), ...faults.map((fault) => fault.kind)])],
+    routeBefore: open?.routeBefore ?? cluster.route?.service ?? OWN,
+    wasFederated: open?.wasFederated ?? Boolean(cluster.federated),
   };
   return { ready: known.ready, incident };
 }

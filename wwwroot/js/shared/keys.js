@@ -1,5 +1,5 @@
 // @ts-check
-// Recognises shortcut keys on any keyboard layout. Pure.
+// Recognises shortcut keys on any keyboard layout, and the keys of a clicker.
 
 /** @typedef {{ key: string, code?: string }} Key */
 
@@ -18,4 +18,24 @@ export function isLetter({ key, code }, letter) {
  */
 export function isBlankKey({ key, code }) {
   return [".", "b", "B"].includes(key) || code === "Period" || code === "KeyB";
+}
+
+/**
+ * Returns 1 for a clicker's forward key, -1 for its back key, and otherwise 0. Clickers send Page Down and Page Up, or arrows.
+ * @param {Key} event
+ * @param {boolean} scrolls Whether the page needs the up and down arrows for scrolling, and for its lists and radio buttons.
+ */
+export function clickerStep({ key }, scrolls) {
+  if (key === "PageDown" || key === "ArrowRight" || (key === "ArrowDown" && !scrolls)) return 1;
+  if (key === "PageUp" || key === "ArrowLeft" || (key === "ArrowUp" && !scrolls)) return -1;
+  return 0;
+}
+
+/**
+ * Whether the key may come from a clicker. Only a text field keeps such keys: a clicker cannot move the focus away from a list or a button.
+ * @param {KeyboardEvent} event
+ */
+export function isForClicker({ target, ctrlKey, metaKey, altKey }) {
+  const isTyping = target instanceof Element && target.matches("textarea, input:not([type=radio], [type=checkbox], [type=range])");
+  return !isTyping && !ctrlKey && !metaKey && !altKey;
 }

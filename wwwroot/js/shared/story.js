@@ -1,7 +1,7 @@
 // Finds the operation of Play all, formats its status, and maps a clicker's keys to its commands. Pure.
 import { TITLES } from "./acts.js";
 import { duration } from "./format.js";
-import { isBlankKey } from "./keys.js";
+import { clickerStep, isBlankKey } from "./keys.js";
 
 const RUNS = ["playing", "paused"];
 const IN_PROGRESS = {
@@ -46,15 +46,11 @@ export function nextLine({ status, story: { next, nextAt, begunAt, waitsFor }, s
   return nextAt ? `${title} begins in ${duration(Math.max(0, Math.ceil((untilMs ?? 0) / 1000) * 1000))}.` : `${title} begins when you press Next act.`;
 }
 
-/**
- * Returns the command that a clicker's key sends to the story: "next", "pause", "resume", or null. Clickers send Page Down and Page Up, or
- * arrows. Their key for a blank screen is a toggle. On a page that scrolls, the up and down arrows keep doing that.
- */
+/** Returns the command that a clicker's key sends to the story: "next", "pause", "resume", or null. Its blank-screen key is a toggle. */
 export function clickerWord(event, story, scrolls) {
-  const next = ["PageDown", "ArrowRight", ...(scrolls ? [] : ["ArrowDown"])], back = ["PageUp", "ArrowLeft", ...(scrolls ? [] : ["ArrowUp"])];
   if (!isTold(story)) return null;
-  if (next.includes(event.key)) return "next";
-  if (back.includes(event.key)) return "pause";
+  const step = clickerStep(event, scrolls);
+  if (step !== 0) return step > 0 ? "next" : "pause";
   if (!isBlankKey(event)) return null;
   return story.status === "paused" ? "resume" : "pause";
 }

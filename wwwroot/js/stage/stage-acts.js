@@ -2,30 +2,32 @@
 import { setSentence, setText } from "../shared/dom.js";
 import { TITLES } from "../shared/acts.js";
 import { tellStory } from "../shared/api.js";
+import { clickerStep, isForClicker } from "../shared/keys.js";
 import { followCaption } from "../shared/room-caption.js";
 import { clickerWord } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These claim nothing about the clusters. */
 const SUMMARIES = {
-  healthy: "In this act every shop uses its own database.",
-  break: "In this act a Redis cluster loses its pods.",
-  watch: "In this act the pods return, but the database does not.",
-  federate: "In this act the shop fails over to another cluster.",
-  repair: "In this act a person recovers the database.",
-  reset: "In this act everything returns to its initial state.",
+  healthy: "every shop uses its own database.",
+  break: "a Redis cluster loses its pods.",
+  watch: "the pods return, but the database does not.",
+  federate: "the shop fails over to another cluster.",
+  repair: "a person recovers the database.",
+  reset: "everything returns to its initial state.",
 };
 const ACTS = Object.keys(TITLES);
+const SIGN_IN = "The clicker cannot control the story from this browser. Sign in at /admin here, or click into the console.";
+const SIGN_IN_MS = 6000;
 
-/** The act a clicker's key leads to; the same when it leads nowhere. */
-export function walk(acts, told, key) {
-  const step = { PageDown: 1, PageUp: -1 }[key] ?? 0;
+/** Returns the act that is `step` acts away, and wraps around. */
+export function walk(acts, told, step) {
   return acts[(acts.indexOf(told) + step + acts.length) % acts.length];
 }
 
-/** The caption of an act that the presenter paged to, while the room is in another. */
+/** The caption of an act that the presenter paged to. The headline stays, because it has to agree with the diagram. */
 export function previewOf(act, current) {
-  return { act, title: TITLES[act], text: `${SUMMARIES[act]} Now: ${current.title}.` };
+  return { ...current, text: `Preview of act ${ACTS.indexOf(act) + 1}, ${TITLES[act]}: ${SUMMARIES[act]}` };
 }
 
 /** head: { title, text, steps }, the elements. */
@@ -40,31 +42,33 @@ export function showCaption(head, { act, title, text }) {
 
 export function createStageActs(head) {
   const follow = followCaption(), witness = createWitness();
-  let now = null, told = null, urgent = false, story = null, caption = null;
+  let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity;
 
   function show() {
     if (urgent) return;
+    if (performance.now() - refusedAt < SIGN_IN_MS) return showCaption(head, { ...caption, text: SIGN_IN });
     const shown = told === now ? caption : previewOf(told, caption);
     showCaption(head, story?.status === "paused" ? { ...shown, text: `${shown.text} Paused.` } : shown);
   }
 
-  // A clicker controls a playing story if this browser is signed in. Otherwise its keys only page through the captions.
+  // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
   document.addEventListener("keydown", (event) => {
-    if (told === null || event.ctrlKey || event.metaKey || event.altKey) return;
-    const word = clickerWord(event, story, false);
-    if (word === null && !["PageDown", "PageUp"].includes(event.key)) return;
+    if (told === null || !isForClicker(event)) return;
+    const command = clickerWord(event, story, false), step = clickerStep(event, true);
+    if (command === null && step === 0) return;
     event.preventDefault();
-    if (word === null) turn(event.key);
-    else if (!event.repeat) void lead(word, event.key);
+    if (command === null) turn(step);
+    else if (!event.repeat) void lead(command);
   });
 
-  async function lead(word, key) {
-    const answer = await tellStory(story.id, word);
-    if (answer.status === 401) turn(key);
+  async function lead(command) {
+    const response = await tellStory(story.id, command);
+    refusedAt = response.status === 401 || response.status === 403 ? performance.now() : -Infinity;
+    show();
   }
 
-  function turn(key) {
-    told = walk(ACTS, told, key);
+  function turn(step) {
+    told = walk(ACTS, told, step);
     show();
   }
 

@@ -40,7 +40,7 @@ live = subscribe({
   onChange: (_message, feed) => show(feed),
   onStatus(status) {
     staleMs = status.link === "stale" ? status.ageMs : null;
-    setText(part("link"), linkWords(status));
+    setText(part("link"), status.link === "live" ? "" : linkWords(status));
     if (live && live.feed.sequence !== null) show(live.feed);
   },
 });

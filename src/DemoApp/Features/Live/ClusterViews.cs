@@ -34,7 +34,10 @@ internal sealed class ClusterViews(
             cluster.Error,
             cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(Pod)],
             new(cluster.Database, health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
-                health.ObservedAt),
+                health.ObservedAt)
+            {
+                Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
+            },
             RouteOf(cluster.Name), FederatedOf(cluster))
         {
             Health = ClusterHealth.From(cluster, health.Status).Health,

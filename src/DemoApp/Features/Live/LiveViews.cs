@@ -40,7 +40,11 @@ internal sealed record PodView(string Name, string Ready, string Status, int Res
 /// <param name="Endpoints">Ready addresses behind the service, host:port.</param>
 internal sealed record DatabaseView(
     string Name, TestdbStatus Status, DateTimeOffset Since, double? LatencyMs, string? Detail, ImmutableArray<string> Endpoints,
-        DateTimeOffset ObservedAt);
+        DateTimeOffset ObservedAt)
+{
+    /// <summary>Whether it accepts connections but replies with an error, for example because it is full.</summary>
+    public bool Rejects { get; init; }
+}
 
 /// <summary>The service its page goes through, and how that answers: the database may be another cluster's.</summary>
 /// <param name="Refused">What the ConfigMap names when there is no such service, verbatim; else null.</param>

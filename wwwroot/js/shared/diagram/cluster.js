@@ -86,11 +86,14 @@ function drawShortShop({ state, status }, box) {
  */
 function drawDatabase({ state, status }, box, isRow) {
   const x = box.x + (isRow ? 56 : 64), y = middle(box), right = box.x + box.width - (isRow ? 8 : 22);
-  const place = isRow ? { x, width: right - x } : { x: right, width: right - x - textWidth("Database", 32, "bold") - 16, anchor: "end" };
+  const spaceBeside = (/** @type {string} */ text) => right - x - textWidth(text, 32, "bold") - 16;
+  // The status matters more than the title, which shrinks first.
+  const title = textWidth(status[status.length - 1], 30, "bold") <= spaceBeside("Database") ? "Database" : "DB";
+  const place = isRow ? { x, width: right - x } : { x: right, width: spaceBeside(title), anchor: "end" };
   return shape("g.node", { "data-tone": state },
     shape("rect.surface", { ...box, rx: isRow ? 10 : 12 }),
     drawState(state, box.x + (isRow ? 30 : 36), y, isRow ? 15 : 17),
-    isRow ? null : label("Database", { x, y, size: 32, style: "bold" }),
+    isRow ? null : label(title, { x, y, size: 32, style: "bold" }),
     label(status, { ...place, y, size: isRow ? TEXT : 30, style: "bold status" }));
 }
 

@@ -9,7 +9,6 @@ import { TEXT, wayOf } from "./layout.js";
 /** @typedef {import("./layout.js").Point} Point */
 
 const CORNER = 24, ARROW = 22, BOLT = 23;
-const FAILURES = { Down: ["refused"], Silent: ["no response", "no reply"] };
 const WORST_FIRST = ["paused", "unknown", "behind", "resynced", "active"];
 
 /** The arrowheads of requests that are served, by the local database or by a remote one. */
@@ -52,8 +51,8 @@ export function drawRequests(sites, layout, from, arrowId) {
  * @param {Layout} layout
  * @param {number} index
  */
-export function drawOutcome({ name, shop, servedBy, fault }, { kind, places }, index) {
-  const { stop: [x, y], database } = places[index], failure = FAILURES[shop.state];
+export function drawOutcome({ name, shop, failure, servedBy, fault }, { kind, places }, index) {
+  const { stop: [x, y], database } = places[index];
   const right = kind === "rows" ? database.x - 6 : database.x + database.width;
   const isFailover = servedBy.length > 0 && !servedBy.includes(name);
   // In columns the failover line leaves sideways, so the words go to the side that is free, or below the line.
@@ -70,7 +69,7 @@ export function drawOutcome({ name, shop, servedBy, fault }, { kind, places }, i
   return shape("g", { "data-tone": shop.state },
     shop.state === "Down" ? shape("path.cross", { d: `M${x - 13} ${y - 13}l26 26m0 -26l-26 26` }) : null,
     shop.state === "Silent" ? drawState("Silent", x, y, 19) : null,
-    failure ? label(failure, { ...beside, style: "bold toned" }) : null,
+    failure.length > 0 ? label(failure, { ...beside, style: "bold toned" }) : null,
     isFailover ? label("failover", { ...beside, style: "bold failover" }) : null);
 }
 

@@ -13,6 +13,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  * @property {string} name
  * @property {boolean} connected
  * @property {{ state: string, status: string[], note: string[] }} shop
+ * @property {string[]} failure Why a request ends before the database; empty if it is served.
  * @property {{ name: string, kind: string }} service
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
@@ -38,7 +39,7 @@ export function sitesOf({ clusters, operations }, now, history) {
     const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters);
     return {
       name: cluster.name, connected: cluster.connected !== false, servedBy,
-      shop: shopOf(cluster, servedBy, now),
+      shop: shopOf(cluster, servedBy, now), failure: failureOf(cluster),
       service: { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
       fault: faultOf(cluster),
       database: databaseOf(cluster, incidents[cluster.name].incident, operations, now),
@@ -55,7 +56,7 @@ export function sitesOf({ clusters, operations }, now, history) {
 export function staleSite(site) {
   const note = site.shop.state in STATUS ? [`was ${site.shop.status[0]}`] : [];
   return {
-    ...site, servedBy: [], fault: null, rec: null,
+    ...site, servedBy: [], failure: [], fault: null, rec: null,
     shop: { state: "Unknown", status: ["Unknown"], note }, database: { state: "Unknown", status: ["unknown"] },
     pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown", label: "unknown" })) },
     replication: site.replication && { state: "unknown", text: "unknown", cutFrom: [] },
@@ -105,11 +106,17 @@ function shopOf(cluster, servedBy, now) {
   return { state: state in STATUS ? state : "Unknown", status: STATUS[state] ?? [state], note };
 }
 
+function failureOf(cluster) {
+  const state = pageState(cluster);
+  if (state === "Down") return cluster.database?.rejects ? ["error reply", "error"] : ["refused"];
+  return state === "Silent" ? ["no response", "no reply"] : [];
+}
+
 function databaseOf(cluster, incident, operations, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
   if (state === "Serving" && recentRepair(cluster, incident, operations, now)) return { state, status: ["repaired, serving", "repaired"] };
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
-  if (awaitsRepair(cluster, incident, operations)) return { state, status: [`${word}, needs repair`, "needs repair", word] };
+  if (awaitsRepair(cluster, incident, operations)) return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
 }
 
@@ -146,7 +153,8 @@ function replicationOf(clusters, incidents, operations, now, samples) {
   return clusters.map((cluster) => {
     const state = clusterState(cluster), { incident } = incidents[cluster.name], lagMs = sample?.sites[cluster.name]?.lagMs ?? null;
     const cutFrom = cuts.filter((ends) => ends.includes(cluster.name)).flat().filter((name) => name !== cluster.name);
-    const isStopped = state === "Down" || incident?.recovery || incident?.lostQuorum || awaitsRepair(cluster, incident, operations);
+    // A database that is down beside its pods may only be full, or behind a broken service. That says nothing about its replication.
+    const isStopped = incident?.lostPods || incident?.recovery || incident?.lostQuorum || awaitsRepair(cluster, incident, operations);
     if (cutFrom.length > 0) return { state: "cut", text: "link cut", cutFrom };
     if (isFailing(state) && isStopped) return { state: "paused", text: "paused", cutFrom };
     // A database that is only cut off from its clients keeps replicating.
