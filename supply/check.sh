@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the dependencies of a release: docs/licences.md must list them all. Known vulnerabilities are reported, but fail nothing.
+# Checks the dependencies of a release: supply/licences.md must list them all. Known vulnerabilities are reported, but fail nothing.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
@@ -8,7 +8,7 @@ trap 'rm -rf "$work"' EXIT
 
 parts() {
   node supply/sbom.mjs
-  git diff --quiet -- docs/licences.md || { echo "docs/licences.md was not up to date: commit it as it is now"; return 1; }
+  git diff --quiet -- supply/licences.md || { echo "docs/licences.md was not up to date: commit it as it is now"; return 1; }
 }
 
 weaknesses() {

@@ -1,4 +1,4 @@
-// node supply/sbom.mjs [NuGet folder]: writes test-output/demoapp.cdx.json (CycloneDX 1.6) and docs/licences.md.
+// node supply/sbom.mjs [NuGet folder]: writes test-output/demoapp.cdx.json (CycloneDX 1.6) and supply/licences.md.
 // The same lock files give the same bytes: no time, no random number in them.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -54,6 +54,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const all = components(root, packages);
   mkdirSync(join(root, "test-output"), { recursive: true });
   writeFileSync(join(root, "test-output", "demoapp.cdx.json"), `${JSON.stringify(bom(version, all), null, 2)}\n`);
-  writeFileSync(join(root, "docs", "licences.md"), licenceTable(all));
+  writeFileSync(join(root, "supply", "licences.md"), licenceTable(all));
   console.log(`${all.length} packages; without a licence of a known name: ${all.filter((one) => one.licence === null).map((one) => one.name).join(", ") || "none"}`);
 }

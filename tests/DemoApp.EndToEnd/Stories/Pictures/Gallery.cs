@@ -13,14 +13,12 @@ internal static class Gallery
     private const string ForTheGuide = "REWRITE_PICTURES";
     private static readonly string Guide = Path.Combine(Repository.Root, "docs", "pictures");
 
-    /// <summary>What docs/workshop.md shows: every act, light and dark, as its reader prefers.</summary>
+    /// <summary>What docs/workshop.md and docs/report.md show, light and dark, as the reader prefers.</summary>
     private static readonly HashSet<string> Chosen =
     [
         .. from screen in new[]
            {
-               "1-healthy-console", "1-healthy-attendee", "1-healthy-stage", "2-break-console", "2-break-attendee", "2-break-stage",
-               "3-watch-console", "3-watch-attendee", "3-watch-stage", "4-federate-console", "4-federate-attendee", "4-federate-stage",
-               "5-repair-stage", "5-repair-console", "6-reset-console", "7-report", "7-replay",
+               "2-break-console", "2-break-attendee", "3-watch-stage", "4-federate-attendee", "4-federate-stage", "7-report", "7-replay",
            }
            from theme in new[] { "light", "dark" }
            select $"{screen}-{theme}",
