@@ -1,7 +1,7 @@
 // The stage's headline and caption. A clicker can page through the acts of the story, until the room moves on to the next one.
 import { setSentence, setText } from "../shared/dom.js";
 import { TITLES } from "../shared/acts.js";
-import { tellStory } from "../shared/api.js";
+import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { followCaption } from "../shared/room-caption.js";
 import { clickerWord } from "../shared/story.js";
@@ -62,9 +62,10 @@ export function createStageActs(head) {
   });
 
   async function lead(command) {
-    const response = await tellStory(story.id, command);
-    refusedAt = response.status === 401 || response.status === 403 ? performance.now() : -Infinity;
+    const isSignedOut = (await whoAmI())?.presenter === false;
+    refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();
+    if (!isSignedOut) await tellStory(story.id, command);
   }
 
   function turn(step) {
