@@ -48,6 +48,9 @@ public sealed record KubeApiOptions
     /// <summary>Null: every valid custom resource is accepted without a warning.</summary>
     public AdmissionHook? AdmissionHook { get; init; }
 
+    /// <summary>Receives what clients change. It runs under the store's lock, so it must be quick and must not throw.</summary>
+    public Action<AuditEvent>? Audit { get; init; }
+
     /// <summary>Null: exec answers as a node that cannot be reached.</summary>
     public IPodExec? PodExec { get; init; }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi.Access;
 using DemoApp.Lab.KubeApi.Http;
 using DemoApp.Lab.KubeApi.Store;
@@ -30,6 +31,7 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
     private Housekeeper? housekeeper;
     private ObjectStore? store;
     private AccessControl? access;
+    private ApiCluster? cluster;
 
     /// <summary>Where the server listens; known once started.</summary>
     public Uri Address { get; private set; } = new("https://127.0.0.1");
@@ -38,7 +40,7 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
     public async Task StartAsync(CancellationToken ct)
     {
         store = new ObjectStore(options.HistoryLength, options.StateFile, time, loggers.CreateLogger<ObjectStore>());
-        var cluster = new ApiCluster(store, new TypeCatalog(), time, options);
+        cluster = new ApiCluster(store, new TypeCatalog(), time, options);
         housekeeper = new Housekeeper(cluster, loggers.CreateLogger<Housekeeper>());
         await DiskErrorRetry.RunAsync(housekeeper.Seed, time, ct);
         access = new AccessControl(cluster, loggers);
@@ -78,6 +80,23 @@ public sealed class KubeApiServer(KubeApiOptions options, TimeProvider time, ILo
         var bound = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!;
         Address = new Uri(bound.Addresses.First());
         await DiskErrorRetry.RunAsync(() => housekeeper.Advertise(new(options.Address, Address.Port)), time, ct);
+    }
+
+    /// <summary>Returns a copy of every stored object by its path, such as <c>api/v1/nodes/lab-node</c>.</summary>
+    public Dictionary<string, JsonObject> ListObjects()
+    {
+        var objects = new Dictionary<string, JsonObject>(StringComparer.Ordinal);
+        foreach (var type in cluster?.Types.Stored ?? [])
+        {
+            var api = type.Group.Length == 0 ? "api" : "apis";
+            foreach (var item in store!.List(type, "").Items)
+            {
+                var scope = type.Namespaced ? $"namespaces/{item.Namespace()}/" : "";
+                objects[$"{api}/{type.ApiVersion}/{scope}{type.Plural}/{Uri.EscapeDataString(item.Name())}"] = (JsonObject)item.DeepClone();
+            }
+        }
+
+        return objects;
     }
 
     public async ValueTask DisposeAsync()

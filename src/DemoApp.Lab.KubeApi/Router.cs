@@ -14,6 +14,7 @@ namespace DemoApp.Lab.KubeApi;
 internal sealed partial class Router(ApiCluster cluster, AccessControl access, ILogger logger, CancellationToken stopping)
 {
     private readonly DiscoveryEndpoints discovery = new(cluster);
+    private readonly Auditor auditor = new(cluster);
     private readonly Reader reader = new(cluster);
     private readonly Watcher watcher = new(cluster);
     private readonly Writer writer = new(cluster);
@@ -59,6 +60,7 @@ internal sealed partial class Router(ApiCluster cluster, AccessControl access, I
             await http.WriteTextAsync(404, "404 page not found\n");
             return;
         }
+        auditor.Begin(http.Request, path);
         if (watched is not null && HttpMethods.IsGet(http.Request.Method))
         {
             await watcher.WatchAsync(http, LegacyWatchPath.ToCollectionWatch(http.Request, path), ct);

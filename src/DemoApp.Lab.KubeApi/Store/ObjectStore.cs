@@ -53,6 +53,9 @@ internal sealed class ObjectStore : IDisposable
         }
     }
 
+    /// <summary>Raised under the store's lock, by the thread that made the change.</summary>
+    public event Action<Change>? Committed;
+
     public long Version => Interlocked.Read(ref version);
 
     /// <summary>The version of the latest change of any object of a type; 0 when there was none.</summary>
@@ -216,6 +219,7 @@ internal sealed class ObjectStore : IDisposable
         var change = new Change(what, type, obj, before, next);
         history.Add(change);
         subscribers.Tell(change);
+        Committed?.Invoke(change);
         return obj;
     }
 }

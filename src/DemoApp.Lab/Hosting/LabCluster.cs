@@ -3,6 +3,7 @@ using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Controllers.Federation;
 using DemoApp.Lab.Controllers.Pods;
 using DemoApp.Lab.Hosting.Apis;
+using DemoApp.Lab.Hosting.Checkpoints;
 using DemoApp.Lab.Hosting.Nodes;
 using DemoApp.Lab.KubeApi.Pods;
 using DemoApp.Lab.Network;
@@ -20,28 +21,29 @@ internal sealed class LabCluster : IAsyncDisposable
     private readonly TimeProvider time;
     private readonly ILoggerFactory loggers;
     private readonly IClusterApi api;
-    private readonly PodLogBook logs;
+    private readonly PodNetwork network;
     private readonly LabContainers containers;
     private readonly LabNode node;
     private readonly IReadOnlyDictionary<string, IPEndPoint> services;
     private readonly TaskCompletionSource<Task> takenOver = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private RemoteClusterApi remotes = RemoteClusterApi.Public;
     private LabControllers? controllers;
+    private LabRemoteClusters? known;
 
     public LabCluster(LabPlan plan, int index, LabNode node, PodNetwork network, TimeProvider time, ILoggerFactory loggers)
     {
         var address = plan.Addresses.Clusters[index];
         (Name, database, pace, federation) = (address.Name, address.Database, plan.Options.Pace, plan.Options.Federation);
         (this.node, this.time, this.loggers, services) = (node, time, loggers, address.Services);
-        logs = new(time);
-        containers = new(logs, node.Pods, network) { TakenOver = TakenOver };
+        (this.network, Logs, Audit) = (network, new(time), new(Name, time));
+        containers = new(Logs, node.Pods, network) { TakenOver = TakenOver };
         var runtime = new ContainerRuntime(containers, containers, containers, time);
         api = plan.Apis[index] switch
         {
             LabApiPlan.Given given => new GivenApi(
                 given.Context, $"{Environment.MachineName}:{plan.Directory.Root}",
                 plan.Options.NodeAddress is { } at ? IPAddress.Parse(at) : null, runtime, loggers),
-            LabApiPlan.Own own => new OwnApi(plan, own, address, runtime, loggers),
+            LabApiPlan.Own own => new OwnApi(plan, own, address, runtime, Audit, loggers),
             _ => throw new ArgumentException("no API server is planned", nameof(plan)),
         };
     }
@@ -49,6 +51,14 @@ internal sealed class LabCluster : IAsyncDisposable
     public string Name { get; }
 
     public IKubernetes Client => api.Client;
+
+    public PodLogBook Logs { get; }
+
+    /// <summary>Stays empty on an API server that is not the lab's own.</summary>
+    public AuditLog Audit { get; }
+
+    /// <summary>Null on an API server that is not the lab's own.</summary>
+    public Checkpoint? Checkpoint => (api as OwnApi)?.Checkpoint;
 
     /// <inheritdoc cref="LabControllers.TakenOver"/>
     public Task TakenOver => takenOver.Task.Unwrap();
@@ -85,16 +95,16 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <param name="ct">Ends the start, not the controllers.</param>
     public async Task StartAsync(IReadOnlyDictionary<string, string> others, CancellationToken ct)
     {
-        var known = new LabRemoteClusters(api.Client, KubeconfigFile.Namespace, others, remotes);
+        known = new LabRemoteClusters(api.Client, KubeconfigFile.Namespace, others, remotes);
         var context = new ClusterContext(
             api.Client, KubeconfigFile.Namespace, Name, time, new Pace(pace),
-            new EventRecorder(api.Client, time, loggers.CreateLogger<EventRecorder>()), logs, loggers)
+            new EventRecorder(api.Client, time, loggers.CreateLogger<EventRecorder>()), Logs, loggers)
         {
             Database = database,
             Node = api.Node,
             IsFresh = node.IsFresh,
         };
-        controllers = new(context, api, remotes, federation, others, new(node.Host, node.Pods, node.Proxy, node.Faults, services));
+        controllers = new(context, api, remotes, federation, others, new(node.Host, node.Pods, node.Proxy, node.Faults, services, FindPod));
         await StartRetry.RunAsync(
             () => Task.WhenAll(
                 federation == LabFederation.Calico ? known.ApplyAsync(ct) : Task.CompletedTask, controllers.Reaadb.InstallAsync(ct)),
@@ -102,6 +112,29 @@ internal sealed class LabCluster : IAsyncDisposable
         containers.Shell = controllers.Shell;
         takenOver.SetResult(controllers.TakenOver);
         controllers.Start();
+    }
+
+    /// <inheritdoc cref="LabControl.RestoreCheckpointAsync"/>
+    public async Task<IEnumerable<string>?> RestoreAsync(string id, CancellationToken ct)
+    {
+        var pending = Checkpoint is null ? null : await Checkpoint.RestoreAsync(id, ct);
+        if (pending is [] && federation == LabFederation.Calico)
+        {
+            // A checkpoint from before a restart may name ports that the other clusters no longer have.
+            await known!.ApplyAsync(ct);
+        }
+
+        return pending?.Select(path => $"{Name}: {path}");
+    }
+
+    /// <inheritdoc cref="LabControl.ClearHistoryAsync"/>
+    public async Task ClearHistoryAsync(CancellationToken ct)
+    {
+        var sender = new ManifestSender(api.Client);
+        await sender.WriteAsync(HttpMethod.Delete, $"api/v1/namespaces/{KubeconfigFile.Namespace}/events", null, ct);
+        await sender.WriteAsync(
+            HttpMethod.Delete, $"api/v1/namespaces/default/events?fieldSelector=involvedObject.name={LabNames.Node}", null, ct);
+        Logs.Clear();
     }
 
     public async ValueTask DisposeAsync()
@@ -113,4 +146,6 @@ internal sealed class LabCluster : IAsyncDisposable
 
         await api.DisposeAsync();
     }
+
+    private IPEndPoint? FindPod(string ip, int port) => network.TryResolve(ip, port, out var socket) ? socket : null;
 }

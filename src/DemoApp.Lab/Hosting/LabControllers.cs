@@ -21,7 +21,7 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>What the controllers of one cluster have their hands on outside of Kubernetes.</summary>
 internal sealed record LabMachinery(
     IDatabaseHost Database, IPodAddresses Pods, IServiceProxy Proxy, INetworkFaults Faults,
-    IReadOnlyDictionary<string, IPEndPoint> Services);
+    IReadOnlyDictionary<string, IPEndPoint> Services, Func<string, int, IPEndPoint?> FindPod);
 
 /// <summary>All controllers of one cluster, over whatever API server it has.</summary>
 internal sealed class LabControllers : IAsyncDisposable
@@ -52,7 +52,7 @@ internal sealed class LabControllers : IAsyncDisposable
         node = new(context, informers, host, machinery.Pods);
         var files = new FilePrograms(new ContainerFiles(context.Logs, host));
         var rladmin = new Rladmin(context, informers, database, host);
-        var redisCli = new RedisCliProgram(new ServiceResolver(context, informers, machinery.Services));
+        var redisCli = new RedisCliProgram(new ServiceResolver(context, informers, machinery.Services, machinery.FindPod));
         Shell = node.Main.Shell = new(new ContainerPrograms(context.Time, files, rladmin, redisCli, node), informers);
         Reaadb = new(context, host, this.others);
     }

@@ -31,6 +31,7 @@ public static class LabHostBuilderExtensions
         builder.Services.AddSingleton(_ => plan);
         builder.Services.AddSingleton(plan.Addresses);
         builder.Services.AddSingleton<LabClusters>();
+        builder.Services.AddSingleton(services => new LabControl(services.GetRequiredService<LabClusters>()));
         builder.Services.AddHostedService<LabService>();
         builder.Services.AddHostedService<AvailabilityServer>();
         // The host would log Ctrl-C during the start as an error with a stack trace. A real failure still reaches the caller of StartAsync.

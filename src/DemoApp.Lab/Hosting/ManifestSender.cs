@@ -35,6 +35,14 @@ internal sealed class ManifestSender(Kubernetes client)
     }
 
     /// <exception cref="HttpRequestException">The server refused; the message holds its answer.</exception>
+    public async Task WriteAsync(HttpMethod method, string path, JsonObject? body, CancellationToken ct)
+    {
+        using var content = body is null ? null : new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
+        using var answer = await SendAsync(method, path, content, ct);
+        await ReadAsync(answer, ct);
+    }
+
+    /// <exception cref="HttpRequestException">The server refused; the message holds its answer.</exception>
     public async Task<JsonNode?> GetAsync(string path, CancellationToken ct)
     {
         using var answer = await SendAsync(HttpMethod.Get, path, null, ct);

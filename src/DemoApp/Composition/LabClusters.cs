@@ -26,6 +26,7 @@ internal static class LabClusters
             builder.Services.Remove(service);
             builder.Services.Insert(0, service);
         }
+        builder.Services.AddHostedService<ShopLogFollower>();
         builder.Configuration["Operations:RemoveNodes"] ??= "true";
         var prefix = "";
         if (builder.Configuration["Lab:TestdbPassword"] is { Length: > 0 } password)

@@ -104,7 +104,8 @@ internal sealed class RunningControllers : IAsyncDisposable
         var informers = new Informers(client, "redis", TimeProvider.System, NullLoggerFactory.Instance, everywhere: true);
         Agent = new NodeAgent(context, informers, Nodes, addresses);
         var rladmin = new Rladmin(context, informers, new DatabaseController(context, informers, Nodes), Nodes);
-        var redisCli = new RedisCliProgram(new ServiceResolver(context, informers, new Dictionary<string, System.Net.IPEndPoint>()));
+        var redisCli = new RedisCliProgram(
+            new ServiceResolver(context, informers, new Dictionary<string, System.Net.IPEndPoint>(), (_, _) => null));
         containers.Shell = Agent.Main.Shell = new PodShell(
             new ContainerPrograms(TimeProvider.System, new FilePrograms(new ContainerFiles(logs, Nodes)), rladmin, redisCli, Agent),
             informers);

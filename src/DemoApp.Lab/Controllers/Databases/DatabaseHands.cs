@@ -44,9 +44,9 @@ internal sealed class DatabaseHands(ClusterContext cluster, Informers informers,
     private async Task SilenceAsync(string pod, CancellationToken cancellationToken)
     {
         await host.SilenceAsync(pod, cancellationToken);
-        Say(pod, $"endpoint of {Named} is on this node; the database waits for rladmin recover");
+        Say(pod, $"endpoint of {Named} is on this node; its status is recovery");
         await AboutAsync(
-            informers.Pods.Find(pod), "Pod", true, "EndpointSilent", $"{Named} is here and waits for rladmin recover.", cancellationToken);
+            informers.Pods.Find(pod), "Pod", true, "EndpointSilent", $"{Named} is here, in status recovery.", cancellationToken);
     }
 
     private async Task CloseAsync(CancellationToken cancellationToken)

@@ -40,7 +40,7 @@ internal static class DatabaseMachine
             case Awaiting:
                 return Place(state, seen, effects);
             case Active or Interrupted when ready == 0:
-                return Close(state, Lost, effects, "DatabaseLost", "Every node is gone: testdb needs a cluster recovery.");
+                return Close(state, Lost, effects, "DatabaseLost", "Every node is gone: testdb is down.");
             case Active when !quorum:
                 return Close(state, Interrupted, effects, "DatabaseInterrupted",
                     $"{ready} of {seen.Members} nodes are up: testdb is down until {majority} are.");
@@ -71,7 +71,7 @@ internal static class DatabaseMachine
             effects.Add(new DatabaseEffect.Silence(host));
             effects.Add(
                 new DatabaseEffect.Tell(
-                    true, "DatabaseAwaitsRecovery", $"testdb is on {host} but does not answer until you run rladmin recover."));
+                    true, "DatabaseAwaitsRecovery", $"testdb is on {host} in status recovery, and does not answer."));
         }
         else if (state.Host is not null)
         {
@@ -89,7 +89,7 @@ internal static class DatabaseMachine
                 return Serve(state, host, effects, "DatabaseRecovered", "testdb was recovered and answers again.");
             case { Phase: Recovering }:
                 effects.Add(
-                    new DatabaseEffect.Tell(true, "DatabaseNotRecovered", "The recovery of testdb failed. Run rladmin recover again."));
+                    new DatabaseEffect.Tell(true, "DatabaseNotRecovered", "The recovery of testdb failed."));
                 return state with { Phase = Awaiting };
             case { Phase: Awaiting or Lost or Pending } when succeeded:
                 // Its node or its cluster went meanwhile: what was brought back must not answer.

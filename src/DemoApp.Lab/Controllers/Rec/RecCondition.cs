@@ -20,7 +20,7 @@ internal sealed record RecCondition(string Type, bool Holds, string Reason, stri
     {
         { Members: 0 } => new(Quorum, false, "NotFormed", "The nodes have not formed a cluster yet."),
         { Recovering: true } => new(Quorum, false, "Recovering", "The cluster is recovering."),
-        { Phase: RecPhase.Error } => new(Quorum, false, "ClusterLost", "Every node was lost: set spec.clusterRecovery to true."),
+        { Phase: RecPhase.Error } => new(Quorum, false, "ClusterLost", "Every node was lost, and the cluster has no quorum."),
         { Quorum: false } => new(Quorum, false, "QuorumLost", $"Fewer than {state.Majority} of {state.Members} nodes are up."),
         _ => new(Quorum, true, "MajorityUp", $"At least {state.Majority} of {state.Members} nodes are up."),
     };

@@ -49,7 +49,7 @@ internal static class RecMachine
                 return Reset(state, effects);
             case Running or Initializing or Settling when state is { Seated: true, Recovering: false } && set.Ready == 0:
                 return Warn(state with { Phase = Error, Quorum = false }, effects, "ClusterLost",
-                    "Every node was lost: set spec.clusterRecovery to true.");
+                    "Every node was lost, and the cluster has no quorum.");
             case Running when state.Nodes != state.Members:
                 return Resize(state, effects);
             case Running:
@@ -119,7 +119,7 @@ internal static class RecMachine
     private static RecState Finish(RecState state, List<RecEffect> effects) => Enter(
         state with { Recovering = false, Members = state.Nodes, Quorum = true, Seated = true }, Running, effects,
         state.Recovering ? "Recovered" : "Running",
-        state.Recovering ? "The cluster is running. Its databases wait for rladmin recover." : "The cluster is running.");
+        state.Recovering ? "The cluster was recovered and is running." : "The cluster is running.");
 
     private static RecState Leave(RecState state, List<RecEffect> effects) =>
         state.Phase is Deleting ? state : Enter(state, Deleting, effects, "Deleting", "Deleting the cluster and everything it owns.");

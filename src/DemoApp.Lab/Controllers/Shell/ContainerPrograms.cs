@@ -13,11 +13,11 @@ internal sealed class ContainerPrograms(
     private static readonly string[] Everywhere =
         ["kill", "true", "false", "hostname", "whoami", "pwd", "date", "echo", "env", "printenv", "sleep", "ls", "cat", "touch", "rm",
             "test", "[",
-         "ps", "stty", TarProgram.Name];
+         "ps", "stty", TarProgram.Name, RedisCliProgram.Name];
 
     /// <summary>Whether a container has the program.</summary>
     public static bool Has(ContainerPlace place, string program) =>
-        Everywhere.Contains(program) || (program is Rladmin.Program or RedisCliProgram.Name && place.Container == LabNames.NodeContainer);
+        Everywhere.Contains(program) || (program is Rladmin.Program && place.Container == LabNames.NodeContainer);
 
     /// <summary>The container ended: what it kept goes with it.</summary>
     public void Forget(ContainerPlace place) => files.Forget(place);
@@ -29,8 +29,7 @@ internal sealed class ContainerPrograms(
     {
         (Rladmin.Program, var arguments) when context.Place.Container == LabNames.NodeContainer =>
             await rladmin.RunAsync(context.Place, arguments, context.Output, context.Error, ct),
-        (RedisCliProgram.Name, var arguments) when context.Place.Container == LabNames.NodeContainer =>
-            await redisCli.RunAsync(arguments, context, ct),
+        (RedisCliProgram.Name, var arguments) => await redisCli.RunAsync(arguments, context, ct),
         ("kill", [.. var options, "1"]) when KillSignal.ExitCode(options) is { } code => Kill(context, code),
         ("true", _) => 0,
         ("false", _) => 1,

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using DemoApp.Lab.Controllers.Pods.Nodes;
+using DemoApp.Lab.Hosting.Checkpoints;
 using DemoApp.Lab.Hosting.Data;
 using DemoApp.Lab.KubeApi;
 using DemoApp.Lab.KubeApi.Pods;
@@ -15,7 +16,8 @@ internal sealed class OwnApi : IClusterApi
     private readonly LabAuthority authority;
     private readonly KubeApiServer server;
 
-    public OwnApi(LabPlan plan, LabApiPlan.Own own, LabClusterAddress address, ContainerRuntime containers, ILoggerFactory loggers)
+    public OwnApi(
+        LabPlan plan, LabApiPlan.Own own, LabClusterAddress address, ContainerRuntime containers, AuditLog audit, ILoggerFactory loggers)
     {
         (this.address, authority) = (address, plan.Authority);
         server = new(
@@ -31,6 +33,7 @@ internal sealed class OwnApi : IClusterApi
                 ViewerToken = authority.ViewerToken,
                 ServiceAccountKey = authority.ServiceAccountKey,
                 AdmissionHook = new LabAdmission(address.Name).Review,
+                Audit = audit.Add,
                 PodExec = containers.Exec,
                 PodLogs = containers.Logs,
                 PodPorts = containers.Ports,
@@ -42,9 +45,13 @@ internal sealed class OwnApi : IClusterApi
             AccessToken = authority.Token,
             SslCaCerts = [X509Certificate2.CreateFromPem(authority.AuthorityPem)],
         });
+        Client.HttpClient.DefaultRequestHeaders.Add(AuditEvent.SkipHeader, "true");
+        Checkpoint = new(Path.Combine(plan.Directory.OfCluster(address.Name), "checkpoint.json"), server, new(Client));
     }
 
     public Kubernetes Client { get; }
+
+    public Checkpoint Checkpoint { get; }
 
     public NodeEndpoint Node => NodeEndpoint.Own;
 

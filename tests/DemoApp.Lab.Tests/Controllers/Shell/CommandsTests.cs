@@ -16,6 +16,7 @@ public sealed class CommandsTests
     [InlineData("c", "sh|-c|$PROGRAM", false)]
     [InlineData("c", "sh|run.sh", false)]
     [InlineData("c", "nginx|-g|daemon off;", false)]
+    [InlineData("c", "redis-cli|-h|testdb|ping", true)]
     [InlineData("c", "rladmin|status", false)]
     [InlineData("redis-enterprise-node", "rladmin|status", true)]
     public void Command_IsKnown_OnlyFromEndToEnd(string container, string words, bool known) =>

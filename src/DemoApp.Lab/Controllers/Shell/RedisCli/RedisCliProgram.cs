@@ -4,7 +4,7 @@ using System.Text;
 
 namespace DemoApp.Lab.Controllers.Shell.RedisCli;
 
-/// <summary>The redis-cli of a database pod. It runs one command, or the commands on its standard input, over a real connection.</summary>
+/// <summary>The redis-cli of every container. It runs one command, or the commands on its standard input, over a real connection.</summary>
 internal sealed class RedisCliProgram(ServiceResolver services)
 {
     public const string Name = "redis-cli";

@@ -7,30 +7,54 @@ namespace DemoApp.Lab.Controllers.Shell.RedisCli;
 
 /// <summary>Stands in for the cluster's DNS: finds the local address behind a Service's name and port.</summary>
 /// <param name="addresses">The address of each Service that has one. Connections to it are subject to the network faults.</param>
-internal sealed class ServiceResolver(ClusterContext cluster, Informers informers, IReadOnlyDictionary<string, IPEndPoint> addresses)
+/// <param name="findPod">Returns the socket behind a pod's address and port, which no fault affects; null if nothing listens.</param>
+internal sealed class ServiceResolver(
+    ClusterContext cluster, Informers informers, IReadOnlyDictionary<string, IPEndPoint> addresses, Func<string, int, IPEndPoint?> findPod)
 {
     /// <exception cref="SocketException">The name is unknown, or nothing listens at that port.</exception>
-    public IPEndPoint Resolve(ContainerPlace from, string host, int port)
-    {
-        var service = FindService(from, host);
-        if (service?.Spec.Ports?.Any(p => p.Port == port) != true)
-        {
-            throw new SocketException((int)SocketError.ConnectionRefused);
-        }
+    public IPEndPoint Resolve(ContainerPlace from, string host, int port) =>
+        Find(from, host, port) ?? throw new SocketException((int)SocketError.ConnectionRefused);
 
-        // The headless Service selects the same pod as testdb.
-        var name = service.Metadata.Name == $"{cluster.Database}-headless" ? cluster.Database : service.Metadata.Name;
-        return addresses.GetValueOrDefault(name) ?? throw new SocketException((int)SocketError.ConnectionRefused);
-    }
-
-    private V1Service? FindService(ContainerPlace from, string host)
+    private IPEndPoint? Find(ContainerPlace from, string host, int port)
     {
+        var pod = informers.Pods.Find(from.Namespace, from.Pod);
         if (host is "localhost" or "127.0.0.1")
         {
-            var hasEndpoint = informers.Pods.Find(from.Namespace, from.Pod)?.Metadata.Labels?.ContainsKey(LabNames.EndpointLabel) == true;
-            return hasEndpoint ? informers.Services.Find(cluster.Database) : null;
+            var hasEndpoint = pod?.Metadata.Labels?.ContainsKey(LabNames.EndpointLabel) == true;
+            return hasEndpoint && pod?.Status?.PodIP is { } ip ? findPod(ip, port) : null;
         }
 
+        var service = FindService(host);
+        if (service.Spec.Ports?.Any(p => p.Port == port) != true)
+        {
+            return null;
+        }
+
+        // Faults lie between the database and its clients, and a database pod is not among those.
+        var name = service.Metadata.Name;
+        if (pod?.IsNodeOf(cluster.Namespace, cluster.Rec) == true && FindBackend(name) is { } backend)
+        {
+            return backend;
+        }
+
+        if (name != $"{cluster.Database}-headless")
+        {
+            return addresses.GetValueOrDefault(name);
+        }
+
+        // The headless Service has no address of its own. It shares that of testdb while both select the same pod.
+        var headless = FindBackend(name);
+        return Equals(headless, FindBackend(cluster.Database)) ? addresses.GetValueOrDefault(cluster.Database) : headless;
+    }
+
+    private IPEndPoint? FindBackend(string service) => (
+        from subset in informers.Endpoints.Find(service)?.Subsets ?? []
+        from address in subset.Addresses ?? []
+        from port in subset.Ports ?? []
+        select findPod(address.Ip, port.Port)).FirstOrDefault(socket => socket is not null);
+
+    private V1Service FindService(string host)
+    {
         // rladmin prints the endpoint as redis-PORT.REC.NAMESPACE.svc.cluster.local.
         var name = host.Replace($"redis-{LabNames.DatabasePort}.{cluster.Rec}", cluster.Database, StringComparison.Ordinal);
         var label = name.Split('.')[0];

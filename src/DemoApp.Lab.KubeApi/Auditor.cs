@@ -1,0 +1,40 @@
+using DemoApp.Lab.KubeApi.Http;
+using DemoApp.Lab.KubeApi.Store;
+using Microsoft.AspNetCore.Http;
+
+namespace DemoApp.Lab.KubeApi;
+
+/// <summary>
+/// Reports what requests commit to the store. So it leaves out dry runs, refused writes, writes without an effect, and what the server does
+/// by itself, such as garbage collection.
+/// </summary>
+internal sealed class Auditor
+{
+    private readonly AsyncLocal<bool> isAudited = new();
+    private readonly ApiCluster cluster;
+
+    public Auditor(ApiCluster cluster)
+    {
+        this.cluster = cluster;
+        cluster.Store.Committed += change =>
+            Report(new(change.Resource.Kind, change.Before, change.Type == ChangeType.Deleted ? null : change.Object));
+    }
+
+    /// <summary>Audits the rest of the request.</summary>
+    public void Begin(HttpRequest request, ApiPath path)
+    {
+        isAudited.Value = !request.Headers.ContainsKey(AuditEvent.SkipHeader);
+        if (path.Subresource == "exec" && cluster.Store.Find(path.Type, path.Namespace, path.Name) is { } pod)
+        {
+            Report(new(path.Type.Kind, pod, pod) { Command = [.. request.Query["command"].OfType<string>()] });
+        }
+    }
+
+    private void Report(AuditEvent audited)
+    {
+        if (isAudited.Value)
+        {
+            cluster.Options.Audit?.Invoke(audited);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+namespace DemoApp.Lab.Hosting;
+
+/// <summary>What the lab offers beyond the Kubernetes API: the shop's log, the writes of clients, and a checkpoint of all objects.</summary>
+public sealed class LabControl
+{
+    private readonly LabClusters clusters;
+
+    internal LabControl(LabClusters clusters) => this.clusters = clusters;
+
+    /// <summary>False with <c>Lab:Kubeconfig</c>. The lab sees no writes there, and takes no checkpoint of other people's objects.</summary>
+    public bool OwnsApiServers => clusters.All.All(cluster => cluster.Checkpoint is not null);
+
+    /// <summary>Adds a line to what <c>kubectl logs deploy/demoapp</c> shows.</summary>
+    public void WriteShopLog(string cluster, string line) =>
+        clusters.All.FirstOrDefault(known => known.Name == cluster)?.Logs.WriteByPrefix(KubeconfigFile.Namespace, "demoapp-", "demoapp", line);
+
+    /// <summary>Returns the writes since the last call, oldest first.</summary>
+    public IReadOnlyList<ClientWrite> TakeWrites() => [.. clusters.All.SelectMany(cluster => cluster.Audit.Take()).OrderBy(write => write.At)];
+
+    /// <summary>Saves the objects of every cluster, in place of the previous checkpoint.</summary>
+    /// <exception cref="IOException">A file cannot be written.</exception>
+    public void SaveCheckpoint(string id)
+    {
+        foreach (var cluster in clusters.All)
+        {
+            cluster.Checkpoint?.Save(id);
+        }
+    }
+
+    /// <summary>Moves the objects towards the checkpoint. Call it until nothing is pending.</summary>
+    /// <returns>The objects that are pending, each as cluster and path; null if there is no checkpoint with this id.</returns>
+    public async Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct)
+    {
+        await clusters.Ready.WaitAsync(ct);
+        var pending = await Task.WhenAll(clusters.All.Select(cluster => cluster.RestoreAsync(id, ct)));
+        return pending.Contains(null) ? null : [.. pending.SelectMany(paths => paths!)];
+    }
+
+    /// <summary>Deletes the events in the lab's namespace and those about its node, and empties the containers' logs.</summary>
+    /// <exception cref="HttpRequestException">An API server refused.</exception>
+    public Task ClearHistoryAsync(CancellationToken ct) => Task.WhenAll(clusters.All.Select(cluster => cluster.ClearHistoryAsync(ct)));
+}

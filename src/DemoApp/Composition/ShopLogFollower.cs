@@ -1,0 +1,43 @@
+using DemoApp.Lab.Hosting;
+using DemoApp.Redis;
+
+namespace DemoApp.Composition;
+
+/// <summary>Writes what each site's Redis client observes to the log of its pod in the lab, in which no program runs.</summary>
+internal sealed class ShopLogFollower(TestdbSites sites, LabControl lab, TimeProvider time) : BackgroundService
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>A lasting problem is repeated, so that a restarted pod shows it too.</summary>
+    private static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan SlowLatency = TimeSpan.FromMilliseconds(100);
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(sites.All.Select(site => FollowAsync(site, stoppingToken)));
+
+    private static (string Level, string Text) Describe(TestdbHealth health) => health switch
+    {
+        { IsDown: true } => ("ERROR", $"{health.Service}: {health.Detail}"),
+        _ when health.Latency >= SlowLatency => ("WARN", $"{health.Service}: a round trip took {health.Latency.Value.TotalMilliseconds:0} ms"),
+        _ => ("INFO", $"{health.Service}: answers"),
+    };
+
+    private async Task FollowAsync(TestdbSite site, CancellationToken ct)
+    {
+        using var timer = new PeriodicTimer(PollInterval, time);
+        var (last, loggedAt) = (default((string, TestdbStatus, string)), time.GetTimestamp());
+        while (await timer.WaitForNextTickAsync(ct))
+        {
+            var health = site.Health;
+            var (level, text) = Describe(health);
+            var state = (health.Service, health.Status, level);
+            var isDue = state != last || (level != "INFO" && time.GetElapsedTime(loggedAt) >= RepeatInterval);
+            if (isDue && health.Status != TestdbStatus.Unknown)
+            {
+                lab.WriteShopLog(health.Site, $"{time.GetUtcNow():s}Z {level} Redis {text}");
+                (last, loggedAt) = (state, time.GetTimestamp());
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using DemoApp.Lab.Hosting;
+using k8s;
+using k8s.Autorest;
+using k8s.Models;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Xunit;
+
+namespace DemoApp.Lab.Tests.Hosting;
+
+[FullTier]
+public sealed class LabControlTests : IAsyncLifetime
+{
+    private const string Namespace = "redis";
+
+    private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-control-");
+    private IHost host = null!;
+    private Kubernetes client = null!;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    private LabControl Control => host.Services.GetRequiredService<LabControl>();
+
+    public async ValueTask InitializeAsync()
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new() { ContentRootPath = directory.FullName });
+        builder.Configuration.AddInMemoryCollection(
+            [new("Lab:KubernetesPort", "0"), new("Lab:TestdbPort", "0"), new("Lab:Pace", "0.02")]);
+        var lab = builder.AddLab();
+        host = builder.Build();
+        await host.StartAsync(Ct);
+        client = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        client.Dispose();
+        await host.StopAsync(CancellationToken.None);
+        host.Dispose();
+        directory.Delete(recursive: true);
+    }
+
+    [Fact]
+    public async Task Writes_AreThoseThatAClientCommitted_WithoutTheirConsequences()
+    {
+        var scale = Merge("""{"spec":{"replicas":0}}""");
+        await client.AppsV1.PatchNamespacedDeploymentAsync(scale, "redis-enterprise-operator", Namespace, dryRun: "All", cancellationToken: Ct);
+        await client.AppsV1.PatchNamespacedDeploymentScaleAsync(scale, "demoapp", Namespace, cancellationToken: Ct);
+        await client.AppsV1.PatchNamespacedDeploymentScaleAsync(scale, "demoapp", Namespace, cancellationToken: Ct);
+        await Assert.ThrowsAsync<HttpOperationException>(() => client.CoreV1.DeleteNamespaceAsync("default", cancellationToken: Ct));
+        await client.CoreV1.PatchNamespacedSecretAsync(
+            Merge("""{"stringData":{"password":"new"}}"""), "demo-clustera", Namespace, cancellationToken: Ct);
+        await client.CoreV1.DeleteNamespaceAsync(Namespace, cancellationToken: Ct);
+        await WaitAsync(0, async () => (await client.CoreV1.ListNamespacedPodAsync(Namespace, cancellationToken: Ct)).Items.Count);
+
+        Assert.Equal(
+            ["update Deployment demoapp [spec.replicas, 0]", "update Secret demo-clustera [data.password, (hidden)]", "delete Namespace redis "],
+            Control.TakeWrites().Select(write => $"{write.Verb} {write.Kind} {write.Name} {string.Join(' ', write.Fields)}"));
+        Assert.Empty(Control.TakeWrites());
+    }
+
+    [Fact]
+    public async Task Checkpoint_UndoesChangesAdditionsAndDeletions()
+    {
+        var before = await DescribeAsync();
+        Control.SaveCheckpoint("one");
+        await client.CoreV1.PatchNodeAsync(Merge("""{"spec":{"unschedulable":true}}"""), "lab-node", cancellationToken: Ct);
+        await client.CoreV1.PatchNamespacedServiceAsync(Merge("""{"spec":{"selector":{"a":"b"}}}"""), "testdb", Namespace, cancellationToken: Ct);
+        await client.CoreV1.PatchNamespacedPodAsync(
+            Merge("""{"metadata":{"labels":{"a":"b"}}}"""), "demo-clustera-0", Namespace, cancellationToken: Ct);
+        await client.CoreV1.CreateNamespacedServiceAsync(
+            new() { Metadata = new() { Name = "mine", Finalizers = ["example.com/hold"] }, Spec = new() { Ports = [new() { Port = 1 }] } },
+            Namespace, cancellationToken: Ct);
+        await WaitAsync(before, RestoreAsync);
+
+        await client.ApiextensionsV1.DeleteCustomResourceDefinitionAsync("redisenterpriseclusters.app.redislabs.com", cancellationToken: Ct);
+        await client.CoreV1.DeleteNamespaceAsync(Namespace, cancellationToken: Ct);
+        await client.CoreV1.DeleteNodeAsync("lab-node", cancellationToken: Ct);
+        await WaitAsync(before, RestoreAsync);
+
+        Assert.Null(await Control.RestoreCheckpointAsync("another", Ct));
+    }
+
+    private static V1Patch Merge(string patch) => new(patch, V1Patch.PatchType.MergePatch);
+
+    private static async Task WaitAsync<T>(T expected, Func<Task<T>> read)
+    {
+        var actual = await read();
+        for (var tries = 0; tries < 400 && !Equals(expected, actual); tries++)
+        {
+            await Task.Delay(100, Ct);
+            actual = await read();
+        }
+
+        Assert.True(Equals(expected, actual), $"Expected {expected}, but saw {actual}");
+    }
+
+    private async Task<string> RestoreAsync() =>
+        await Control.RestoreCheckpointAsync("one", Ct) is [_, ..] pending ? string.Join(", ", pending) : await DescribeAsync();
+
+    private async Task<string> DescribeAsync()
+    {
+        var services = await client.CoreV1.ListNamespacedServiceAsync(Namespace, cancellationToken: Ct);
+        var pods = await client.CoreV1.ListNamespacedPodAsync(Namespace, labelSelector: "!a", cancellationToken: Ct);
+        var node = await client.CoreV1.ReadNodeAsync("lab-node", cancellationToken: Ct);
+        var ready = pods.Items.Count(pod => pod.Status.ContainerStatuses?.All(status => status.Ready) == true);
+        var selectors = services.Items.Select(service => service.Name() + KubernetesJson.Serialize(service.Spec.Selector));
+        return $"{node.Spec.Unschedulable} {ready} {string.Join(' ', selectors)}";
+    }
+}
