@@ -11,7 +11,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
 # Compilers and tested programs live for seconds, so collecting profiles for the JIT costs more time than it saves.
 export DOTNET_TieredPGO=0
-units=(DemoApp.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
+units=(DemoApp.Tests DemoApp.Tester.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
 longest=300s # without a sign of life from any test of a project
 results=$(mktemp -d)
@@ -151,7 +151,7 @@ area() { # name -> runs its tests and ends
     [[ -d tests/$project/$name || -d tests/$project/Features/$name || $project == *".$name.Tests" ]] && found+=("$project")
   done
   if [ ${#found[@]} = 0 ]; then
-    echo "test.sh: there is no area '$1'. There are: js KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/{,Features/}[A-Z]*/ 2>/dev/null; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"
+    echo "test.sh: there is no area '$1'. There are: js Tester KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/{,Features/}[A-Z]*/ 2>/dev/null; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"
     echo "and as stories: $(for project in "tests/$stories"/[A-Z]*/; do echo "EndToEnd/$(basename "$project")"; done | grep -v Running | tr '\n' ' ')"
     exit 2
   fi

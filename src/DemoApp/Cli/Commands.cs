@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using DemoApp.Features.AppTests;
 using DemoApp.Platform;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
+using DemoApp.Tester;
 
 namespace DemoApp.Cli;
 

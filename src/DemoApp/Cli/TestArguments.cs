@@ -3,10 +3,10 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
-using DemoApp.Features.AppTests;
-using DemoApp.Features.AppTests.Servers;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
+using DemoApp.Tester;
+using DemoApp.Tester.Servers;
 
 namespace DemoApp.Cli;
 

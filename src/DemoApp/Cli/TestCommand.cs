@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Security.Cryptography.X509Certificates;
-using DemoApp.Features.AppTests;
-using DemoApp.Features.AppTests.Output;
-using DemoApp.Features.AppTests.Servers;
+using DemoApp.Tester;
+using DemoApp.Tester.Output;
+using DemoApp.Tester.Servers;
 using static DemoApp.Cli.TestArguments;
 
 namespace DemoApp.Cli;

@@ -1,12 +1,12 @@
 using System.Runtime.InteropServices;
-using DemoApp.Features.AppTests;
-using DemoApp.Features.AppTests.Output;
-using DemoApp.Features.AppTests.Proxy;
-using DemoApp.Features.AppTests.Servers;
-using DemoApp.Features.AppTests.Wire;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Loopback;
+using DemoApp.Tester;
+using DemoApp.Tester.Output;
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Servers;
+using DemoApp.Tester.Wire;
 
 namespace DemoApp.Composition;
 

@@ -5,6 +5,7 @@ using DemoApp.Kubernetes;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.KubeApi;
+using DemoApp.Tester;
 using NetArchTest.Rules;
 using Xunit;
 
@@ -81,7 +82,7 @@ public sealed class WhoMayReachWhomTests
     {
         var parts = Lab.SelectMany(assembly => assembly.GetTypes()).Select(type => type.Namespace?.Split('.'))
             .Where(names => names is ["DemoApp", "Lab", _, ..]).Select(names => $"Lab.{names![2]}").Distinct()
-            .Concat(SourceDependencies.Parts.Keys);
+            .Concat(SourceDependencies.Parts.Keys).Append("Tester");
         Assert.Equal(parts.Order(StringComparer.Ordinal), Table.Keys.Order(StringComparer.Ordinal));
     }
 
@@ -128,7 +129,7 @@ public sealed class WhoMayReachWhomTests
     private static void Holds(string part, IEnumerable<string> never)
     {
         // The namespace itself and those below it, not those that merely begin with the same letters.
-        var types = Types.InAssemblies([.. Lab, Application]).That()
+        var types = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly]).That()
             .ResideInNamespaceMatching($@"^{part.Replace(".", @"\.", StringComparison.Ordinal)}(\.|$)");
         Assert.NotEmpty(types.GetTypes());
         var result = types.ShouldNot().HaveDependencyOnAny([.. never]).GetResult();

@@ -1,6 +1,6 @@
 using DemoApp.Cli;
 using DemoApp.Composition;
-using DemoApp.Features.AppTests;
+using DemoApp.Tester;
 
 namespace DemoApp.Tests.Cli;
 

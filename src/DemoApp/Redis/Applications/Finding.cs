@@ -1,4 +1,5 @@
 using System.Globalization;
+using DemoApp.Tester.Clients;
 
 namespace DemoApp.Redis.Applications;
 

@@ -1,6 +1,6 @@
-using DemoApp.Features.AppTests.Verdicts;
 using DemoApp.Platform.Files;
-using DemoApp.Redis.Applications;
+using DemoApp.Tester.Clients;
+using DemoApp.Tester.Verdicts;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Applications;

@@ -1,0 +1,54 @@
+using System.Security.Cryptography.X509Certificates;
+using DemoApp.Tester.Servers;
+
+namespace DemoApp.Tester;
+
+/// <summary>What <c>demoapp test</c> was asked to do.</summary>
+/// <param name="Command">The program that starts the application, and its arguments.</param>
+internal sealed record AppTestOptions(IReadOnlyList<string> Command)
+{
+    /// <summary>Tells two services apart in the reports.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Without a URL, the verdict rests on the Redis connections alone.</summary>
+    public RequestTemplate Requests { get; init; } = new([]);
+
+    public IReadOnlyList<Scenario> Scenarios { get; init; } = [.. Scenario.All.Where(scenario => scenario.IsDefault)];
+
+    /// <summary>The longest that any request may take.</summary>
+    public TimeSpan MaxWait { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>How soon after the database's return the application must work again.</summary>
+    public TimeSpan BackWithin { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long the application may take to start, including its build, and how long the check may take.</summary>
+    public TimeSpan StartTimeout { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long the application is watched before the first fault.</summary>
+    public TimeSpan Learn { get; init; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long the database is down in <c>outage</c> and <c>cold-start</c>; null for their defaults.</summary>
+    public TimeSpan? Outage { get; init; }
+
+    /// <summary>A shell command that must exit with 0 after each scenario.</summary>
+    public string? Check { get; init; }
+
+    /// <summary>The port of the first address; null for a free one.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>The program to start in place of testdb.</summary>
+    public string? Server { get; init; }
+
+    /// <summary>The user's server to use in place of testdb.</summary>
+    public RedisUrl? Redis { get; init; }
+
+    /// <summary>The certificates to trust for <see cref="Redis"/>; null for the system's.</summary>
+    public X509Certificate2Collection? Authorities { get; init; }
+
+    public string? JUnitFile { get; init; }
+
+    public string? ReportFile { get; init; }
+}
+
+/// <summary>The test could not be run, so there is no verdict. The message tells the user what to do.</summary>
+internal sealed class AppTestException(string message) : Exception(message);

@@ -1,0 +1,17 @@
+namespace DemoApp.Tester.Clients;
+
+/// <summary>Names the setting that corrects each way of failing, for the console, the report and <c>demoapp test</c>.</summary>
+internal static class ClientAdvice
+{
+    public static string ForLongWait(ClientLibrary library) => Use(library, library.Timeout);
+
+    public static string ForLateReturn(ClientLibrary library) => Use(library, library.Reconnect);
+
+    public static string ForDeadConnections(ClientLibrary library) => Use(library, library.DeadConnections);
+
+    public static string ForFailover(ClientLibrary library) => Use(library, library.Failover is { } client
+        ? $"{client} with all addresses of REDIS_URLS, and a health check every second"
+        : "one client for each address of REDIS_URLS, and switch when a PING fails");
+
+    private static string Use(ClientLibrary library, string setting) => $"In {library.Name}, use {setting}.";
+}

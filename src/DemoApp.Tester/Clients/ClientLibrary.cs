@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Tester.Clients;
+
+/// <summary>
+/// A client library and the settings that get it through an outage. The clients in tests/libraries run with exactly these settings;
+/// docs/your-app.md cites the sources for the libraries that the tests cannot run.
+/// </summary>
+/// <param name="Reported">The prefix of the name that the library sends with CLIENT SETINFO.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Timeout">Limits how long a request waits.</param>
+/// <param name="Reconnect">Makes it reconnect soon after the database returns.</param>
+/// <param name="DeadConnections">Makes it replace a connection that never responds.</param>
+/// <param name="Failover">Its client for several databases; null if it has none.</param>
+internal sealed record ClientLibrary(
+    string Reported, string Name, string Timeout, string Reconnect, string DeadConnections, string? Failover)
+{
+    private const string NodeSocketTimeout = "pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 }";
+
+    public static readonly ClientLibrary Unknown = new(
+        "", "your Redis client",
+        Timeout: "a connect and read timeout of 1 s, without retries",
+        Reconnect: "automatic reconnects, at most 250 ms apart",
+        DeadConnections: "a read timeout of 1 s that closes the connection",
+        Failover: null);
+
+    public static readonly ImmutableArray<ClientLibrary> All =
+    [
+        // Commands that are queued while it is disconnected time out by syncTimeout, even asynchronous ones.
+        // It drops a connection after four timeouts without a response.
+        new("SE.Redis", "StackExchange.Redis",
+            Timeout: "syncTimeout=400,asyncTimeout=400",
+            Reconnect: "ReconnectRetryPolicy = new LinearRetry(500)",
+            DeadConnections: "syncTimeout=400,asyncTimeout=400",
+            Failover: "ConnectionMultiplexer.ConnectGroupAsync")
+        {
+            Multiplexes = true,
+            Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400",
+            ColdStart = "abortConnect=false",
+        },
+        new("ioredis", "ioredis",
+            Timeout: "commandTimeout: 1000",
+            Reconnect: "retryStrategy: () => 250",
+            DeadConnections: "socketTimeout: 1000",
+            Failover: null) { Multiplexes = true, ReadOnly = "reconnectOnError: (error) => error.message.startsWith(\"READONLY\")" },
+
+        // socketTimeout is an idle timer: it needs pingInterval, and never fires on a connection that concurrent requests write to.
+        // The default reconnectStrategy leaves the client closed after it.
+        new("node-redis", "node-redis",
+            Timeout: $"commandOptions: {{ timeout: 1000, rejectInFlight: true }}, {NodeSocketTimeout}",
+            Reconnect: "socket: { reconnectStrategy: 250 }",
+            DeadConnections: $"createClientPool({{ {NodeSocketTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})",
+            Failover: "createMultiDbClient") { Multiplexes = true },
+        new("redis-py", "redis-py",
+            Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
+            Reconnect: "retry=Retry(NoBackoff(), 0)",
+            DeadConnections: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
+            Failover: "MultiDBClient"),
+        new("jedis", "Jedis",
+            Timeout: "timeoutMillis(1000)",
+            Reconnect: "a pool (RedisClient or JedisPooled) instead of a single Jedis",
+            DeadConnections: "a pool (RedisClient or JedisPooled) with timeoutMillis(1000)",
+            Failover: "MultiDbClient"),
+        new("Lettuce", "Lettuce",
+            Timeout: "RedisURI.setTimeout(Duration.ofSeconds(1))",
+            Reconnect: "ClientResources with reconnectDelay(Delay.constant(Duration.ofMillis(250)))",
+            DeadConnections: "SocketOptions with a tcpUserTimeout of 2 s, and Netty's epoll transport",
+            Failover: "MultiDbClient") { Multiplexes = true },
+        new("go-redis", "go-redis",
+            Timeout: "ReadTimeout: time.Second, MaxRetries: -1",
+            Reconnect: "ReadTimeout: time.Second, MaxRetries: -1",
+            DeadConnections: "ReadTimeout: time.Second, MaxRetries: -1",
+            Failover: null),
+    ];
+
+    /// <summary>Whether it queues requests for a shared connection, so that a caller's wait can differ from what testdb sees.</summary>
+    public bool Multiplexes { get; private init; }
+
+    /// <summary>Makes a subscriber replace a connection that never responds; null if it has no such setting.</summary>
+    public string? Subscriber { get; private init; }
+
+    /// <summary>Makes it reconnect when its server has become a replica; null if it has no such setting.</summary>
+    public string? ReadOnly { get; private init; }
+
+    /// <summary>Lets the application start while Redis is down; null if it has no such setting.</summary>
+    public string? ColdStart { get; private init; }
+
+    /// <param name="library">The reported name, followed by the version.</param>
+    public static ClientLibrary Find(string? library) =>
+        All.FirstOrDefault(one => library?.StartsWith(one.Reported, StringComparison.OrdinalIgnoreCase) == true) ?? Unknown;
+}

@@ -1,0 +1,37 @@
+using DemoApp.Tester.Processes;
+
+namespace DemoApp.Tester.Output;
+
+/// <summary>Prints the test's outcome for a terminal or a CI log.</summary>
+internal static class TextReport
+{
+    public static void WriteBaseline(TestReport report, TextWriter output)
+    {
+        foreach (var line in report.Learned.Select(learned => $"It {learned}").Concat(report.Remarks))
+        {
+            output.WriteLine($"  {OutputTail.ToPlainText(line)}");
+        }
+    }
+
+    public static void WriteResults(TestReport report, TextWriter output, TextWriter errors)
+    {
+        if (report.Results.Count > 0)
+        {
+            var width = report.Results.Max(result => result.Scenario.Name.Length);
+            output.WriteLine();
+            foreach (var result in report.Results)
+            {
+                output.WriteLine($"{TestReport.Label(result.Verdict)}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
+                foreach (var line in result.Failures.Concat(result.Gaps).Concat(result.Remarks))
+                {
+                    output.WriteLine($"      {line}");
+                }
+            }
+            output.WriteLine($"\n{report.Totals}");
+        }
+        if (report.Error is { } error)
+        {
+            errors.WriteLine($"The test could not be run. {OutputTail.ToPlainText(error)}");
+        }
+    }
+}

@@ -1,0 +1,157 @@
+using System.Net;
+using System.Net.Sockets;
+using DemoApp.Tester.Servers;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Proxy;
+
+/// <summary>One cluster's address. It logs what passes, and causes the faults, so that they are the same for every server.</summary>
+/// <param name="tryDropPackets">Makes the kernel drop what arrives for a socket, and returns whether that is possible.</param>
+internal sealed class FaultProxy(
+    int cluster, int port, IRedisServer server, ScriptCache scripts, Func<Socket, bool> tryDropPackets, WireLog log, TimeProvider time)
+    : IAsyncDisposable
+{
+    private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5), RetryDelay = TimeSpan.FromMilliseconds(50);
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<ProxyConnection, Task> connections = [];
+    private readonly List<(TimeSpan At, ProxyMode Mode)> history = [];
+    private Socket? listener;
+
+    public int Cluster => cluster;
+
+    public int Port => port;
+
+    public ScriptCache Scripts => scripts;
+
+    public ProxyMode Mode { get; private set; } = ProxyMode.Refusing;
+
+    /// <summary>Each change of the mode, with its time.</summary>
+    public IReadOnlyList<(TimeSpan At, ProxyMode Mode)> History => history;
+
+    /// <summary>When it last accepted a connection.</summary>
+    public TimeSpan? AcceptedAt { get; private set; }
+
+    /// <summary>It is false once the packets of a dead connection could not be dropped.</summary>
+    public bool DropsPackets { get; private set; } = true;
+
+    /// <exception cref="AppTestException">Another program keeps the port.</exception>
+    public async Task SetModeAsync(ProxyMode mode, CancellationToken ct = default)
+    {
+        var opened = mode != ProxyMode.Refusing && listener is null ? await ListenAsync(ct) : null;
+        lock (gate)
+        {
+            Mode = mode;
+            history.Add((log.Now, mode));
+            if (mode == ProxyMode.Refusing)
+            {
+                CloseListener();
+            }
+            foreach (var connection in connections.Keys)
+            {
+                connection.Enter(mode);
+            }
+        }
+        if (opened is not null)
+        {
+            _ = AcceptAsync(listener = opened);
+        }
+    }
+
+    public void DropPackets(Socket socket) => DropsPackets &= tryDropPackets(socket);
+
+    public async ValueTask DisposeAsync()
+    {
+        await SetModeAsync(ProxyMode.Refusing);
+        KeyValuePair<ProxyConnection, Task>[] left;
+        lock (gate)
+        {
+            left = [.. connections];
+        }
+        foreach (var (connection, running) in left)
+        {
+            await running;
+            connection.Dispose();
+        }
+    }
+
+    private void CloseListener()
+    {
+        var closing = listener;
+        listener = null;
+        if (OperatingSystem.IsLinux())
+        {
+            // A program that is being started at this moment has a copy of the socket, and would keep the port open.
+            closing?.Shutdown(SocketShutdown.Both);
+        }
+        closing?.Dispose();
+    }
+
+    private async Task<Socket> ListenAsync(CancellationToken ct)
+    {
+        for (var deadline = log.Now + PortTimeout; ; await Task.Delay(RetryDelay, time, ct))
+        {
+            var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            try
+            {
+                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                socket.Listen();
+                return socket;
+            }
+            catch (SocketException e)
+            {
+                socket.Dispose();
+                if (e.SocketErrorCode != SocketError.AddressAlreadyInUse || log.Now > deadline)
+                {
+                    throw new AppTestException(
+                        $"Cannot listen on port {port}: {e.Message}. Stop the other program, or set another --port.");
+                }
+            }
+        }
+    }
+
+    private async Task AcceptAsync(Socket socket)
+    {
+        while (listener == socket)
+        {
+            try
+            {
+                Add(await socket.AcceptAsync());
+            }
+            catch (Exception e) when (e is SocketException or ObjectDisposedException or IOException)
+            {
+                // The port was closed, the client is already gone, or the process is out of file descriptors.
+                await Task.Delay(RetryDelay, time);
+            }
+        }
+    }
+
+    private void Add(Socket socket)
+    {
+        lock (gate)
+        {
+            if (Mode == ProxyMode.Refusing)
+            {
+                socket.Close(timeout: 0);
+                return;
+            }
+            socket.NoDelay = true;
+            AcceptedAt = log.Now;
+            var connection = new ProxyConnection(socket, this, log, time);
+            connections.Add(connection, Task.Run(() => RunAsync(connection)));
+        }
+    }
+
+    private async Task RunAsync(ProxyConnection connection)
+    {
+        await connection.RunAsync(ct => server.ConnectAsync(cluster, ct));
+        lock (gate)
+        {
+            if (!connection.IsDead)
+            {
+                connections.Remove(connection);
+                connection.Dispose();
+            }
+        }
+    }
+}

@@ -1,0 +1,162 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Proxy;
+
+/// <summary>Forwards one client's requests and the server's replies, with the faults of its proxy.</summary>
+internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog log, TimeProvider time) : IDisposable
+{
+    private static readonly TimeSpan SlowDelay = TimeSpan.FromMilliseconds(100);
+
+    private readonly Conversation conversation = new(log, proxy.Cluster);
+    private readonly CancellationTokenSource stop = new();
+    private readonly NetworkStream client = new(socket);
+    private readonly bool isSilent = proxy.Mode == ProxyMode.Silent;
+    private volatile bool isDead, isReplica, isUnblocked, hasSentFin;
+
+    /// <summary>A dead connection has stopped forwarding, and its socket must stay open.</summary>
+    public bool IsDead => isDead;
+
+    public async Task RunAsync(Func<CancellationToken, Task<Stream>> connect)
+    {
+        try
+        {
+            await using var server = isSilent ? null : await connect(stop.Token);
+            var requests = ForwardRequestsAsync(server);
+            if (server is not null)
+            {
+                await ForwardRepliesAsync(server);
+                conversation.Close(byClient: false);
+                await stop.CancelAsync();
+            }
+            await requests;
+            if (isUnblocked)
+            {
+                await client.WriteAsync(RespValue.EncodeError(ServerStates.Unblocked));
+            }
+        }
+        catch (Exception e) when (IsConnectionError(e))
+        {
+            // The server is down or the client is gone. The caller closes the client's socket.
+        }
+        conversation.Close(byClient: false);
+    }
+
+    /// <summary>Applies a change of the proxy's mode to this connection.</summary>
+    public void Enter(ProxyMode mode)
+    {
+        isReplica = mode == ProxyMode.ReadOnly;
+        try
+        {
+            if (mode == ProxyMode.Refusing || isDead)
+            {
+                Stop();
+                socket.Close(timeout: 0);
+            }
+            else if (isSilent && !hasSentFin)
+            {
+                // A client that closes the connection in response was still waiting for its reply.
+                hasSentFin = true;
+                socket.Shutdown(SocketShutdown.Send);
+            }
+            else if (mode == ProxyMode.DeadConnections)
+            {
+                isDead = true;
+                proxy.DropPackets(socket);
+                Stop();
+            }
+            else if (isReplica && conversation.IsBlocked)
+            {
+                // Redis disconnects blocked clients when it becomes a replica.
+                isUnblocked = true;
+                Stop();
+            }
+        }
+        catch (Exception e) when (IsConnectionError(e))
+        {
+            // The client has closed the connection meanwhile.
+        }
+    }
+
+    public void Dispose()
+    {
+        client.Dispose();
+        socket.Dispose();
+        stop.Dispose();
+    }
+
+    private static bool IsConnectionError(Exception e) =>
+        e is IOException or SocketException or OperationCanceledException or ObjectDisposedException or InvalidDataException
+            or AuthenticationException;
+
+    private void Stop()
+    {
+        conversation.Close(byClient: false);
+        _ = stop.CancelAsync();
+    }
+
+    private async Task ForwardRequestsAsync(Stream? server)
+    {
+        try
+        {
+            await foreach (var (request, frame) in RespValue.ReadAllAsync(client, areRequests: true, stop.Token))
+            {
+                if (hasSentFin)
+                {
+                    conversation.Close(byClient: false);
+                    return;
+                }
+                var forwarded = request.Items is [] ? frame : Inspect(new(request)) ?? frame;
+                await (server?.WriteAsync(forwarded, stop.Token) ?? default);
+            }
+            // The server still runs what it has received, and then closes its side.
+            (server as NetworkStream)?.Socket.Shutdown(SocketShutdown.Send);
+            await ((server as SslStream)?.ShutdownAsync() ?? Task.CompletedTask);
+            if (server is null || conversation.IsBlocked)
+            {
+                conversation.Close(byClient: true);
+            }
+        }
+        catch (Exception e) when (IsConnectionError(e))
+        {
+            conversation.Close(byClient: !stop.IsCancellationRequested);
+            await stop.CancelAsync();
+        }
+    }
+
+    /// <returns>The request to forward; null if it is unchanged.</returns>
+    private byte[]? Inspect(RedisCommand command)
+    {
+        var isLoading = proxy.Mode == ProxyMode.Loading && !ServerStates.WorksWhileLoading(command);
+        var rewritten = isLoading || isSilent ? null : proxy.Scripts.Rewrite(command);
+        var isWrite = proxy.Scripts.IsWrite(command);
+        var error = isLoading ? ServerStates.Loading : isReplica && isWrite ? ServerStates.ReadOnly : null;
+        conversation.OnRequest(command, isForwarded: !isSilent, isWrite, error);
+        return error is null ? rewritten : ServerStates.Placeholder;
+    }
+
+    private async Task ForwardRepliesAsync(Stream server)
+    {
+        try
+        {
+            await foreach (var (reply, frame) in RespValue.ReadAllAsync(server, areRequests: false, stop.Token))
+            {
+                var request = conversation.OnReply(reply);
+                var rewritten = request is null ? null
+                    : request.Error is { } error ? RespValue.EncodeError(error)
+                    : ServerStates.Rewrite(request.Command, reply, proxy.Mode == ProxyMode.Loading, isReplica);
+                if (proxy.Mode == ProxyMode.Slow && request?.SentAt + SlowDelay - log.Now is { Ticks: > 0 } delay)
+                {
+                    await Task.Delay(delay, time, stop.Token);
+                }
+                await client.WriteAsync(rewritten ?? frame, stop.Token);
+            }
+        }
+        catch (Exception e) when (IsConnectionError(e))
+        {
+            // Either side is gone, or a fault has ended the connection.
+        }
+    }
+}

@@ -1,0 +1,19 @@
+namespace DemoApp.Tester.Servers;
+
+/// <summary>The database behind the proxies: testdb, a program that the test starts, or a server of the user's.</summary>
+internal interface IRedisServer : IAsyncDisposable
+{
+    /// <summary>Its name in messages, without credentials.</summary>
+    string Name { get; }
+
+    /// <summary>Whether each cluster has a database of its own. Otherwise all addresses lead to one server.</summary>
+    bool IsReplicated { get; }
+
+    /// <exception cref="AppTestException">It cannot be started.</exception>
+    Task StartAsync(CancellationToken ct);
+
+    Task<Stream> ConnectAsync(int cluster, CancellationToken ct);
+
+    /// <summary>Restarts the first cluster's database with its data. A server of the user's keeps running.</summary>
+    Task RestartAsync(CancellationToken ct);
+}

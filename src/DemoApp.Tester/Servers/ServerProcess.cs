@@ -1,0 +1,44 @@
+using DemoApp.Tester.Processes;
+
+namespace DemoApp.Tester.Servers;
+
+/// <summary>Runs redis-server, or a program with the same options, with its append-only file in the test's folder.</summary>
+internal sealed class ServerProcess(string program, int port, string directory, TimeProvider time) : IRedisServer
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), PollInterval = TimeSpan.FromMilliseconds(50);
+
+    private readonly ExternalServer address = new(new("127.0.0.1", port));
+    private ChildProcess? process;
+
+    public string Name => Path.GetFileName(program);
+
+    public bool IsReplicated => false;
+
+    public async Task StartAsync(CancellationToken ct)
+    {
+        string[] command = [program, "--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", ""];
+        process = new(command, new Dictionary<string, string>(), time);
+        for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
+        {
+            if (process.ExitCode is not null || time.GetElapsedTime(began) > StartTimeout)
+            {
+                var problem = $"{Name} did not start. --server needs a program with the options of redis-server.";
+                throw new AppTestException(string.Join('\n', [problem, .. await process.DescribeOutputAsync("Its")]));
+            }
+        }
+    }
+
+    public Task<Stream> ConnectAsync(int cluster, CancellationToken ct) => address.ConnectAsync(cluster, ct);
+
+    public async Task RestartAsync(CancellationToken ct)
+    {
+        await DisposeAsync();
+        await StartAsync(ct);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await (process?.DisposeAsync() ?? default);
+        process = null;
+    }
+}

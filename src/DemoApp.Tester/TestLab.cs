@@ -1,0 +1,55 @@
+using DemoApp.Tester.Processes;
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Servers;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester;
+
+/// <summary>What the application is tested against: a server, and a proxy in front of it for each cluster.</summary>
+/// <param name="Variables">Further variables for the application's environment.</param>
+internal sealed record TestLab(
+    AppTestOptions Options, IRedisServer Server, IReadOnlyList<FaultProxy> Proxies, IReadOnlyDictionary<string, string> Variables,
+    WireLog Log, TimeProvider Time)
+{
+    public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The address that the faults hit.</summary>
+    public FaultProxy First => Proxies[0];
+
+    /// <summary>Starts a command with the lab's addresses in its environment.</summary>
+    public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null)
+    {
+        var url = Options.Redis ?? new("127.0.0.1", First.Port);
+        var environment = new Dictionary<string, string?>(Variables!)
+        {
+            ["REDIS_URL"] = url.ToProxyUrl(First.Port),
+            ["REDIS_HOST"] = "127.0.0.1",
+            ["REDIS_PORT"] = $"{First.Port}",
+            ["REDIS_USERNAME"] = url.User,
+            ["REDIS_PASSWORD"] = url.Password,
+            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(proxy.Port))),
+            ["ConnectionStrings__redis"] = url.ToConnectionString(First.Port),
+            ["DEMOAPP_SCENARIO"] = scenario?.Name,
+        };
+        return new(command, environment.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!), Time)
+        {
+            Secret = url.Password,
+        };
+    }
+
+    /// <returns>Whether the condition came true before the timeout.</returns>
+    public async Task<bool> WaitAsync(Func<bool> condition, TimeSpan timeout, CancellationToken ct)
+    {
+        var deadline = Log.Now + timeout;
+        while (!condition())
+        {
+            var left = deadline - Log.Now;
+            if (left <= TimeSpan.Zero)
+            {
+                return false;
+            }
+            await Task.Delay(left < PollInterval ? left : PollInterval, Time, ct);
+        }
+        return true;
+    }
+}

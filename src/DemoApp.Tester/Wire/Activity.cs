@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace DemoApp.Tester.Wire;
+
+internal enum ActivityKind
+{
+    /// <summary>Handshakes, health checks and the frame of a transaction, which say nothing about the application's work.</summary>
+    Housekeeping,
+    Subscription,
+    BlockingRead,
+    Command,
+}
+
+/// <summary>What commands have in common that do the same job, such as <c>HSET cart:*</c>.</summary>
+/// <param name="Command">The command's name. For a script it is <c>script</c> and the start of its SHA1 digest.</param>
+/// <param name="Target">Its first key, the keys that it blocks on, or its channel, with <c>*</c> in place of each id.</param>
+internal sealed partial record Activity(ActivityKind Kind, string Command, string Target)
+{
+    private const int MaxLength = 80;
+
+    public static Activity Create(ActivityKind kind, string command, params IEnumerable<string> names) =>
+        new(kind, Shorten(command),
+            Shorten(string.Join(' ', names.Select(name => Id().Replace(name, "*")).Distinct().Order(StringComparer.Ordinal))));
+
+    public override string ToString() => $"{Command} {Target}".TrimEnd();
+
+    /// <summary>Keys may be binary, and these names are printed.</summary>
+    private static string Shorten(string name) =>
+        string.Concat(name.Take(MaxLength).Select(letter => char.IsControl(letter) || char.IsSurrogate(letter) ? '?' : letter));
+
+    /// <summary>Matches a UUID, a word of six or more letters with a digit in it, or a number.</summary>
+    [GeneratedRegex(@"[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|(?<![a-z\d])(?=[a-z]*\d)[a-z\d]{6,}|\d+", RegexOptions.IgnoreCase)]
+    private static partial Regex Id();
+}

@@ -1,0 +1,168 @@
+namespace DemoApp.Tester.Wire;
+
+/// <summary>A request that waits for its reply.</summary>
+/// <param name="Id">Its exchange in the log.</param>
+/// <param name="Error">The error that the client gets in place of the server's reply.</param>
+internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan SentAt, bool Blocks, string? Error);
+
+/// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
+internal sealed class Conversation(WireLog log, int cluster)
+{
+    private readonly Lock gate = new();
+    private readonly int connection = log.NextConnection();
+    private readonly Queue<PendingRequest> pending = new();
+    private readonly List<long> queued = [];
+    private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
+    private int? missingConfirmations;
+    private bool isInTransaction, isResp3, areRepliesOff, skipsReply, isClosed;
+
+    public bool IsBlocked
+    {
+        get
+        {
+            lock (gate)
+            {
+                return pending.TryPeek(out var first) && first.Blocks;
+            }
+        }
+    }
+
+    /// <inheritdoc cref="PendingRequest"/>
+    public void OnRequest(RedisCommand command, bool isForwarded, bool isWrite, string? error)
+    {
+        lock (gate)
+        {
+            if (command.Is("CLIENT", "SETINFO") && command[2].Equals("LIB-NAME", StringComparison.OrdinalIgnoreCase))
+            {
+                log.Library ??= command[3];
+            }
+            if (isClosed || !ExpectsReply(command))
+            {
+                return;
+            }
+            var (activity, blocksFor) = command.Classify(mayBlock: !isInTransaction);
+            isInTransaction = command.Name is "MULTI" || (isInTransaction && command.Name is not ("EXEC" or "DISCARD" or "RESET"));
+            var exchange = new Exchange(activity, cluster, connection, log.Now)
+            {
+                IsForwarded = isForwarded,
+                IsWrite = isWrite,
+                BlocksFor = blocksFor,
+            };
+            pending.Enqueue(new(command, log.Begin(exchange), exchange.SentAt, blocksFor is not null, error));
+        }
+    }
+
+    /// <returns>The request that this is the reply to; null for what belongs to pub/sub or to no request.</returns>
+    public PendingRequest? OnReply(RespValue reply)
+    {
+        lock (gate)
+        {
+            if (isClosed || TryHandlePush(reply) || !pending.TryDequeue(out var request))
+            {
+                return null;
+            }
+            var (name, error) = (request.Command.Name, request.Error ?? reply.Error);
+            if (reply is { Type: '+', Text: "QUEUED" })
+            {
+                queued.Add(request.Id);
+                return request;
+            }
+            if (name is "EXEC" or "DISCARD" or "RESET")
+            {
+                EndTransaction(reply.Items, name is "EXEC" ? error : null);
+            }
+            if (name is "RESET")
+            {
+                subscriptions.Keys.ToList().ForEach(Unsubscribe);
+            }
+            isResp3 = name is "HELLO" or "RESET" && error is null ? reply.Type == '%' : isResp3;
+            Complete(request.Id, error);
+            return request;
+        }
+    }
+
+    /// <summary>Ends everything that is open. Later calls have no effect.</summary>
+    public void Close(bool byClient)
+    {
+        lock (gate)
+        {
+            isClosed = true;
+            foreach (var id in queued.Concat(pending.Select(request => request.Id)).Concat(subscriptions.Values))
+            {
+                log.End(id, exchange => exchange with { IsEndedByClient = byClient });
+            }
+        }
+    }
+
+    private bool ExpectsReply(RedisCommand command)
+    {
+        var mode = command.Is("CLIENT", "REPLY") ? command[2].ToUpperInvariant() : null;
+        var isSkipped = skipsReply;
+        (areRepliesOff, skipsReply) = (mode is "OFF" || (areRepliesOff && mode is not "ON"), mode is "SKIP");
+        return mode is "ON" || !(areRepliesOff || skipsReply || isSkipped);
+    }
+
+    /// <summary>In RESP2 a push is an ordinary array, so only the connection's state tells it from a reply.</summary>
+    private bool TryHandlePush(RespValue reply)
+    {
+        var first = pending.TryPeek(out var request) ? request.Command.Name : "";
+        var mayBePush = reply.Type == '>'
+            || (!isResp3 && (subscriptions.Count > 0 || first.EndsWith("SUBSCRIBE", StringComparison.Ordinal)));
+        var kind = mayBePush && reply.Items.Length >= 3 ? reply.Items[0].Text.ToUpperInvariant() : "";
+        if (!kind.EndsWith("SUBSCRIBE", StringComparison.Ordinal))
+        {
+            return reply.Type == '>' || kind.EndsWith("MESSAGE", StringComparison.Ordinal);
+        }
+
+        var (command, channel) = (kind.Replace("UNSUB", "SUB", StringComparison.Ordinal), reply.Items[1].Text);
+        if (kind == first)
+        {
+            // The server confirms each channel. Without arguments, UNSUBSCRIBE means all of them.
+            missingConfirmations ??= request!.Command.Words.Count > 1 ? request.Command.Words.Count - 1
+                : subscriptions.Keys.Count(key => key.Command == command);
+            if (--missingConfirmations <= 0)
+            {
+                missingConfirmations = null;
+                log.End(pending.Dequeue().Id, _ => null);
+            }
+        }
+        if (kind != command)
+        {
+            Unsubscribe((command, channel));
+        }
+        else if (!subscriptions.ContainsKey((command, channel)))
+        {
+            var activity = Activity.Create(
+                RedisCommand.IsLibraryName(channel) ? ActivityKind.Housekeeping : ActivityKind.Subscription, command, channel);
+            subscriptions[(command, channel)] = log.Begin(new(activity, cluster, connection, log.Now) { RepliedAt = log.Now });
+        }
+        return true;
+    }
+
+    /// <summary>A queued command has its outcome in the reply to EXEC. One that was discarded, or lost to WATCH, has none.</summary>
+    private void EndTransaction(RespValue[] results, string? error)
+    {
+        foreach (var (index, id) in queued.Index())
+        {
+            if (error is not null || index < results.Length)
+            {
+                Complete(id, error ?? results[index].Error);
+            }
+            else
+            {
+                log.End(id, _ => null);
+            }
+        }
+        queued.Clear();
+    }
+
+    private void Complete(long id, string? error) => log.End(id, exchange => exchange with { RepliedAt = exchange.EndedAt, Error = error });
+
+    private void Unsubscribe((string Command, string Channel) key)
+    {
+        if (subscriptions.Remove(key, out var id))
+        {
+            log.End(id, subscription => subscription with { IsUnsubscribed = true });
+        }
+    }
+}

@@ -1,0 +1,37 @@
+namespace DemoApp.Tester.Wire;
+
+/// <summary>A command with its outcome, or a subscription to one channel. Times count from the start of the test.</summary>
+/// <param name="Cluster">The index of the address that the client connected to.</param>
+/// <param name="Connection">Is unique within the test.</param>
+internal sealed record Exchange(Activity Activity, int Cluster, int Connection, TimeSpan SentAt)
+{
+    /// <summary>It is false if the proxy was silent, so that the server never got the command.</summary>
+    public bool IsForwarded { get; init; } = true;
+
+    public bool IsWrite { get; init; }
+
+    /// <summary>The timeout of a blocking read; <see cref="TimeSpan.MaxValue"/> if it has none.</summary>
+    public TimeSpan? BlocksFor { get; init; }
+
+    public TimeSpan? RepliedAt { get; init; }
+
+    /// <summary>The error reply, if it got one.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>When the reply came, the subscription ended, or the connection was lost. It is null until then.</summary>
+    public TimeSpan? EndedAt { get; init; }
+
+    /// <summary>Whether the client ended it by closing the connection.</summary>
+    public bool IsEndedByClient { get; init; }
+
+    /// <summary>Whether the client ended this subscription on purpose.</summary>
+    public bool IsUnsubscribed { get; init; }
+
+    /// <summary>How many equal exchanges in quick succession this one stands for.</summary>
+    public int Count { get; init; } = 1;
+
+    public bool Succeeded => RepliedAt is not null && Error is null;
+
+    /// <summary>The first word of the error, such as READONLY.</summary>
+    public string? ErrorCode => Error?.Split(' ', 2)[0];
+}

@@ -1,0 +1,68 @@
+namespace DemoApp.Tester.Wire;
+
+/// <summary>Stores the exchanges of all connections, and is the test's monotonic clock.</summary>
+internal sealed class WireLog(TimeProvider time)
+{
+    /// <summary>Equal exchanges within this time are stored as one, so that a busy application needs no more memory.</summary>
+    public static readonly TimeSpan Resolution = TimeSpan.FromMilliseconds(10);
+
+    private readonly long startedAt = time.GetTimestamp();
+    private readonly Lock gate = new();
+    private readonly Dictionary<long, Exchange> open = [];
+    private readonly List<Exchange> ended = [];
+    private readonly Dictionary<(Activity, int Connection, string? Error), int> latest = [];
+    private long lastId;
+    private int lastConnection;
+
+    public TimeSpan Now => time.GetElapsedTime(startedAt);
+
+    /// <summary>The first name that a client reported with CLIENT SETINFO.</summary>
+    public string? Library { get; set; }
+
+    public int NextConnection() => Interlocked.Increment(ref lastConnection);
+
+    /// <returns>The id for <see cref="End"/>.</returns>
+    public long Begin(Exchange exchange)
+    {
+        lock (gate)
+        {
+            open.Add(++lastId, exchange);
+            return lastId;
+        }
+    }
+
+    /// <param name="outcome">Gets the exchange with its end set, and adds the outcome. It returns null to remove the exchange.</param>
+    public void End(long id, Func<Exchange, Exchange?> outcome)
+    {
+        lock (gate)
+        {
+            if (!open.Remove(id, out var begun) || outcome(begun with { EndedAt = Now }) is not { } exchange)
+            {
+                return;
+            }
+            if (exchange is { RepliedAt: not null, Activity.Kind: not ActivityKind.Subscription })
+            {
+                var key = (exchange.Activity, exchange.Connection, exchange.Error);
+                if (latest.TryGetValue(key, out var index) && exchange.EndedAt - ended[index].SentAt < Resolution)
+                {
+                    ended[index] = ended[index] with { Count = ended[index].Count + 1 };
+                    return;
+                }
+                latest[key] = ended.Count;
+            }
+            ended.Add(exchange);
+        }
+    }
+
+    /// <summary>Returns the exchanges that had not ended by then, in the order in which they were sent.</summary>
+    public IReadOnlyList<Exchange> Read(TimeSpan since)
+    {
+        Exchange[] found;
+        lock (gate)
+        {
+            var first = ended.FindLastIndex(exchange => exchange.EndedAt < since) + 1;
+            found = [.. ended.Skip(first), .. open.Values];
+        }
+        return [.. found.OrderBy(exchange => exchange.SentAt)];
+    }
+}

@@ -1,0 +1,156 @@
+using System.Xml.XPath;
+using DemoApp.Tester;
+using DemoApp.Tester.Clients;
+using DemoApp.Tester.Output;
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Wire;
+using Xunit;
+
+namespace DemoApp.Tester.Tests;
+
+/// <summary>
+/// Each character of a line is half a second: a success (+), a quick error (x), no answer (?), a timeout after 1 s (t), or nothing (.).
+/// The database returns at the bar.
+/// </summary>
+public sealed class VerdictTests
+{
+    private const string Url = "http://localhost/cart";
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(0.5), Returned = TimeSpan.FromSeconds(100);
+    private static readonly Expectation Incr = new(new(ActivityKind.Command, "INCR", "visits"));
+    private static readonly Expectation News = new(new(ActivityKind.Subscription, "SUBSCRIBE", "news"));
+    private static readonly Expectation Jobs =
+        new(new(ActivityKind.BlockingRead, "BLPOP", "jobs")) { BlocksFor = TimeSpan.FromSeconds(10) };
+
+    [Theory]
+    [InlineData("++xxxx|+++", "longest wait 0.1 s, back after 0.1 s", true)]
+    [InlineData("++xxxx|xxxx+x+++", "longest wait 0.1 s, back after 3.1 s", true)]
+    [InlineData("++xxxx|xxxxxxxxxxx+++", "longest wait 0.1 s, back after 5.6 s", false)]
+    [InlineData("++?xxx|+++", "longest wait 3.5 s+, back after 0.1 s", false)]
+    [InlineData("++xxxx|xx++", "longest wait 0.1 s, not back after 2.0 s", false)]
+    [InlineData("++|+++??????", "longest wait 3.0 s+, not back after 4.5 s", false)]
+    public void Requests_AreJudgedByBothLimits(string requests, string summary, bool passes)
+    {
+        var result = ScenarioResult.Judge(Observe(requests));
+
+        Assert.Equal((summary, passes), (result.Summary, result.Verdict == Verdict.Passed));
+    }
+
+    [Theory]
+    [InlineData("|.+++", null)]
+    [InlineData("|", "and never again.")]
+    [InlineData("|xxxx", "and now gets READONLY.")]
+    [InlineData("|+x+x+x", "and now gets READONLY.")]
+    [InlineData("|+", "and only briefly after it.")]
+    [InlineData("|............+++", "and again only after 6.1 s.")]
+    public void SteadyCommand_MustWorkAgain_AlsoIfTheUrlServes(string commands, string? failure)
+    {
+        var result = ScenarioResult.Judge(Observe("++|++++++++++++++++", (Incr, commands)));
+
+        Assert.Equal(failure is null, result.Verdict == Verdict.Passed);
+        Assert.All(result.Failures, line => Assert.Contains($"INCR visits before the fault, {failure}", line, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("|.?", Verdict.Passed)]
+    [InlineData("|.+.+", Verdict.Passed)]
+    [InlineData("|.+", Verdict.Failed)]
+    [InlineData("|.x", Verdict.Failed)]
+    [InlineData("|", Verdict.Failed)]
+    internal void BlockingRead_IsBackWhenItIsSentAgain_AndAHeartbeatIsNot(string reads, Verdict verdict) =>
+        Assert.Equal(verdict, ScenarioResult.Judge(Observe(null, (Jobs, reads), (Incr, "|++++++"))).Verdict);
+
+    [Theory]
+    [InlineData("|+.+", Verdict.Passed)]
+    [InlineData("|+", Verdict.Failed)]
+    internal void TwoSubscribers_MustBothReturn(string subscriptions, Verdict verdict) =>
+        Assert.Equal(verdict, ScenarioResult.Judge(Observe(null, (News with { Count = 2 }, subscriptions))).Verdict);
+
+    [Fact]
+    public void Subscription_ThatTheApplicationEnded_IsNotExpectedBack()
+    {
+        var ended = new Exchange(News.Activity, 0, 1, default) { RepliedAt = default(TimeSpan), EndedAt = Returned - Step };
+        var seen = Observe(null, (News, "|"));
+
+        Assert.Equal(Verdict.Failed, ScenarioResult.Judge(Observe(null, (News, "|")) with { Exchanges = [ended] }).Verdict);
+        Assert.Equal(Verdict.Passed, ScenarioResult.Judge(seen with { Exchanges = [ended with { IsUnsubscribed = true }] }).Verdict);
+    }
+
+    [Theory]
+    [InlineData("|+++", Verdict.NotJudged, 2)]
+    [InlineData("|", Verdict.Failed, 1)]
+    internal void Url_WithoutRedis_IsNotJudged_UnlessSomethingFailed(string commands, Verdict verdict, int exitCode)
+    {
+        var result = ScenarioResult.Judge(Observe("+|+++", (Incr, commands)) with { Baseline = new([Incr], [Url]) });
+
+        Assert.Equal((verdict, exitCode), (result.Verdict, new TestReport(new(["app"]), default) { Results = { result } }.ExitCode));
+    }
+
+    [Theory]
+    [InlineData("+xx|+++", "+..|+++", null)]
+    [InlineData("+xx|+++", "+.+|+++", "once more than requests succeeded: a write was applied although its request failed")]
+    [InlineData("+..|+++", "+++|+++", "2 times more than requests succeeded: a write was applied twice")]
+    public void Write_WithoutAServedRequest_GetsARemark(string requests, string writes, string? remark)
+    {
+        var result = ScenarioResult.Judge(Observe(requests, (Incr with { WrittenOnceBy = Url }, writes)));
+
+        Assert.Equal((Verdict.Passed, remark is not null), (result.Verdict, result.Remarks.Count == 1));
+        Assert.All(result.Remarks, line => Assert.Contains(remark!, line, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("+?....|+++", false, "In ioredis, use commandTimeout: 1000.")]
+    [InlineData("+t?...|+++", false, "A timeout acts already: one request ended after 1.0 s.")]
+    [InlineData("+?....|+++", true, "BLPOP jobs blocks for 10.0 s, so the timeout of its connection must be longer.")]
+    public void Advice_FitsWhatWasSeen(string requests, bool blocks, string advice)
+    {
+        var seen = Observe(requests, blocks ? [(Jobs, "|?")] : []) with { Library = ClientLibrary.Find("ioredis") };
+
+        var failure = Assert.Single(ScenarioResult.Judge(seen).Failures);
+
+        Assert.Contains(advice, failure, StringComparison.Ordinal);
+        Assert.Equal(advice.Contains("1000", StringComparison.Ordinal), failure.Contains("commandTimeout", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void JUnit_HasACaseForEachScenario_AlsoThoseNotRun()
+    {
+        var report = new TestReport(new(["app"]) { Name = "cart" }, default) { Error = "\u001b[31mno table for 𠮷" };
+        report.Results.Add(ScenarioResult.Judge(Observe("+|+++")));
+        report.Results.Add(ScenarioResult.Judge(Observe("+|xxx") with { Scenario = Scenario.NodeFailure }));
+
+        var xml = JUnitReport.Create(report);
+
+        Assert.Equal("cart 3 1 1", xml.XPathEvaluate("concat(//@classname, ' ', //@tests, ' ', //@failures, ' ', //@errors)"));
+        Assert.Null(xml.XPathSelectElement("//testcase[@name='outage']/failure"));
+        Assert.NotNull(xml.XPathSelectElement("//testcase[@name='node-failure']/failure"));
+        Assert.Equal("no table for 𠮷", xml.XPathSelectElement("//testcase[@name='dead-connections']/error")!.Value);
+    }
+
+    private static Observation Observe(string? requests, params (Expectation Expected, string Line)[] activities)
+    {
+        var now = Returned + (Step * (requests?.Split('|')[1].Length ?? 16));
+        var exchanges = activities.SelectMany(row => Read(row.Line).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
+        {
+            BlocksFor = row.Expected.BlocksFor,
+            RepliedAt = one.EndedAt,
+            EndedAt = row.Expected.Kind == ActivityKind.Subscription ? null : one.EndedAt,
+            Error = one.Failed ? ServerStates.ReadOnly : null,
+        }));
+        var beganAt = Returned - (6 * Step);
+        return new(
+            Scenario.Outage, new(["app"]) { Requests = new(requests is null ? [] : [Url]) },
+            new([.. activities.Select(one => one.Expected)], []),
+            beganAt, Returned, now, [.. exchanges.OrderBy(one => one.SentAt)],
+            [.. Read(requests ?? "|").Select(one => new RequestSample(Url, one.At, one.EndedAt, one.Failed ? "status 500" : null))])
+        {
+            Modes = [(beganAt, ProxyMode.Silent)],
+        };
+    }
+
+    private static IEnumerable<(TimeSpan At, TimeSpan? EndedAt, bool Failed)> Read(string line) =>
+        from one in line.Where(outcome => outcome != '|').Index()
+        let at = Returned + (Step * (one.Index - line.IndexOf('|', StringComparison.Ordinal)))
+        where one.Item != '.'
+        select (at, one.Item == '?' ? (TimeSpan?)null : at + TimeSpan.FromSeconds(one.Item == 't' ? 1 : 0.1), one.Item is 'x' or 't');
+}
