@@ -155,4 +155,29 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-dee469c9");
     }
+
+    public sealed class Release27162d0e(Release27162d0e.Data stored)
+        : StoredDataTests(stored, "27162d0e", "20261227-052950-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release27162d0e.Data>
+    {
+        [Theory]
+        [InlineData("first\nsecond\nthird\nfourth", "LRANGE", "list", "0", "-1")]
+        [InlineData("2002", "PFCOUNT", "crowd")]
+        [InlineData("0", "PFADD", "crowd", "1", "77", "1234", "2000")]
+        [InlineData("ONE two three", "GET", "appended")]
+        [InlineData("3", "BITCOUNT", "bitmap")]
+        [InlineData("1", "GETBIT", "bitmap", "100000")]
+        public Task ListsEstimatesAndChangedStrings_AreThereAtBothSites(string value, params string[] command) =>
+            Keys_AreThereAtBothSites(value, command);
+
+        [Fact]
+        public async Task BestTimeOfADrill_IsListed()
+        {
+            var incidents = (await JsonAsync("/api/v1/drill"))["incidents"]!.AsArray();
+
+            Assert.Equal(5.4, (double?)incidents.Single(incident => (int)incident!["number"]! == 3)!["bestSeconds"]);
+        }
+
+        public sealed class Data() : StoredData("release-27162d0e");
+    }
 }
