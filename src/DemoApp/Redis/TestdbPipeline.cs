@@ -58,7 +58,7 @@ internal sealed class TestdbPipeline
     }
 
     /// <summary>Runs the commands under the policy. <see cref="TestdbFailure"/> turns a failed outcome into 500 or 504.</summary>
-    public async ValueTask<Outcome<T>> ExecuteAsync<T>(
+    public async ValueTask<Outcome<object>> ExecuteAsync<T>(
         ConnectionSelector selector, Func<IDatabase, TestdbRoute, Task<T>> commands, CancellationToken cancellationToken)
         where T : notnull
     {
@@ -70,14 +70,15 @@ internal sealed class TestdbPipeline
     }
 
     /// <summary>Sends the commands once, over the connection that the selector chooses.</summary>
-    private static async ValueTask<Outcome<T>> AttemptAsync<T>(ResilienceContext context, Func<IDatabase, TestdbRoute, Task<T>> commands)
+    private static async ValueTask<Outcome<object>> AttemptAsync<T>(
+        ResilienceContext context, Func<IDatabase, TestdbRoute, Task<T>> commands)
     {
         // If every connection has failed this request, it waits here until the prober has reconnected or has opened the breaker.
         var selector = GetSelector(context);
         var attempt = await selector.NextAsync(context.CancellationToken);
         if (attempt is null)
         {
-            return Outcome.FromException<T>(new BrokenCircuitException());
+            return Outcome.FromException<object>(new BrokenCircuitException());
         }
 
         using var span = TestdbTrace.StartAttempt(attempt);
@@ -86,13 +87,13 @@ internal sealed class TestdbPipeline
             // StackExchange.Redis cannot take a command back, so a timeout only ends the wait. The command may still run.
             var result = await commands(attempt.Database, attempt.Member.Route).WaitAsync(context.CancellationToken);
             selector.ReportSuccess(attempt);
-            return Outcome.FromResult(result);
+            return Outcome.FromResult<object>(result);
         }
         catch (Exception error)
         {
             TestdbTrace.SetError(span, error);
             selector.ReportFailure(attempt, error);
-            return Outcome.FromException<T>(error);
+            return Outcome.FromException<object>(error);
         }
     }
 

@@ -112,7 +112,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
             throw outage;
         }
         outcome.ThrowIfException();
-        return outcome.Result!;
+        return (T)outcome.Result!;
     }
 
     /// <summary>Returns what a request would meet now, by a PING. It is not counted, and the probers stay at their idle pace.</summary>
