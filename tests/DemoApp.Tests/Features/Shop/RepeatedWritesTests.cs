@@ -149,6 +149,26 @@ public sealed partial class RepeatedWritesTests
         Assert.InRange(await testdb.GetDatabase().HashLengthAsync(key), 1, 64);
     }
 
+    /// <summary>A full database rejects HSET and still runs HDEL. An ACL rule does the same to the compaction alone.</summary>
+    [Fact]
+    public async Task Cart_WhoseCompactionIsRejected_LosesNothing()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        var server = testdb.GetServers()[0];
+        await server.ExecuteAsync("ACL", "SETUSER", "default", "-hset");
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        for (var change = 1; change <= 20; change++)
+        {
+            await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
+        }
+
+        await host.ShopAsync();
+        await Until.TrueAsync(() => server.InfoRaw("errorstats")!.Contains("NOPERM", StringComparison.Ordinal));
+
+        Assert.Equal(20, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
+    }
+
     [Fact]
     public async Task Attendee_AtEverySite_LeavesNothingForGood()
     {
