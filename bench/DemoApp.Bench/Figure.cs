@@ -3,6 +3,10 @@ namespace DemoApp.Bench;
 /// <summary>A row of the table in BENCHMARKS.md.</summary>
 internal sealed record Figure(string Name, string Value, string Limit, bool IsMet)
 {
+    /// <summary>Only what users feel has a limit. Every other figure is just reported.</summary>
+    public static Figure WithoutLimit(string name, double value, string unit, string note = "") =>
+        new(name, Format(value, unit, note), "none", IsMet: true);
+
     public static Figure AtMost(string name, double value, double limit, string unit = "", string note = "") =>
         new(name, Format(value, unit, note), limit == 0 ? "0" : $"≤ {Format(limit, unit)}", value <= limit);
 

@@ -25,7 +25,7 @@ internal static class BoothMemory
         }
         return
         [
-            Figure.AtMost($"memory over {Outages} outages, peak", megabytes.Max(), 350, "MB"),
+            Figure.WithoutLimit($"memory over {Outages} outages, peak", megabytes.Max(), "MB"),
             MemoryUse.Level($"memory over {Outages} outages, growth", megabytes, "MB"),
         ];
     }

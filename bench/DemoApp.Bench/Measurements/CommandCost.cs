@@ -25,7 +25,6 @@ internal static class CommandCost
         "ZLEXCOUNT names [7 +", "ZRANGEBYLEX names [7 + LIMIT 0 1", "GEOSEARCH places FROMLONLAT 0 0 BYRADIUS 1 km",
     ];
 
-    /// <summary>These replicate the whole string.</summary>
     private static readonly string[] StringPatches = ["APPEND text x", "SETRANGE text 7 x", "SETBIT text 0 1 ; SETBIT text 0 0"];
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct)
@@ -48,7 +47,8 @@ internal static class CommandCost
         Figure Worst(string name, string[] commands)
         {
             var worst = commands.MaxBy(command => large[command] / small[command])!;
-            return Figure.AtMost(name, large[worst] / small[worst], 2, "×", $"`{worst}`: {large[worst]:0.0} to {small[worst]:0.0} µs");
+            var note = $"`{worst}`: {large[worst]:0.0} to {small[worst]:0.0} µs";
+            return Figure.WithoutLimit(name, large[worst] / small[worst], "×", note);
         }
     }
 

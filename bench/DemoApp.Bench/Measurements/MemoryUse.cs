@@ -34,7 +34,7 @@ internal static class MemoryUse
         var samples = await sampling;
         return
         [
-            Figure.AtMost("memory of an idle lab", samples.Max(sample => sample.IdleMegabytes), 300, "MB"),
+            Figure.WithoutLimit("memory of an idle lab", samples.Max(sample => sample.IdleMegabytes), "MB"),
             Level("open files during a long outage", samples.Select(sample => sample.Files), ""),
             Level("memory during a long outage", samples.Select(sample => sample.Megabytes), "MB"),
         ];

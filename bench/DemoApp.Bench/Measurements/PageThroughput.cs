@@ -51,7 +51,7 @@ internal static class PageThroughput
         [
             Figure.AtLeast("pages a second, to the naive shop", toNaive.Ratio, 1.3, "×", toNaive.Note),
             Figure.AtLeast("pages a second, to the Express shop", toExpress.Ratio, 4, "×", toExpress.Note),
-            new("pages a second, to the same page without Redis", Figure.Format(toBare.Ratio, "×", toBare.Note), "none", IsMet: true),
+            Figure.WithoutLimit("pages a second, to the same page without Redis", toBare.Ratio, "×", toBare.Note),
         ];
 
         (double Ratio, string Note) Compare(ServerProcess peer) => Scripts

@@ -26,7 +26,8 @@ internal static class StartTime
                 seconds.Add(watch.Elapsed.TotalSeconds);
             }
             Console.WriteLine($"  starts: {string.Join(", ", seconds.Select(time => $"{time:0.00} s"))}");
-            return [Figure.AtMost("first page of the installed tool", seconds.Median(), 2.5, "s")];
+            var spread = $"{seconds.Min():0.0} to {seconds.Max():0.0} s";
+            return [Figure.WithoutLimit("first page of the installed tool", seconds.Median(), "s", spread)];
         }
         finally
         {

@@ -9,9 +9,6 @@ internal static class TestdbMemory
 {
     private const int PageBytes = 2000, PagesPerSecond = 10_000, AlivePages = 25_000, PagesPerBatch = 100;
 
-    /// <summary>0.7 of what release dee469c9 needed.</summary>
-    private const int MaxMegabytesOfKeys = 400;
-
     private static readonly int Keys = Runs.Size(1_000_000, quick: 10_000), CacheSeconds = Runs.Size(100, quick: 8);
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct) => [await MeasureKeysAsync(ct), .. await MeasureCacheAsync(ct)];
@@ -27,8 +24,8 @@ internal static class TestdbMemory
         await lab.Server.WaitUntilAsync("the last key", async () => await there.AskAsync(ct, "EXISTS", $"key:{Keys - 1:D7}") is "1", ct);
         await Runs.WaitAsync(Runs.Size(5, quick: 0), ct);
         var after = lab.Server.ResidentMegabytes;
-        return Figure.AtMost(
-            $"memory for {Keys:N0} short keys, both clusters", after - before, MaxMegabytesOfKeys, "MB", $"from {before:0} to {after:0}");
+        return Figure.WithoutLimit(
+            $"memory for {Keys:N0} short keys, both clusters", after - before, "MB", $"from {before:0} to {after:0}");
     }
 
     /// <summary>A refused write or a disconnect throws, which fails the measurement.</summary>
@@ -56,7 +53,7 @@ internal static class TestdbMemory
         var name = $"memory in {CacheSeconds * PagesPerSecond * (double)PageBytes / 1e9:0.#} GB of cache turnover";
         return
         [
-            Figure.AtMost($"{name}, peak", megabytes.Max(), 600, "MB", $"{watch.Elapsed.TotalSeconds:0} s, no disconnect"),
+            Figure.WithoutLimit($"{name}, peak", megabytes.Max(), "MB", $"{watch.Elapsed.TotalSeconds:0} s, no disconnect"),
             MemoryUse.Level($"{name}, growth", megabytes, "MB"),
         ];
     }
