@@ -25,7 +25,7 @@ internal sealed class TestdbPipeline
             .AddConcurrencyLimiter(maxConcurrency, queueLimit: 0)
 
             // 2. While Redis is known to be down, a request fails at once instead of waiting for the timeout.
-            //    A background prober opens and closes the breaker, so no user's request has to test Redis.
+            //    Only a background prober opens and closes the breaker, so no user's request has to test Redis.
             .AddCircuitBreaker(new()
             {
                 ManualControl = breaker,
@@ -73,7 +73,7 @@ internal sealed class TestdbPipeline
     private static async ValueTask<Outcome<object>> AttemptAsync<T>(
         ResilienceContext context, Func<IDatabase, TestdbRoute, Task<T>> commands)
     {
-        // If every connection has failed this request, it waits here until the prober has reconnected or has opened the breaker.
+        // With no untried connection left, the request waits here until the prober has reconnected or has opened the breaker.
         var selector = GetSelector(context);
         var attempt = await selector.NextAsync(context.CancellationToken);
         if (attempt is null)
