@@ -73,7 +73,7 @@ internal sealed class DrillHost(
         else
         {
             Console.WriteLine("Preparing the incident. This takes up to a minute.");
-            await StartAsync(new OperationRequest(DrillKind.Id).With(DrillKind.Incident, incident), ct);
+            await StartAsync(new DrillRequest(incident), ct);
         }
 
         var drill = await WaitAsync(view => view.Status != DrillStatus.Preparing, ct);

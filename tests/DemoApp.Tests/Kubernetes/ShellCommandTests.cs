@@ -1,7 +1,9 @@
 using System.Diagnostics;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using Xunit;
 
@@ -40,13 +42,13 @@ public sealed class ShellCommandTests
         var world = Features.Operations.Worlds.Of(cluster);
         OperationRequest[] requests =
         [
-            new("break", ["a"]), new("repair", Cluster: "a"), new("federate", ["a"]), new("unfederate", ["a"]),
-            new("route", Service: "testdb-federated"), new("killPods", Cluster: "a", Pods: 1),
-            new OperationRequest("scale", Cluster: "a").With(ScaleKind.Nodes, 5), new("reset"), new("story", Cluster: "a"),
-            new OperationRequest("fault", ["a"]).With(FaultKind.Fault, "slow"), new("endFault", ["a"]), new("drill"),
+            new BreakRequest(["a"]), new RepairRequest(Cluster: "a"), new FederateRequest(["a"]), new UnfederateRequest(["a"]),
+            new RouteRequest(Service: "testdb-federated"), new KillPodsRequest(Cluster: "a", Pods: 1),
+            new ScaleRequest(Cluster: "a", Nodes: 5), new ResetRequest(), new StoryRequest(Cluster: "a"),
+            new FaultRequest(["a"], Fault: "slow"), new EndFaultRequest(["a"]), new DrillRequest(),
         ];
-        Assert.Equal(OperationKinds.All.Select(kind => kind.Name), requests.Select(request => request.Kind!));
-        Assert.All(requests, request => Assert.All(OperationKinds.Of(request).Draft(request, world).Kubectl, line =>
+        Assert.Equal(OperationKinds.All.Select(kind => kind.Name), requests.Select(request => request.Kind.Name));
+        Assert.All(requests, request => Assert.All(request.Draft(world).Kubectl, line =>
         {
             Assert.StartsWith("kubectl --context 'my lab $(touch ran)' -n redis ", line, StringComparison.Ordinal);
             Assert.DoesNotContain(" it's", line, StringComparison.Ordinal);

@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
-using DemoApp.Features.Drill;
+using System.ComponentModel;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Stories;
 
-[assembly: RegisterKind<DrillKind>]
+[assembly: RegisterKind<DemoApp.Features.Drill.DrillKind>]
 
 namespace DemoApp.Features.Drill;
 
@@ -11,17 +10,12 @@ namespace DemoApp.Features.Drill;
 /// Causes an incident for a learner to fix. The learner can read the operation's record in the cluster, so its steps are the same for
 /// every incident; <see cref="DrillStore"/> has the rest.
 /// </summary>
-internal sealed record DrillKind() : OperationKind(Id)
+internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
 {
     public const string Id = "drill";
 
-    public static readonly OperationField<int?> Incident =
-        new("incident", $"a number from 1 to {Incidents.All.Length}; a random unsolved one by default.");
-
     public override string Description =>
         "causes a hidden incident, and succeeds once someone has fixed it. Lab only. get_drill and /drill show the symptom.";
-
-    public override ImmutableArray<OperationField> Fields => [Incident];
 
     public override OperationSubject Subject => OperationSubject.Drill;
 
@@ -35,11 +29,13 @@ internal sealed record DrillKind() : OperationKind(Id)
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
-    public override OperationRequest Redact(OperationRequest request) => new(Name);
+    public override OperationRequest Redact(OperationRequest request) => new DrillRequest();
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new DrillRequest(Incident: 1);
+
+    public override OperationDraft Draft(DrillRequest request, ObservedState world)
     {
-        var asked = Incident.In(request);
+        var asked = request.Incident;
         if (Incidents.WhyUnknown(asked) is { } unknown)
         {
             throw OperationRefusedException.NotPossible(unknown);
@@ -49,12 +45,12 @@ internal sealed record DrillKind() : OperationKind(Id)
         return new(
             [.. world.Names],
             [
-                new(home, "cause the incident") { Act = (context, ct) => context.Get<DrillRunner>().CauseAsync(asked, ct) },
-                new(home, "wait until the shops serve and replicate")
+                new(home, "cause", "cause the incident") { Act = (context, ct) => context.Get<DrillRunner>().CauseAsync(asked, ct) },
+                new(home, "watch", "wait until the shops serve and replicate")
                 {
                     Act = (context, ct) => context.Get<DrillRunner>().WatchAsync(ct),
                 },
-                new(home, "restore the lab") { Act = (context, ct) => context.Get<DrillRunner>().RestoreAsync(ct) },
+                new(home, "restore", "restore the lab") { Act = (context, ct) => context.Get<DrillRunner>().RestoreAsync(ct) },
             ],
             [
                 "Causes an incident in one of the clusters, and hides its cause. /drill shows the symptom.",
@@ -95,3 +91,6 @@ internal sealed record DrillKind() : OperationKind(Id)
             ? OperationRefusal.Conflict("Not at the start", $"A drill needs a healthy lab. {drift} Reset first.") : null;
     }
 }
+
+internal sealed record DrillRequest(
+    [Description("its number, as get_drill lists it; a random unsolved one by default.")] int? Incident = null) : OperationRequest;

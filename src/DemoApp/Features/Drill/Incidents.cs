@@ -18,7 +18,7 @@ internal static class Incidents
         new(1, "The morning after")
         {
             Causes = setup => [new(Causes.Recovery, setup.Cluster)],
-            Steps = s => s.StepsOf(new(BreakKind.Id, [s.Broken.Name])),
+            Steps = s => s.StepsOf(new BreakRequest([s.Broken.Name])),
             Script = s => new(
                 Timeouts(s),
                 new("The pods are ready. Does that mean that the database is?"),
@@ -78,7 +78,7 @@ internal static class Incidents
             NeedsPeer = true,
             NeedsCalico = true,
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
-            Steps = s => [.. s.StepsOf(new(FederateKind.Id, [s.Broken.Name])), .. s.TakeNodeDown()],
+            Steps = s => [.. s.StepsOf(new FederateRequest([s.Broken.Name])), .. s.TakeNodeDown()],
             Script = s => new(
                 $"The shop in {s.Broken.Name} returns 500, although it was set up to fail over. {NoHelp}",
                 new("Which Service does the shop use, and what is behind it?"),

@@ -29,10 +29,10 @@ internal sealed record Scene(Setup Setup, ObservedState World)
 
     /// <summary>Returns the steps of another kind of operation for the broken cluster.</summary>
     public IEnumerable<OperationStep> StepsOf(OperationRequest request) =>
-        OperationKinds.Of(request).Draft(request, World).Steps.Where(step => step.Lane == Setup.Cluster);
+        request.Draft(World).Steps.Where(step => step.Lane == Setup.Cluster);
 
     public IEnumerable<OperationStep> KillAllPods() =>
-        StepsOf(new(Causes.Pods, Cluster: Setup.Cluster, Pods: Quorum.Of(Broken).Pods.Length));
+        StepsOf(new KillPodsRequest(Setup.Cluster, Quorum.Of(Broken).Pods.Length));
 
     /// <summary>Cordons the only node, so that the deleted pods stay Pending.</summary>
     public IEnumerable<OperationStep> TakeNodeDown() =>
@@ -51,7 +51,7 @@ internal sealed record Scene(Setup Setup, ObservedState World)
         yield return WaitUntil(world => world.Cluster(Setup.Cluster).Chaos.Find(Setup.Name) is { IsInjected: true });
     }
 
-    public OperationStep Do(Func<StepContext, CancellationToken, Task> act) => new(Setup.Cluster, "change the cluster")
+    public OperationStep Do(Func<StepContext, CancellationToken, Task> act) => new(Setup.Cluster, "change", "change the cluster")
     {
         Act = async (context, ct) =>
         {
@@ -61,5 +61,5 @@ internal sealed record Scene(Setup Setup, ObservedState World)
     };
 
     public OperationStep WaitUntil(Func<ObservedState, bool> holds) =>
-        new(Setup.Cluster, "wait for the effect") { Check = (world, _) => holds(world) ? StepProgress.Seen : StepProgress.Waits() };
+        new(Setup.Cluster, "wait", "wait for the effect") { Check = (world, _) => holds(world) ? StepProgress.Seen : StepProgress.Waits() };
 }

@@ -12,8 +12,9 @@ internal static class OperationSchema
     public static McpServerTool Describe(McpServerTool tool)
     {
         var schema = JsonSerializer.SerializeToNode(tool.ProtocolTool.InputSchema)!;
-        if (schema["properties"]?["operation"] is JsonObject operation)
+        if (schema["properties"]?["operation"] is not null)
         {
+            var operation = schema["properties"]!["operation"] = new JsonObject { ["type"] = "object" };
             tool.ProtocolTool.Description += $"\n\nKinds of operations:\n{OperationKinds.Manual}";
             var kinds = OperationKinds.All.Select(kind => $"{kind} ({string.Join(", ", kind.Fields.Select(field => field.Name))})");
             var choice = Choice(
@@ -43,12 +44,13 @@ internal static class OperationSchema
     private static JsonObject Describe(OperationField field)
     {
         var type = Nullable.GetUnderlyingType(field.Type) ?? field.Type;
+        var isList = type == typeof(IReadOnlyList<string>);
         var schema = new JsonObject
         {
-            ["type"] = type.IsArray ? "array" : type == typeof(int) ? "integer" : type == typeof(bool) ? "boolean" : "string",
+            ["type"] = isList ? "array" : type == typeof(int) ? "integer" : type == typeof(bool) ? "boolean" : "string",
             ["description"] = field.Description,
         };
-        if (type.IsArray)
+        if (isList)
         {
             schema["items"] = new JsonObject { ["type"] = "string" };
         }

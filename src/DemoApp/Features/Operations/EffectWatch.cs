@@ -82,8 +82,7 @@ internal sealed class EffectWatch(
             }
 
             var request = view.Kind.Undo(view, origin, world);
-            var kind = OperationKinds.Of(request);
-            return guards.Draft(kind, request, world).Refusal is null ? kind : null;
+            return guards.Draft(request, world).Refusal is null ? request.Kind : null;
         }
         catch (OperationRefusedException)
         {

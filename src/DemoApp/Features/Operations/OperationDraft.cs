@@ -32,7 +32,21 @@ internal sealed record OperationDraft(
     /// <inheritdoc cref="OperationView.Fault"/>
     public string? Fault { get; init; }
 
-    public StoryRequest? Story { get; init; }
+    public StorySettings? Story { get; init; }
+
+    /// <summary>
+    /// Returns the steps that continue a stored operation. Earlier releases stored no ids, so their steps match by name. A step that
+    /// only waits may have been added since, and is left out.
+    /// </summary>
+    /// <returns>Null if the operation was stored with other steps.</returns>
+    public ImmutableArray<OperationStep>? Resume(ImmutableArray<OperationStepView> stored)
+    {
+        ImmutableArray<OperationStep> steps = [.. Steps.Where(step => step.Act is not null || stored.Any(view => Matches(step, view)))];
+        return steps.Length == stored.Length && steps.Zip(stored, Matches).All(isMatch => isMatch) ? steps : null;
+
+        static bool Matches(OperationStep step, OperationStepView view) =>
+            view.Id is null ? view.Name == step.Name : view.Id == step.Pending.Id;
+    }
 
     /// <summary>Returns the operation's first view, in which no step has begun.</summary>
     public OperationView Begin(string id, OperationKind kind, string by, string? undoes, DateTimeOffset now) => new(

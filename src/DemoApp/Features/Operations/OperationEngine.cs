@@ -19,11 +19,9 @@ internal sealed class OperationEngine(
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
     public async Task<OperationPlan> PlanAsync(OperationRequest request, OperationCaller caller, CancellationToken ct)
     {
-        var kind = OperationKinds.Of(request);
-        request = request.Normalize(kind);
-        var inventory = await InspectAsync(kind, ct);
-        var draft = guards.Draft(kind, request, worlds.Current with { Inventory = inventory });
-        return OperationPlan.Create(kind, request, draft, await access.ReviewAsync(draft, caller, fresh: false, ct));
+        var inventory = await InspectAsync(request.Kind, ct);
+        var draft = guards.Draft(request, worlds.Current with { Inventory = inventory });
+        return OperationPlan.Create(request, draft, await access.ReviewAsync(draft, caller, fresh: false, ct));
     }
 
     /// <summary>Starts an operation; its first step is done after this returns.</summary>
@@ -33,9 +31,8 @@ internal sealed class OperationEngine(
     public async Task<OperationView> StartAsync(
         OperationRequest request, OperationCaller caller, string? key, CancellationToken ct, string? undoes = null)
     {
-        var kind = OperationKinds.Of(request);
+        var kind = request.Kind;
         var id = IdempotencyKeys.IdOf(key, kind.Subject == OperationSubject.Story);
-        request = request.Normalize(kind);
         var inventory = await InspectAsync(kind, ct);
 
         // Two presses at once: the second sees the first one running.
@@ -47,7 +44,7 @@ internal sealed class OperationEngine(
             {
                 return begun;
             }
-            var draft = guards.Draft(kind, request, worlds.Current with { Inventory = inventory });
+            var draft = guards.Draft(request, worlds.Current with { Inventory = inventory });
             await using var turn = draft is { StopsTestdb: true, Refusal: null } ? await turns.TakeAsync(id, ct) : null;
             if (turn is not null)
             {
@@ -55,7 +52,7 @@ internal sealed class OperationEngine(
                 {
                     return meanwhile;
                 }
-                draft = guards.Draft(kind, request, worlds.Current with { Inventory = inventory });
+                draft = guards.Draft(request, worlds.Current with { Inventory = inventory });
             }
             if (caller.IsAutomatic && log.Stop is { } stop)
             {
@@ -172,7 +169,7 @@ internal sealed class OperationEngine(
             return log.Find(IdempotencyKeys.Other(id)) is { } other
                 ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(other.Id)) : null;
         }
-        return book.OriginOf(id)?.IsOf(OperationKinds.Of(request).Redact(request)) == false
+        return book.OriginOf(id)?.IsOf(request.Kind.Redact(request)) == false
             ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(id)) : known;
     }
 

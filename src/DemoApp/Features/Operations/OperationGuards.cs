@@ -11,8 +11,10 @@ internal sealed class OperationGuards(OperationLog log)
     public static string Healing => Wording.List(OperationKinds.All.Where(kind => kind.Heals).Select(kind => kind.Name));
 
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
-    public OperationDraft Draft(OperationKind kind, OperationRequest request, ObservedState world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
+        var kind = request.Kind;
+
         // One whose clusters are still seen to be well: what was accepted counts as well as what is observed.
         var breaking = log.Current.Where(o => o is { IsRunning: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
         var draft = kind.Draft(request, world with

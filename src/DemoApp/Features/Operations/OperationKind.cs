@@ -19,6 +19,8 @@ internal abstract record OperationKind(string Name)
     /// <summary>The fields that a request may have besides <c>kind</c>.</summary>
     public virtual ImmutableArray<OperationField> Fields => [];
 
+    public abstract Type RequestType { get; }
+
     public abstract OperationSubject Subject { get; }
 
     /// <summary>The console's tab that shows this kind's results.</summary>
@@ -51,13 +53,17 @@ internal abstract record OperationKind(string Name)
     /// <param name="clusters">The operation's clusters, such as "a and b".</param>
     public abstract OperationVerbs Verbs(string clusters);
 
+    /// <summary>Returns a request that shows how the kind is used. A lab in which nothing was done yet can plan it.</summary>
+    /// <param name="clusters">The names of the configured clusters.</param>
+    public abstract OperationRequest Example(IReadOnlyList<string> clusters);
+
     /// <summary>Names an operation of this kind as the beginning of a report.</summary>
     public virtual string DescribeCause(string clusters) => $"{Name} in {clusters}";
 
     /// <summary>Reads what the plan depends on and no watch provides.</summary>
     public virtual Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => Task.FromResult(Inventory.Empty);
 
-    /// <exception cref="OperationRefusedException">The request cannot be planned: a name is wrong, or a field is missing.</exception>
+    /// <exception cref="OperationRefusedException">The request cannot be planned: a name is wrong, or a value out of range.</exception>
     public abstract OperationDraft Draft(OperationRequest request, ObservedState world);
 
     /// <summary>Returns the request as it is stored in the cluster, where anyone with kubectl can read it.</summary>
@@ -103,6 +109,21 @@ internal abstract record OperationKind(string Name)
         public override void Write(Utf8JsonWriter writer, OperationKind value, JsonSerializerOptions options) =>
             writer.WriteStringValue(value.Name);
     }
+}
+
+/// <inheritdoc cref="OperationKind"/>
+internal abstract record OperationKind<TRequest>(string Name) : OperationKind(Name) where TRequest : OperationRequest
+{
+    private static readonly ImmutableArray<OperationField> RequestFields = OperationField.From(typeof(TRequest));
+
+    public sealed override ImmutableArray<OperationField> Fields => RequestFields;
+
+    public sealed override Type RequestType => typeof(TRequest);
+
+    public sealed override OperationDraft Draft(OperationRequest request, ObservedState world) => Draft((TRequest)request, world);
+
+    /// <inheritdoc cref="OperationKind.Draft"/>
+    public abstract OperationDraft Draft(TRequest request, ObservedState world);
 }
 
 /// <param name="Title">Such as "Repair a".</param>

@@ -49,25 +49,6 @@ internal static class OperationKinds
     /// <summary>Also returns a kind for a name that another version of DemoApp has stored.</summary>
     public static OperationKind Named(string name) => Find(name) ?? new UnknownKind(name);
 
-    /// <summary>Returns the kind of a request, after checking that it takes all the fields that were sent.</summary>
-    /// <exception cref="OperationRefusedException">There is no such kind, or it does not take a field.</exception>
-    public static OperationKind Of(OperationRequest request)
-    {
-        if (string.IsNullOrEmpty(request.Kind))
-        {
-            throw OperationRefusedException.Malformed("""kind is missing. Example: {"kind":"break","clusters":["demo-clustera"]}.""");
-        }
-
-        var kind = Find(request.Kind)
-            ?? throw OperationRefusedException.NotPossible($"There is no kind '{request.Kind}'. Use one of {string.Join(", ", All)}.");
-        var accepted = kind.Fields.Select(field => field.Name).ToArray();
-        return request.Sent().Except(accepted, StringComparer.OrdinalIgnoreCase).ToArray() is [_, ..] unknown
-            ? throw OperationRefusedException.Malformed(
-                $"{kind} does not accept {string.Join(", ", unknown)}. It accepts"
-                    + $"{(accepted.Length == 0 ? " no fields but kind" : $": {string.Join(", ", accepted)}")}.")
-            : kind;
-    }
-
     private sealed record UnknownKind(string Name) : OperationKind(Name)
     {
         public override string Description => "";
@@ -80,7 +61,17 @@ internal static class OperationKinds
         public override OperationVerbs Verbs(string clusters) =>
             new($"{Name} {clusters}", $"Running {Name} in {clusters}", $"Finished {Name} in {clusters}");
 
+        public override Type RequestType => typeof(UnknownRequest);
+
+        public override OperationRequest Example(IReadOnlyList<string> clusters) => new UnknownRequest(this);
+
         public override OperationDraft Draft(OperationRequest request, ObservedState world) =>
             throw OperationRefusedException.NotPossible($"There is no kind '{Name}'.");
     }
+}
+
+/// <summary>Stands for the stored request of a kind that only another version of DemoApp has.</summary>
+internal sealed record UnknownRequest(OperationKind Kind) : OperationRequest
+{
+    public override OperationKind Kind { get; } = Kind;
 }

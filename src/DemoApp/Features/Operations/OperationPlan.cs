@@ -16,7 +16,7 @@ internal sealed record OperationPlan(
     ImmutableArray<string> Kubectl, ImmutableArray<OperationStepView> Steps, string? Confirm, string? Risk,
     ImmutableArray<string> Warnings, ImmutableArray<PlannedWrite> Writes, ImmutableArray<string> UnknownRights)
 {
-    public static OperationPlan Create(OperationKind kind, OperationRequest request, OperationDraft draft, AccessReview access)
+    public static OperationPlan Create(OperationRequest request, OperationDraft draft, AccessReview access)
     {
         string[] reasons =
             [.. draft.Refusal is { } refusal ? [refusal.Detail] : (string[])[], .. access.Denied.Select(AccessReview.Sentence)];
@@ -30,7 +30,7 @@ internal sealed record OperationPlan(
             from write in step.Writes
             select new PlannedWrite(step.Lane, write.Verb, write.RuleResource, write.Name);
         return new(
-            kind, request, reasons.Length == 0, [.. reasons], draft.WillHappen, draft.Kubectl, [.. steps], confirmable?.Confirm,
+            request.Kind, request, reasons.Length == 0, [.. reasons], draft.WillHappen, draft.Kubectl, [.. steps], confirmable?.Confirm,
             confirmable?.Risk, [.. draft.Plan.Where(line => line.IsWarning).Select(line => line.Text)], [.. writes.Distinct()],
             [.. access.Steps.Select(answer => answer?.Unknown).OfType<string>().Distinct()]);
     }

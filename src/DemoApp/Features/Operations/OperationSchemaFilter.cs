@@ -14,6 +14,7 @@ internal sealed class OperationSchemaFilter : ISchemaFilter
             return;
         }
 
+        ((OpenApiSchema)schema).AdditionalPropertiesAllowed = true;
         properties["kind"] = new OpenApiSchema
         {
             Type = JsonSchemaType.String | JsonSchemaType.Null,

@@ -8,8 +8,9 @@ namespace DemoApp.Features.Operations;
 /// One step of an operation: an action, a condition to wait for, or both. The steps of one lane run in order, and lanes run in parallel.
 /// </summary>
 /// <param name="Lane">The cluster that the step concerns.</param>
+/// <param name="Id">Identifies the step in its lane when another version resumes the operation, so it never changes.</param>
 /// <param name="Command">The equivalent kubectl line; null if there is none.</param>
-internal sealed record OperationStep(string Lane, string Name, string? Command = null)
+internal sealed record OperationStep(string Lane, string Id, string Name, string? Command = null)
 {
     /// <summary>The action. It reports itself as skipped if it finds nothing to do, and fails by throwing.</summary>
     public Func<StepContext, CancellationToken, Task<StepProgress>>? Act { get; init; }
@@ -42,7 +43,7 @@ internal sealed record OperationStep(string Lane, string Name, string? Command =
 
     public StepRole Role => Act is null ? StepRole.Wait : !IsIdle ? StepRole.Write : IsConditional ? StepRole.Conditional : StepRole.Idle;
 
-    public OperationStepView Pending => new(Name, StepStatus.Pending, null, Command) { Role = Role, Facts = Facts };
+    public OperationStepView Pending => new(Name, StepStatus.Pending, null, Command) { Id = $"{Lane}/{Id}", Role = Role, Facts = Facts };
 }
 
 /// <summary>Deletes the shop's data in a cluster's full database, and returns the number of deleted keys.</summary>

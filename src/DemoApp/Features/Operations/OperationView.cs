@@ -91,6 +91,10 @@ internal sealed record OperationStepView(
     string Name, StepStatus Status, string? Detail, string? Command,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Access = null)
 {
+    /// <summary>The lane and <see cref="OperationStep.Id"/>; null in the records of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Id { get; init; }
+
     /// <summary>Null only in the records of earlier releases, until <see cref="Storage.LegacyOperation"/> has upgraded them.</summary>
     public StepRole? Role { get; init; }
 

@@ -77,7 +77,7 @@ public sealed class DrillTests : IDisposable
     }
 
     private static OperationDraft Draft(int incident, ObservedState world) =>
-        new DrillKind().Draft(new OperationRequest(DrillKind.Id).With(DrillKind.Incident, incident), world);
+        new DrillKind().Draft(new DrillRequest(Incident: incident), world);
 
     private static void Play(DrillStore store, int seconds, DrillStatus status, bool isRevealed = false)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 using Xunit;
 
@@ -26,9 +27,9 @@ public sealed class IdempotencyKeysTests
     public void Origin_TellsTheSameRequestFromAnother()
     {
         var none = ImmutableDictionary<string, string>.Empty;
-        var origin = new OperationOrigin(new("break", ["a"], TimeLimit: "5", Then: "repair"), none, none);
+        var origin = new OperationOrigin(new BreakRequest(["a"], TimeLimit: "5", Then: "repair"), none, none);
 
-        Assert.True(origin.IsOf(new("break", (List<string>)["a"], TimeLimit: "5", Then: "repair")));
-        Assert.False(origin.IsOf(new("break", ["b"], TimeLimit: "5", Then: "repair")));
+        Assert.True(origin.IsOf(new BreakRequest((List<string>)["a"], TimeLimit: "5", Then: "repair")));
+        Assert.False(origin.IsOf(new BreakRequest(["b"], TimeLimit: "5", Then: "repair")));
     }
 }

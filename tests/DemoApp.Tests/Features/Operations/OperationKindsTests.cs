@@ -39,10 +39,47 @@ public sealed class OperationKindsTests
     [Theory]
     [InlineData("""{"kind":"scale","nodes":"many"}""", "nodes must be a whole number")]
     [InlineData("""{"kind":"story","pause":true}""", "pause is invalid. A duration must be")]
+    [InlineData("""{"kind":"break","clusters":[]}""", """clusters is missing. Example: {"kind":"break","clusters":["demo-clustera"]}""")]
+    [InlineData("""{"kind":"scale","cluster":"a"}""", "nodes is missing. Example: ")]
+    [InlineData("""{"kind":"repair","clusters":["a","b"]}""", "repair takes one name in cluster or clusters.")]
+    [InlineData("""{"kind":"route","service":"group","clusters":[]}""", "route takes one name in cluster or clusters.")]
+    [InlineData("""{"kind":"break","cluster":"a","clusters":["b"]}""", "Send either cluster or clusters, not both.")]
+    [InlineData("""{"kind":"break","cluster":["a"]}""", "cluster must be a string.")]
+    [InlineData("""{"kind":"reset","cluster":"a"}""", "reset does not accept cluster. It accepts no fields but kind.")]
     [InlineData("""{"kind":"reset","nodes":5}""", "reset does not accept nodes")]
     [InlineData("""{"kind":"reset","nodse":null}""", "reset does not accept nodse")]
     public void Request_WithABadField_IsRefusedWithItsName(string body, string message) =>
         Assert.StartsWith(message, Assert.Throws<OperationRefusedException>(() => Read(body)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("""{"kind":"break","cluster":"a"}""", """{"kind":"break","clusters":["a"]}""")]
+    [InlineData("""{"kind":"repair","clusters":["a"]}""", """{"kind":"repair","cluster":"a"}""")]
+    [InlineData("""{"kind":"repair","clusters":null,"cluster":"a"}""", """{"kind":"repair","cluster":"a"}""")]
+    public void Request_WithClusterOrClusters_MeansTheSame(string body, string meaning) => Assert.Equal(meaning, $"{Read(body)}");
+
+    [Fact]
+    public void Example_OfEveryKind_IsReadBack_AndHasUniqueStepIds() => Assert.All(OperationKinds.All, kind =>
+    {
+        var world = Worlds.Of(Worlds.Seen("a"), Worlds.Seen("b"));
+        world = world with { Routes = [.. world.Routes.Select(route => route with { Known = route.Known.Add("group") })] };
+        var request = Read(JsonSerializer.Serialize(kind.Example(["a", "b"])));
+
+        Assert.Equal((kind, $"{kind.Example(["a", "b"])}"), (request.Kind, $"{request}"));
+        Assert.Distinct(request.Draft(world).Steps.Select(step => step.Pending.Id));
+    });
+
+    [Fact]
+    public void Resume_ComparesIds_AndNamesOnlyWhereNoIdWasStored()
+    {
+        var draft = new BreakRequest(["a"]).Draft(Worlds.Of(Worlds.Seen("a")));
+        var stored = draft.Steps.Select(step => step.Pending).ToArray();
+
+        Assert.Equal(5, draft.Resume([.. stored.Select(step => step with { Name = "reworded" })])?.Length);
+        Assert.Equal(5, draft.Resume([.. stored.Select(step => step with { Id = null })])?.Length);
+        Assert.Equal(4, draft.Resume([.. stored[..^1]])?.Length);
+        Assert.Null(draft.Resume([.. stored[1..]]));
+        Assert.Null(draft.Resume([.. stored, stored[0] with { Id = "a/other" }]));
+    }
 
     [Fact]
     public void Kind_OfALaterRelease_KeepsItsNameAndExcludesAllOthers()
@@ -72,9 +109,5 @@ public sealed class OperationKindsTests
     private static OperationView View(int second, OperationKind kind) =>
         new($"{second}", kind, OperationStatus.Succeeded, ["a"], DateTimeOffset.UnixEpoch.AddSeconds(second), null, "presenter", [], "");
 
-    private static OperationRequest Read(string body)
-    {
-        var request = JsonSerializer.Deserialize<OperationRequest>(body, JsonSerializerOptions.Web)!;
-        return request.Normalize(OperationKinds.Of(request));
-    }
+    private static OperationRequest Read(string body) => JsonSerializer.Deserialize<OperationRequest>(body, JsonSerializerOptions.Web)!;
 }

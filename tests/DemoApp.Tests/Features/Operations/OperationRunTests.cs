@@ -22,7 +22,7 @@ public sealed class OperationRunTests
     public async Task Lane_ThatFails_StopsTheLanesThatWaitForIt_AndNoOthers()
     {
         var (reports, _) = await RunAsync(
-            new("a", "a fails") { Act = (_, _) => throw new InvalidOperationException("no quorum") },
+            new OperationStep("a", "a fails", "a fails") { Act = (_, _) => throw new InvalidOperationException("no quorum") },
             Succeeds("a", "a goes on"),
             WaitsFor("a", lane: "b"),
             Succeeds("b", "b goes on"),
@@ -52,7 +52,7 @@ public sealed class OperationRunTests
     public async Task Rollback_CoversTheStepsThatBegan_InEveryLane()
     {
         var (_, restored) = await RunAsync(
-            Undoable("a", "first"), new("a", "fails") { Act = (_, _) => throw new InvalidOperationException("refused") },
+            Undoable("a", "first"), new OperationStep("a", "fails", "fails") { Act = (_, _) => throw new InvalidOperationException("refused") },
             Undoable("a", "never began"), Undoable("b", "other lane"));
 
         Assert.Equal(". other lane. first", restored);
@@ -62,10 +62,10 @@ public sealed class OperationRunTests
     }
 
     private static OperationStep Succeeds(string lane, string name) =>
-        new(lane, name) { Act = (_, _) => Task.FromResult(StepProgress.Done("done")) };
+        new(lane, name, name) { Act = (_, _) => Task.FromResult(StepProgress.Done("done")) };
 
     private static OperationStep WaitsFor(string other, string lane) =>
-        new(lane, $"{lane} waits") { Check = (_, _) => StepProgress.Goes("waiting") with { BlockedBy = other } };
+        new(lane, "wait", $"{lane} waits") { Check = (_, _) => StepProgress.Goes("waiting") with { BlockedBy = other } };
 
     /// <returns>The last report of each step that began, and the outcome of a rollback.</returns>
     private static async Task<(string[] Reports, string Restored)> RunAsync(params ImmutableArray<OperationStep> steps)

@@ -14,8 +14,8 @@ public sealed class UndoTests
     [Fact]
     public void Route_GoesBackToTheServiceOfBefore()
     {
-        Assert.Equal(new("route", Cluster: "a", Service: "group"), Undo("route", ["a"], ("a", "group"), ("b", "testdb")));
-        Assert.Equal(new("route", Service: "testdb"), Undo("route", ["a", "b"], ("a", "testdb"), ("b", "testdb")));
+        Assert.Equal(new RouteRequest(Cluster: "a", Service: "group"), Undo("route", ["a"], ("a", "group"), ("b", "testdb")));
+        Assert.Equal(new RouteRequest(Service: "testdb"), Undo("route", ["a", "b"], ("a", "testdb"), ("b", "testdb")));
     }
 
     [Fact]
@@ -25,21 +25,21 @@ public sealed class UndoTests
     [Fact]
     public void Federation_IsTakenAwayAndMadeAgain_WithThePagesThatWentWithIt()
     {
-        var with = new OperationRequest("federate", ["a"]);
-        Assert.Equal(("unfederate", "a"), Said(new FederateKind().Undo(View("federate", ["a", "b"]), Origin(with), World)));
-        Assert.Equal(("federate", "a"), Said(new UnfederateKind().Undo(View("unfederate", ["a", "b"]), Origin(with), World)));
+        var removal = new FederateKind().Undo(View("federate", ["a", "b"]), Origin(new FederateRequest(["a"])), World);
+        var again = new UnfederateKind().Undo(View("unfederate", ["a", "b"]), Origin(removal), World);
 
-        static (string?, string?) Said(OperationRequest request) => (request.Kind, request.Clusters?.Single());
+        Assert.Equal(["a"], Assert.IsType<UnfederateRequest>(removal).Clusters);
+        Assert.Equal(["a"], Assert.IsType<FederateRequest>(again).Clusters);
     }
 
     [Fact]
     public void Break_IsRepairedOnceItsRecRuns_OtherwiseReset()
     {
-        Assert.Equal(new("repair", Cluster: "a"), Undo("break", ["a"]));
+        Assert.Equal(new RepairRequest(Cluster: "a"), Undo("break", ["a"]));
         Assert.Equal(
-            new("reset"), new BreakKind()
-                .Undo(View("break", ["a"]), Origin(new("break", ["a"])), Of(Cluster("a", "Initializing", recovery: true), Cluster("b"))));
-        Assert.Equal(new("reset"), Undo("break", ["a", "b"]));
+            new ResetRequest(), new BreakKind()
+                .Undo(View("break", ["a"]), Origin(new BreakRequest(["a"])), Of(Cluster("a", "Initializing", recovery: true), Cluster("b"))));
+        Assert.Equal(new ResetRequest(), Undo("break", ["a", "b"]));
     }
 
     [Fact]
@@ -47,13 +47,13 @@ public sealed class UndoTests
     {
         var five = Cluster("a");
         five = five with { Rec = five.Rec! with { Nodes = 5 } };
-        var origin = Origin(new OperationRequest("scale", Cluster: "a").With(ScaleKind.Nodes, 5)) with
+        var origin = Origin(new ScaleRequest(Cluster: "a", Nodes: 5)) with
         {
             Marks = ImmutableDictionary<string, string>.Empty.Add("nodes", "3"),
         };
 
         var undo = new ScaleKind().Undo(View("scale", ["a"]), origin, Of(five) with { CanRemoveNodes = true });
-        Assert.Equal(("scale", "a", 3), (undo.Kind, undo.Cluster, ScaleKind.Nodes.In(undo)));
+        Assert.Equal(new ScaleRequest("a", 3), undo);
         Refused(() => new ScaleKind().Undo(View("scale", ["a"]), origin, Of(five)));
         Assert.True(new ScaleKind().IsInEffect(View("scale", ["a"]), origin, Of(five)));
     }
@@ -68,7 +68,7 @@ public sealed class UndoTests
         Assert.Equal(422, Assert.Throws<OperationRefusedException>(undo).Refusal.Status);
 
     private static OperationRequest Undo(string kind, ImmutableArray<string> clusters, params (string Site, string Service)[] before) =>
-        OperationKinds.Named(kind).Undo(View(kind, clusters), Origin(new(kind), before), World);
+        OperationKinds.Named(kind).Undo(View(kind, clusters), Origin(OperationKinds.Named(kind).Example(clusters), before), World);
 
     private static OperationOrigin Origin(OperationRequest request, params (string Site, string Service)[] before) =>
         new(request, ImmutableDictionary<string, string>.Empty, before.ToImmutableDictionary(page => page.Site, page => page.Service));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
@@ -8,19 +9,14 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Starts a cluster recovery in one or more clusters, and follows each rec until it is Running again.</summary>
-internal sealed record BreakKind() : OperationKind(Id)
+internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 {
     public const string Id = "break";
+    public const string Then = $"what starts at the timeLimit: {RepairKind.Id} or {FederateKind.Id}.";
 
     private static readonly string[] States = [.. RecSnapshot.RecoveryStates, "Running"];
 
     public override string Description => "a full outage. All database pods restart, but testdb stays down until a repair.";
-
-    public override ImmutableArray<OperationField> Fields =>
-    [
-        OperationField.Clusters("the clusters to act on."), OperationField.Confirm, TimeLimit.Field,
-        new("then", typeof(string), $"what starts at the timeLimit: {RepairKind.Id} or {FederateKind.Id}."),
-    ];
 
     public override OperationSubject Subject => OperationSubject.Database;
 
@@ -33,15 +29,12 @@ internal sealed record BreakKind() : OperationKind(Id)
     public override OperationVerbs Verbs(string clusters) =>
         new($"Break {clusters}", $"Breaking {clusters}", $"Finished breaking {clusters}");
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (request.Clusters is null or { Count: 0 })
-        {
-            throw OperationRefusedException.Malformed("clusters is empty. Name at least one cluster.");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new BreakRequest([clusters[0]]);
 
+    public override OperationDraft Draft(BreakRequest request, ObservedState world)
+    {
         var asked = request.Clusters.Distinct().Select(world.Cluster).ToImmutableArray();
-        var limit = TimeLimit.Of(request);
+        var limit = request.Limit;
         var marks = request.Marks ?? asked.SelectMany(Baseline.ToMarks).ToImmutableDictionary();
         return new(
             [.. asked.Select(cluster => cluster.Name)],
@@ -62,12 +55,12 @@ internal sealed record BreakKind() : OperationKind(Id)
     /// <summary>A repair changes nothing else, but only a reset heals several clusters, or a rec that is not up.</summary>
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters is [var only] && world.Cluster(only).Rec is { IsUp: true, ClusterRecovery: false }
-            ? RepairKind.Request(only) : ResetKind.Request;
+            ? new RepairRequest(only) : ResetKind.Request;
 
     public override IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world) => view.TimeLimit?.Then switch
     {
-        FederateKind => view.Clusters.All(cluster => world.Route(cluster).Answers) ? [] : [new(FederateKind.Id, [.. view.Clusters])],
-        _ => view.Clusters.Where(cluster => !world.Serves(cluster)).Select(RepairKind.Request),
+        FederateKind => view.Clusters.All(cluster => world.Route(cluster).Answers) ? [] : [new FederateRequest([.. view.Clusters])],
+        _ => view.Clusters.Where(cluster => !world.Serves(cluster)).Select(cluster => new RepairRequest(cluster)),
     };
 
     protected override string Success(OperationView view, string time) => view.Clusters.Length > 1
@@ -77,7 +70,7 @@ internal sealed record BreakKind() : OperationKind(Id)
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, Baseline before)
     {
         var name = cluster.Name;
-        yield return new(name, $"{name}: patch spec.clusterRecovery", RecoverySteps.PatchLine(cluster))
+        yield return new(name, "patch-recovery", $"{name}: patch spec.clusterRecovery", RecoverySteps.PatchLine(cluster))
         {
             Needs = AccessNeeds.PatchRec(cluster.Rec?.Name ?? name),
             Act = async (context, ct) =>
@@ -92,7 +85,7 @@ internal sealed record BreakKind() : OperationKind(Id)
         };
         foreach (var (phase, state) in States.Index())
         {
-            yield return new(name, $"{name}: rec {state}")
+            yield return new(name, $"rec-{state}", $"{name}: rec {state}")
             {
                 Timeout = phase == 0 ? RecoverySteps.OperatorReaction(cluster) : null,
                 Check = (world, underWay) => Check(world, name, phase, underWay, before),
@@ -163,4 +156,21 @@ internal sealed record BreakKind() : OperationKind(Id)
 
         public bool IsPod(PodSnapshot pod) => pod.Uid == Pod;
     }
+}
+
+internal sealed record BreakRequest(
+    [Description(OperationField.Clusters)] IReadOnlyList<string> Clusters,
+    [Description(OperationField.Confirm)] string? Confirm = null,
+    [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
+    [Description(BreakKind.Then)] string? Then = null) : OperationRequest
+{
+    /// <summary>The constructor parses it, so a <c>with</c> expression does not change it.</summary>
+    public TimeLimit? Limit { get; } = (TimeLimit, Then) switch
+    {
+        (null, null) => null,
+        (null, _) or (_, null) => throw OperationRefusedException.Malformed(
+            """timeLimit and then must be set together. Example: "timeLimit":"PT2M","then":"repair"."""),
+        (var text, FederateKind.Id or RepairKind.Id) => Limits.TimeLimit.Parse(text, OperationKinds.Named(Then)),
+        _ => throw OperationRefusedException.Malformed($"then is '{Then}'. Use {FederateKind.Id} or {RepairKind.Id}."),
+    };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -7,14 +8,13 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Puts the databases of all clusters behind one name, using the product that the clusters have.</summary>
-internal sealed record FederateKind() : OperationKind(Id)
+internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
 {
     public const string Id = "federate";
+    public const string ShopsField = "the clusters whose shops are rerouted.";
 
     public override string Description =>
         "puts all databases behind the service testdb-federated, and fails the shops in these clusters over to it.";
-
-    public override ImmutableArray<OperationField> Fields => [OperationField.Clusters("the clusters whose shops are rerouted.")];
 
     public override OperationSubject Subject => OperationSubject.Route;
 
@@ -24,9 +24,9 @@ internal sealed record FederateKind() : OperationKind(Id)
 
     /// <summary>Returns the clusters whose shops the request reroutes.</summary>
     /// <exception cref="OperationRefusedException">One of them has no address for the federated service.</exception>
-    public static ClusterSnapshot[] Shops(OperationRequest request, ObservedState world)
+    public static ClusterSnapshot[] Shops(IReadOnlyList<string>? clusters, ObservedState world)
     {
-        var shops = (request.Clusters ?? []).Distinct().Select(world.Cluster).ToArray();
+        var shops = (clusters ?? []).Distinct().Select(world.Cluster).ToArray();
         return shops.FirstOrDefault(shop => !world.Route(shop.Name).Known.Contains(ClusterConfig.Federated)) is { } routeless
             ? throw OperationRefusedException.NotPossible(
                 $"The shop in {routeless.Name} has no address for {ClusterConfig.Federated}. Set Clusters:n:Federated.")
@@ -37,9 +37,11 @@ internal sealed record FederateKind() : OperationKind(Id)
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new FederateRequest([clusters[0]]);
+
+    public override OperationDraft Draft(FederateRequest request, ObservedState world)
     {
-        var (shops, unreachable) = (Shops(request, world), BreakGuard.AnyUnreachable(world.Clusters));
+        var (shops, unreachable) = (Shops(request.Clusters, world), BreakGuard.AnyUnreachable(world.Clusters));
         if (request.Marks is null && FederationProviders.Refusal(world) is { } refusal)
         {
             return new([.. world.Names], [], [], unreachable ?? refusal);
@@ -58,7 +60,7 @@ internal sealed record FederateKind() : OperationKind(Id)
         world.Clusters.Any(cluster => cluster.Federated is not null);
 
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
-        new(UnfederateKind.Id, origin.Request.Clusters);
+        new UnfederateRequest(((FederateRequest)origin.Request).Clusters);
 
     protected override string Success(OperationView view, string time) => $"Federated in {time}.";
 
@@ -80,3 +82,6 @@ internal sealed record FederateKind() : OperationKind(Id)
         ];
     }
 }
+
+internal sealed record FederateRequest(
+    [Description(FederateKind.ShopsField)] IReadOnlyList<string>? Clusters = null) : OperationRequest;

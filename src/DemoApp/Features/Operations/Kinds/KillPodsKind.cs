@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -7,7 +8,7 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Deletes some or all database pods of a cluster at once, to show what a quorum is.</summary>
-internal sealed record KillPodsKind() : OperationKind("killPods")
+internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods")
 {
     public static readonly StepFact<KilledPods> Killed = new("killed");
 
@@ -17,12 +18,6 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
     private static readonly TimeSpan PodTimeout = TimeSpan.FromMinutes(5);
 
     public override string Description => "deletes database pods at once. They are replaced, but losing the quorum takes testdb down.";
-
-    public override ImmutableArray<OperationField> Fields =>
-    [
-        OperationField.Cluster("the cluster to act on."),
-        new("pods", typeof(int), "how many database pods to delete, from 1 to all."), OperationField.Confirm,
-    ];
 
     public override OperationSubject Subject => OperationSubject.Database;
 
@@ -40,14 +35,10 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         throw OperationRefusedException.NotPossible("Deleted pods are replaced automatically. If the database does not come back, reset.");
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (string.IsNullOrEmpty(request.Cluster) || request.Pods is not { } count)
-        {
-            throw OperationRefusedException.Malformed(
-                """cluster and pods are required. Example: {"kind":"killPods","cluster":"demo-clustera","pods":1}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new KillPodsRequest(clusters[0], Pods: 1);
 
+    public override OperationDraft Draft(KillPodsRequest request, ObservedState world)
+    {
         var cluster = world.Cluster(request.Cluster);
         var quorum = Quorum.Of(cluster);
         if (request.Marks is { } marks)
@@ -60,13 +51,13 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
             return new([cluster.Name], [], [], BreakGuard.OfCluster(cluster) ?? OperationRefusal.Conflict(
                 "No pods", $"No database pods are visible in {cluster.Name}."));
         }
-        if (count < 1 || count > quorum.Pods.Length)
+        if (request.Pods < 1 || request.Pods > quorum.Pods.Length)
         {
             throw OperationRefusedException.NotPossible(
                 $"pods must be a whole number from 1 to {quorum.Pods.Length}, the number of database pods in {cluster.Name}.");
         }
 
-        var killed = quorum.Pods.Take(count).ToImmutableDictionary(pod => pod.Name, pod => pod.Uid ?? "");
+        var killed = quorum.Pods.Take(request.Pods).ToImmutableDictionary(pod => pod.Name, pod => pod.Uid ?? "");
         var loss = QuorumLosses.Of(quorum, killed);
         var refusal = MayNeedRecovery(cluster, loss, world) ? BreakGuard.OfRecovery(cluster) : BreakGuard.OfCluster(cluster);
         return new(
@@ -96,7 +87,8 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, ImmutableDictionary<string, string> killed, bool isLost)
     {
         var (name, pods) = (cluster.Name, killed.Keys.Order(StringComparer.Ordinal).ToArray());
-        yield return new(name, $"{name}: delete {string.Join(", ", pods)}", cluster.Line(["delete", "pod", .. pods, "--wait=false"]))
+        yield return new(
+            name, "delete-pods", $"{name}: delete {string.Join(", ", pods)}", cluster.Line(["delete", "pod", .. pods, "--wait=false"]))
         {
             Needs = AccessNeeds.DeletePods(pods),
             Facts = Killed.Of(new(pods.Length, isLost)),
@@ -107,7 +99,7 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
         var advice = $"after {Wording.Duration(PodTimeout)}. Look for pods in Terminating: {cluster.Line("get", "pods")}";
         if (isLost)
         {
-            yield return new(name, $"{name}: {cluster.Database} stops")
+            yield return new(name, "database-stops", $"{name}: {cluster.Database} stops")
             {
                 Timeout = new(PodTimeout, $"{cluster.Database} is still serving {advice}"),
                 Check = (world, _) => world.Serves(name) ? StepProgress.Waits("still serving") : StepProgress.Seen,
@@ -115,7 +107,7 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
             yield break;
         }
 
-        yield return new(name, $"{name}: {(killed.Count == 1 ? "the pod is" : "the pods are")} back")
+        yield return new(name, "pods-back", $"{name}: {(killed.Count == 1 ? "the pod is" : "the pods are")} back")
         {
             Timeout = new(PodTimeout, $"not all pods are back {advice}"),
             Check = (world, _) =>
@@ -131,3 +123,8 @@ internal sealed record KillPodsKind() : OperationKind("killPods")
 
 /// <param name="NeedsRecovery">Whether no ready pod was left, so that the cluster does not come back by itself.</param>
 internal sealed record KilledPods(int Count, bool NeedsRecovery);
+
+internal sealed record KillPodsRequest(
+    [Description(OperationField.Cluster)] string Cluster,
+    [Description("how many database pods to delete, from 1 to all.")] int Pods,
+    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest;

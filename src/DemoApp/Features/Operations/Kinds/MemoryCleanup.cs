@@ -6,7 +6,7 @@ namespace DemoApp.Features.Operations.Kinds;
 internal static class MemoryCleanup
 {
     public static OperationStep Step(ClusterSnapshot cluster, ObservedState world) =>
-        new(cluster.Name, $"{cluster.Name}: free memory if the database is full")
+        new(cluster.Name, "free-memory", $"{cluster.Name}: free memory if the database is full")
         {
             IsIdle = !world.IsOutOfMemory(cluster.Name),
 

@@ -20,13 +20,13 @@ internal static class RecoverySteps
     {
         var name = cluster.Name;
         var isLost = NodeLoss.IsLost(cluster, world);
-        yield return new(name, $"{name}: wait for the quorum")
+        yield return new(name, "quorum", $"{name}: wait for the quorum")
         {
             IsIdle = !NodeLoss.IsInGrace(cluster, world),
             Check = (now, _) => NodeLoss.IsInGrace(now.Cluster(name), now) && Quorum.Of(now.Cluster(name)) is var quorum
                 ? StepProgress.Goes($"{quorum.Ready} of {quorum.Size} pods ready") : StepProgress.Skipped(),
         };
-        yield return new(name, $"{name}: patch spec.clusterRecovery if the quorum is lost", PatchLine(cluster))
+        yield return new(name, "patch-recovery", $"{name}: patch spec.clusterRecovery if the quorum is lost", PatchLine(cluster))
         {
             IsIdle = !isLost,
             IsConditional = NodeLoss.IsInGrace(cluster, world) || world.Breaking.Contains(name),
@@ -35,7 +35,7 @@ internal static class RecoverySteps
             // The cluster stops counting as lost once the watch has seen the patch.
             Check = (now, acted) => acted && NodeLoss.IsLost(now.Cluster(name), now) ? StepProgress.Waits() : StepProgress.Skipped(),
         };
-        yield return new(name, $"{name}: rec Running")
+        yield return new(name, "rec-Running", $"{name}: rec Running")
         {
             IsIdle = cluster.Rec is { IsUp: true, ClusterRecovery: false } && !isLost,
             Timeout = new(
@@ -44,7 +44,7 @@ internal static class RecoverySteps
         };
 
         var unready = $"not all pods in {name} are ready (see {cluster.Line("get", "pods")})";
-        yield return new(name, $"{name}: all pods are ready")
+        yield return new(name, "pods-ready", $"{name}: all pods are ready")
         {
             IsIdle = Quorum.Of(cluster).Pods.All(pod => pod.IsReady),
             Timeout = new(NodeLoss.Grace, unready) { Continues = true },

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -8,7 +9,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Recovers the database after a cluster recovery, as an administrator would: with rladmin in the first pod.</summary>
-internal sealed record RepairKind() : OperationKind(Id)
+internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
 {
     public const string Id = "repair";
 
@@ -18,8 +19,6 @@ internal sealed record RepairKind() : OperationKind(Id)
     private static readonly TimeSpan RejectionTimeout = TimeSpan.FromSeconds(10);
 
     public override string Description => "recovers testdb and its data in a broken cluster. Possible once the break has succeeded.";
-
-    public override ImmutableArray<OperationField> Fields => [OperationField.Cluster("the cluster to act on.")];
 
     public override OperationSubject Subject => OperationSubject.Database;
 
@@ -31,8 +30,6 @@ internal sealed record RepairKind() : OperationKind(Id)
 
     protected override string Advice => "Try again, or reset.";
 
-    public static OperationRequest Request(string cluster) => new(Id, Cluster: cluster);
-
     public override OperationVerbs Verbs(string clusters) => new($"Repair {clusters}", $"Repairing {clusters}", $"Repaired {clusters}");
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => view.Clusters.Any(world.Serves);
@@ -40,13 +37,10 @@ internal sealed record RepairKind() : OperationKind(Id)
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         throw OperationRefusedException.NotPossible("A repair cannot be undone. To repeat the outage, break the cluster.");
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (string.IsNullOrEmpty(request.Cluster))
-        {
-            throw OperationRefusedException.Malformed("""cluster is missing. Example: {"kind":"repair","cluster":"demo-clustera"}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new RepairRequest(clusters[0]);
 
+    public override OperationDraft Draft(RepairRequest request, ObservedState world)
+    {
         var cluster = world.Cluster(request.Cluster);
         return new(
             [cluster.Name], [Recover(cluster, world), FaultAdvice.FailIfBlocked(WaitForResponse(cluster))], Plan(cluster, world),
@@ -54,7 +48,8 @@ internal sealed record RepairKind() : OperationKind(Id)
     }
 
     public static OperationStep Recover(ClusterSnapshot cluster, ObservedState world) =>
-        new(cluster.Name, $"{cluster.Name}: rladmin recover", DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world)))
+        new(cluster.Name, "recover-database", $"{cluster.Name}: rladmin recover",
+            DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world)))
         {
             Needs = AccessNeeds.Exec(DatabaseRecovery.Pod(cluster)),
             Act = async (context, ct) => context.World.Answers(cluster.Name)
@@ -62,7 +57,8 @@ internal sealed record RepairKind() : OperationKind(Id)
                 : await new DatabaseRecovery(context.World.Cluster(cluster.Name), context).RunAsync(ct),
         };
 
-    public static OperationStep WaitForResponse(ClusterSnapshot cluster) => new(cluster.Name, $"{cluster.Name}: {cluster.Database} serves")
+    public static OperationStep WaitForResponse(ClusterSnapshot cluster) => new(
+        cluster.Name, "database-serves", $"{cluster.Name}: {cluster.Database} serves")
     {
         Timeout = new(
             ResponseTimeout,
@@ -139,3 +135,5 @@ internal sealed record RepairKind() : OperationKind(Id)
             "Too early", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Repair once it is Running."),
     };
 }
+
+internal sealed record RepairRequest([Description(OperationField.Cluster)] string Cluster) : OperationRequest;

@@ -11,9 +11,9 @@ namespace DemoApp.Features.Operations.Kinds;
 /// Restores the initial state of every cluster, from any state. It writes only what its plan lists: what differs now, and what the
 /// operations and outages that are under way may still change.
 /// </summary>
-internal sealed record ResetKind() : OperationKind("reset")
+internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 {
-    public static OperationRequest Request { get; } = new(new ResetKind().Name);
+    public static ResetRequest Request { get; } = new();
 
     public override string Description => "resets everything, from any state.";
 
@@ -32,7 +32,9 @@ internal sealed record ResetKind() : OperationKind("reset")
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) =>
         Inventory.ReadAsync(states, withExperiments: true, ct);
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new ResetRequest();
+
+    public override OperationDraft Draft(ResetRequest request, ObservedState world)
     {
         var provider = FederationProviders.Back(request, world);
         var marks = request.Marks ?? FederationProviders.MarksOf(provider).AddRange(FaultCleanup.ToMarks(world));
@@ -131,10 +133,12 @@ internal sealed record ResetKind() : OperationKind("reset")
         world.Route(cluster.Name).Service != ClusterConfig.Own || cluster.Route is not (null or ClusterConfig.Own);
 
     private static OperationStep WaitForSource(ClusterSnapshot cluster, ObservedState world) =>
-        new(cluster.Name, $"{cluster.Name}: wait for a cluster to resync from")
+        new(cluster.Name, "source-ready", $"{cluster.Name}: wait for a cluster to resync from")
         {
             IsIdle = DataSource.WaitsFor(cluster, world) is null,
             Check = (now, _) => DataSource.WaitsFor(now.Cluster(cluster.Name), now) is { } source
                 ? StepProgress.Goes($"waiting for {source}, which has the data") with { BlockedBy = source } : StepProgress.Skipped(),
         };
 }
+
+internal sealed record ResetRequest : OperationRequest;

@@ -1,25 +1,19 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Text.Json;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Switches the shop in one cluster, or in all, to another route.</summary>
-internal sealed record RouteKind() : OperationKind(Id)
+internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
 {
-    public const string Id = "route";
-
     private static readonly TimeSpan WatchTimeout = TimeSpan.FromSeconds(30);
 
     public override string Description => "routes the shop in one cluster, or in all, via a service.";
-
-    public override ImmutableArray<OperationField> Fields =>
-    [
-        OperationField.Cluster("the cluster whose shop is rerouted; all if it is left out."),
-        new("service", typeof(string), "testdb, testdb-federated or group."),
-    ];
 
     public override OperationSubject Subject => OperationSubject.Route;
 
@@ -31,25 +25,22 @@ internal sealed record RouteKind() : OperationKind(Id)
         new($"Route {clusters}", $"Changing the route in {clusters}", $"Changed the route in {clusters}");
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
-        view.Clusters.Any(cluster => world.Route(cluster).Service == origin.Request.Service);
+        view.Clusters.Any(cluster => world.Route(cluster).Service == ((RouteRequest)origin.Request).Service);
 
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         (view.Clusters.Select(shop => origin.Routes.GetValueOrDefault(shop) ?? ClusterConfig.Own).Distinct().ToArray(),
             view.Clusters) switch
         {
-            ([var service], [var only]) => new(Id, Cluster: only, Service: service),
-            ([var service], var shops) when shops.Length == world.Clusters.Length => new(Id, Service: service),
+            ([var service], [var only]) => new RouteRequest(service, only),
+            ([var service], var shops) when shops.Length == world.Clusters.Length => new RouteRequest(service),
             _ => throw OperationRefusedException.NotPossible(
                 $"The shops in {Wording.List(view.Clusters)} had different routes before. Set each route separately."),
         };
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (string.IsNullOrEmpty(request.Service))
-        {
-            throw OperationRefusedException.Malformed("""service is missing. Example: {"kind":"route","service":"testdb-federated"}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new RouteRequest(TestdbRoute.Group, clusters[0]);
 
+    public override OperationDraft Draft(RouteRequest request, ObservedState world)
+    {
         var clusters = request.Cluster is null ? world.Clusters : [world.Cluster(request.Cluster)];
         foreach (var cluster in clusters)
         {
@@ -71,7 +62,8 @@ internal sealed record RouteKind() : OperationKind(Id)
         var (name, map) = (cluster.Name, ClusterConfig.RouteMap);
         var patch = $"{{\"data\":{{\"{ClusterConfig.RouteKey}\":{JsonSerializer.Serialize(service)}}}}}";
         yield return new(
-            name, $"{name}: patch ConfigMap {map}", cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch))
+            name, "patch-route", $"{name}: patch ConfigMap {map}",
+            cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch))
         {
             Needs = AccessNeeds.Route,
             Act = async (context, ct) =>
@@ -84,7 +76,7 @@ internal sealed record RouteKind() : OperationKind(Id)
                 return StepProgress.Accepted;
             },
         };
-        yield return new(name, $"{name}: the shop uses {Describe(service)}")
+        yield return new(name, "route-used", $"{name}: the shop uses {Describe(service)}")
         {
             Timeout = new(WatchTimeout, $"ConfigMap {map} in {name} does not show the new route. It may have been reverted"),
 
@@ -135,3 +127,7 @@ internal sealed record RouteKind() : OperationKind(Id)
         _ => "The Redis client knows every cluster's database, and fails over by itself.",
     };
 }
+
+internal sealed record RouteRequest(
+    [Description("testdb, testdb-federated or group.")] string Service,
+    [Description("the cluster whose shop is rerouted; all if it is left out.")] string? Cluster = null) : OperationRequest;

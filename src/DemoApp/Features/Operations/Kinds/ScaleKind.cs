@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -7,10 +8,8 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Changes the number of nodes in a cluster. A cluster of five nodes tolerates two failures.</summary>
-internal sealed record ScaleKind() : OperationKind("scale")
+internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 {
-    public static readonly OperationField<int?> Nodes = new("nodes", $"an odd number from {MinNodes} to {MaxNodes}.");
-
     /// <summary>The key of the mark that holds the previous node count.</summary>
     private const string Before = "nodes";
 
@@ -22,9 +21,6 @@ internal sealed record ScaleKind() : OperationKind("scale")
 
     public override string Description => "changes the number of database nodes.";
 
-    public override ImmutableArray<OperationField> Fields =>
-        [OperationField.Cluster("the cluster to act on."), Nodes, OperationField.Confirm];
-
     public override OperationSubject Subject => OperationSubject.Database;
 
     public override string Act => StoryActs.Healthy;
@@ -35,14 +31,11 @@ internal sealed record ScaleKind() : OperationKind("scale")
 
     public override OperationVerbs Verbs(string clusters) => new($"Scale {clusters}", $"Scaling {clusters}", $"Scaled {clusters}");
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (string.IsNullOrEmpty(request.Cluster) || Nodes.In(request) is not { } nodes)
-        {
-            throw OperationRefusedException.Malformed(
-                """cluster and nodes are required. Example: {"kind":"scale","cluster":"demo-clustera","nodes":5}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new ScaleRequest(clusters[0], Nodes: 5);
 
+    public override OperationDraft Draft(ScaleRequest request, ObservedState world)
+    {
+        var nodes = request.Nodes;
         if (nodes is < MinNodes or > MaxNodes || nodes % 2 == 0)
         {
             throw OperationRefusedException.NotPossible($"nodes must be an odd number from {MinNodes} to {MaxNodes}.");
@@ -62,12 +55,12 @@ internal sealed record ScaleKind() : OperationKind("scale")
     }
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
-        view.Clusters.Any(cluster => world.Cluster(cluster).Rec?.Nodes == Nodes.In(origin.Request));
+        view.Clusters.Any(cluster => world.Cluster(cluster).Rec?.Nodes == ((ScaleRequest)origin.Request).Nodes);
 
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters is not [var only] || NodesBefore(origin.Marks) is not { } nodes
             ? throw OperationRefusedException.NotPossible("The previous number of nodes is not known.")
-        : world.CanRemoveNodes || nodes > world.Cluster(only).Rec?.Nodes ? new OperationRequest(Name, Cluster: only).With(Nodes, nodes)
+        : world.CanRemoveNodes || nodes > world.Cluster(only).Rec?.Nodes ? new ScaleRequest(only, nodes)
         : throw OperationRefusedException.NotPossible("Redis Enterprise for Kubernetes does not support removing nodes.");
 
     protected override string Success(OperationView view, string time) => $"Scaled in {time}.";
@@ -94,7 +87,8 @@ internal sealed record ScaleKind() : OperationKind("scale")
     {
         var (name, rec) = (cluster.Name, cluster.Rec?.Name ?? cluster.Name);
         var patch = $"{{\"spec\":{{\"nodes\":{nodes}}}}}";
-        yield return new(name, $"{name}: patch spec.nodes", cluster.Line("patch", "rec", rec, "--type", "merge", "--patch", patch))
+        yield return new(
+            name, "patch-nodes", $"{name}: patch spec.nodes", cluster.Line("patch", "rec", rec, "--type", "merge", "--patch", patch))
         {
             Needs = AccessNeeds.PatchRec(rec),
             Act = async (context, ct) =>
@@ -107,7 +101,7 @@ internal sealed record ScaleKind() : OperationKind("scale")
                 return StepProgress.Accepted;
             },
         };
-        yield return new(name, $"{name}: {nodes} nodes ready")
+        yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
         {
             Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation),
             Rollback = async (context, ct) =>
@@ -150,3 +144,8 @@ internal sealed record ScaleKind() : OperationKind("scale")
             ];
     }
 }
+
+internal sealed record ScaleRequest(
+    [Description(OperationField.Cluster)] string Cluster,
+    [Description("an odd number from 3 to 9.")] int Nodes,
+    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest;

@@ -1,25 +1,12 @@
-using System.Collections.Immutable;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Runs the whole demo. Each act starts an operation of another kind once the previous act's outcome is observed.</summary>
-internal sealed record StoryKind() : OperationKind("story")
+internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
 {
-    public static readonly OperationField<string?> Pause =
-        new("pause", "the pause between two acts, in seconds or as a duration such as PT20S.") { IsDuration = true };
-
-    public static readonly OperationField<bool?> Repeat = new("repeat", "true to loop until it is cancelled.");
-
-    public static readonly OperationField<bool?> Rehearsal =
-        new("rehearsal", "true to end with a checklist of what is ready for the stage.");
-
     public override string Description => "plays the whole demo, from the break to the reset. Takes a few minutes.";
-
-    /// <summary>The story passes the last fields on to its break.</summary>
-    public override ImmutableArray<OperationField> Fields =>
-        [OperationField.Cluster("the cluster to break; the first by default."), Pause, Repeat, Rehearsal, .. new BreakKind().Fields[1..]];
 
     public override OperationSubject Subject => OperationSubject.Story;
 
@@ -32,14 +19,16 @@ internal sealed record StoryKind() : OperationKind("story")
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new StoryRequest(clusters[0], Pause: "10");
+
+    public override OperationDraft Draft(StoryRequest request, ObservedState world)
     {
-        var story = StoryRequest.Of(request, world);
+        var story = StorySettings.From(request, world);
         var cluster = world.Cluster(story.Cluster);
-        var first = new BreakKind().Draft(story.Break, world);
-        OperationRequest?[] later = [story.Away(world), RepairKind.Request(story.Cluster), ResetKind.Request];
+        var first = story.Break.Draft(world);
+        OperationRequest?[] later = [story.Away(world), new RepairRequest(story.Cluster), ResetKind.Request];
         return new(
-            [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, StoryActs.Title(act)))],
+            [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act, StoryActs.Title(act)))],
             StoryPlan.Of(story, cluster, world),
             StateDrift.Obstacles(world) is [var left, ..]
                 ? OperationRefusal.Conflict("Not at the start", $"Play all needs a healthy start. {left} Reset first.") : first.Refusal)
@@ -47,7 +36,7 @@ internal sealed record StoryKind() : OperationKind("story")
             Starts =
             [
                 .. first.Steps,
-                .. later.OfType<OperationRequest>().SelectMany(next => OperationKinds.Of(next).Draft(next, world).Steps),
+                .. later.OfType<OperationRequest>().SelectMany(next => next.Draft(world).Steps),
             ],
             Story = story,
         };

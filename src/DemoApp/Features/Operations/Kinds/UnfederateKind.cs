@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -7,13 +7,9 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Operations.Kinds;
 
 /// <summary>Removes the federation that DemoApp created.</summary>
-internal sealed record UnfederateKind() : OperationKind(Id)
+internal sealed record UnfederateKind() : OperationKind<UnfederateRequest>("unfederate")
 {
-    public const string Id = "unfederate";
-
     public override string Description => $"reverses {FederateKind.Id}.";
-
-    public override ImmutableArray<OperationField> Fields => new FederateKind().Fields;
 
     public override OperationSubject Subject => OperationSubject.Route;
 
@@ -29,9 +25,11 @@ internal sealed record UnfederateKind() : OperationKind(Id)
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) =>
         Inventory.ReadAsync(states, withExperiments: false, ct);
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new UnfederateRequest([clusters[0]]);
+
+    public override OperationDraft Draft(UnfederateRequest request, ObservedState world)
     {
-        var (shops, provider) = (FederateKind.Shops(request, world), FederationProviders.Back(request, world));
+        var (shops, provider) = (FederateKind.Shops(request.Clusters, world), FederationProviders.Back(request, world));
         var steps = world.Clusters.SelectMany(cluster =>
             (shops.Contains(cluster) ? RouteKind.Steps(cluster, ClusterConfig.Own) : [])
                 .Concat(FederationRemoval.Steps(provider, cluster)));
@@ -53,7 +51,7 @@ internal sealed record UnfederateKind() : OperationKind(Id)
         world.Clusters.Any(cluster => cluster.Federated is null) || StepFacts.LeftUnchanged.In(view).Any();
 
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
-        new(FederateKind.Id, origin.Request.Clusters);
+        new FederateRequest(((UnfederateRequest)origin.Request).Clusters);
 
     protected override string Success(OperationView view, string time) => $"Federation removed in {time}.";
 
@@ -64,3 +62,6 @@ internal sealed record UnfederateKind() : OperationKind(Id)
                 "Still in use", $"The shop in {user.Site} uses {ClusterConfig.Federated} and would fail. Switch its route first.")
             : null;
 }
+
+internal sealed record UnfederateRequest(
+    [Description(FederateKind.ShopsField)] IReadOnlyList<string>? Clusters = null) : OperationRequest;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Kinds;
 
 namespace DemoApp.Features.Operations.Limits;
 
@@ -41,7 +42,7 @@ internal static class TimeLimitPolicy
     }
 
     private static bool HasDone(OperationView attempt, OperationRequest remedy) =>
-        attempt.Status == OperationStatus.Succeeded && (remedy.Cluster is null || attempt.Clusters.Contains(remedy.Cluster));
+        attempt.Status == OperationStatus.Succeeded && (remedy is not RepairRequest repair || attempt.Clusters.Contains(repair.Cluster));
 
     /// <summary>A cluster that was asked to recover and still serves is not healed, and has nothing to heal yet.</summary>
     private static bool IsAboutToBreak(string cluster, ObservedState world) =>

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations.Limits;
@@ -74,7 +75,7 @@ internal sealed partial class TimeLimits(
         {
             try
             {
-                var key = $"time limit of {view.Id}{(request.Cluster is { } cluster ? $": {cluster}" : "")}{attempt}";
+                var key = $"time limit of {view.Id}{(request is RepairRequest repair ? $": {repair.Cluster}" : "")}{attempt}";
                 var begun = await engine.StartAsync(request, new($"time limit of operation {view.Id}") { IsAutomatic = true }, key, ct);
                 limit = limit with { Status = TimeLimitStatus.Started, InProgress = true, Operations = limit.Operations.Add(begun.Id) };
             }

@@ -169,7 +169,8 @@ internal sealed partial class OperationKeeper(
         try
         {
             var old = Records.Current
-                .Where(record => OperationRecord.Is(record.Name)).Select(OperationRecord.Read).OfType<OperationRecord>()
+                .Where(record => OperationRecord.Is(record.Name))
+                .Select(record => OperationRecord.Read(record, out _)).OfType<OperationRecord>()
                 .OrderByDescending(record => record.View.StartedAt).Skip(Kept)
                 .Where(record => record.View is { IsRunning: false, TimeLimit: null or { IsOpen: false } });
             foreach (var record in old)

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace DemoApp.Features.Operations.Storage;
@@ -18,5 +18,5 @@ internal sealed record OperationOrigin(
         world.Routes.ToImmutableDictionary(route => route.Site, route => route.Service);
 
     /// <summary>Whether a caller asks for the very same.</summary>
-    public bool IsOf(OperationRequest request) => JsonSerializer.Serialize(Request) == JsonSerializer.Serialize(request);
+    public bool IsOf(OperationRequest request) => JsonNode.DeepEquals(Request.ToJson(), request.ToJson());
 }

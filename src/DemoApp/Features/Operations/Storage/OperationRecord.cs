@@ -60,32 +60,54 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 
     public static ImmutableDictionary<string, string> Of(StageSight stage) => Text(StageKey, stage);
 
-    /// <returns>Null: it is none that this program can read; a person, or another version, wrote it.</returns>
-    public static OperationRecord? Read(ClusterRecord record)
+    /// <param name="error">Why the record is unreadable; null if it was read.</param>
+    /// <returns>Null if a person or another version wrote something that this one cannot use.</returns>
+    public static OperationRecord? Read(ClusterRecord record, out string? error)
     {
         try
         {
-            var (view, origin) = (Read<OperationView>(record, ViewKey), Read<OperationOrigin>(record, OriginKey));
-            var limit = Read<TimeLimitView>(record, LimitKey) ?? view?.TimeLimit;
-            return view is { Id: not null, Kind: not null, By: not null, Kubectl: not null }
-                    && view is { Clusters.IsDefault: false, Steps.IsDefault: false, Story: null or { IsSound: true } }
-                    && view.Steps.All(step => step is { Name: not null })
-                    && limit is null or { Then: not null, Operations.IsDefault: false }
-                    && origin is { Request: not null, Marks: not null, Routes: not null } && NameOf(view.Id) == record.Name
-                ? new(
-                    LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit },
-                    origin,
-                    record.Data.GetValueOrDefault(CancelKey))
-                {
-                    Ask = record.Data.GetValueOrDefault(AskKey), Stage = Read<StageSight>(record, StageKey),
-                }
-                : null;
+            error = null;
+            return Parse(record);
         }
-        catch (JsonException)
+        catch (Exception e) when (e is JsonException or OperationRefusedException)
         {
+            error = e.Message;
             return null;
         }
     }
+
+    private static OperationRecord Parse(ClusterRecord record)
+    {
+        if (Read<OperationView>(record, ViewKey) is not { } view || !IsComplete(view) || NameOf(view.Id) != record.Name)
+        {
+            throw new JsonException($"The key {ViewKey} is missing or incomplete.");
+        }
+
+        var limit = Read<TimeLimitView>(record, LimitKey) ?? view.TimeLimit;
+        if (limit is { Then: null } or { Operations.IsDefault: true })
+        {
+            throw new JsonException("The time limit is incomplete.");
+        }
+
+        // An operation of a later release's kind is listed, so that nothing starts beside it.
+        var origin = OperationKinds.All.Contains(view.Kind)
+            ? Read<OperationOrigin>(record, OriginKey) : new(new UnknownRequest(view.Kind), [], []);
+        if (origin is not { Request: not null, Marks: not null, Routes: not null } || origin.Request.Kind != view.Kind
+            || origin.Marks.ContainsValue(null!))
+        {
+            throw new JsonException($"The key {OriginKey} is missing, incomplete or of another kind.");
+        }
+
+        return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey))
+        {
+            Ask = record.Data.GetValueOrDefault(AskKey),
+            Stage = Read<StageSight>(record, StageKey),
+        };
+    }
+
+    private static bool IsComplete(OperationView view) =>
+        view is { Id: not null, Kind: not null, By: not null, Kubectl: not null, Clusters.IsDefault: false, Steps.IsDefault: false }
+        && view.Story is null or { IsSound: true } && !view.Clusters.Contains(null!) && view.Steps.All(step => step is { Name: not null });
 
     private static T? Read<T>(ClusterRecord record, string key) where T : class =>
         record.Data.TryGetValue(key, out var text) && text.Length <= Longest ? JsonSerializer.Deserialize<T>(text, Options) : null;

@@ -9,12 +9,14 @@ namespace DemoApp.Features.Operations.Storage;
 /// Tracks each operation's origin and whether this replica runs it. Copies the operations that other replicas store in the home cluster
 /// into the log.
 /// </summary>
-internal sealed class OperationRegistry(OperationLog log, ClusterWatchers clusters, TimeProvider time) : IHostedService
+internal sealed partial class OperationRegistry(
+    OperationLog log, ClusterWatchers clusters, TimeProvider time, ILogger<OperationRegistry> logger) : IHostedService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> unreadable = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -73,7 +75,7 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
     {
         try
         {
-            var record = await Records.ReadAsync(OperationRecord.NameOf(id), ct) is { } found ? OperationRecord.Read(found) : null;
+            var record = await Records.ReadAsync(OperationRecord.NameOf(id), ct) is { } found ? Read(found) : null;
             if (record is not null)
             {
                 Learn(record);
@@ -94,7 +96,7 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
         {
             foreach (var record in (await Records.ListAsync(ct)).Where(record => OperationRecord.Is(record.Name)))
             {
-                if (OperationRecord.Read(record) is { } operation && log.Find(operation.View.Id) is null)
+                if (Read(record) is { } operation && log.Find(operation.View.Id) is null)
                 {
                     Learn(operation);
                 }
@@ -141,6 +143,7 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
             foreach (var deleted in versions.Keys.Except(stored.Keys).ToArray())
             {
                 versions.Remove(deleted);
+                unreadable.TryRemove(deleted, out _);
             }
             foreach (var record in stored.Values)
             {
@@ -149,12 +152,23 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
                     continue;
                 }
                 versions[record.Name] = record.Version;
-                if (OperationRecord.Read(record) is { } operation)
+                if (Read(record) is { } operation)
                 {
                     Learn(operation);
                 }
             }
         }
+    }
+
+    private OperationRecord? Read(ClusterRecord stored)
+    {
+        var record = OperationRecord.Read(stored, out var error);
+        if (error is not null && unreadable.TryAdd(stored.Name, true))
+        {
+            Log.Unreadable(logger, stored.Name, PlainText.Of(error));
+        }
+
+        return record;
     }
 
     private void Learn(OperationRecord record)
@@ -186,5 +200,11 @@ internal sealed class OperationRegistry(OperationLog log, ClusterWatchers cluste
             log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
                 ? view : view with { TimeLimit = limit });
         }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Skipping the unreadable ConfigMap {Name}; correct or delete it. {Reason}")]
+        public static partial void Unreadable(ILogger logger, string name, string reason);
     }
 }

@@ -72,10 +72,9 @@ internal sealed partial class OperationTakeover(
         }
         try
         {
-            var draft = OperationKinds.Of(record.Origin.Request).Draft(record.Origin.Again, worlds.Current);
-            if (draft.Steps.Select(step => step.Name).SequenceEqual(record.View.Steps.Select(step => step.Name)))
+            if (record.Origin.Again.Draft(worlds.Current).Resume(record.View.Steps) is { } steps)
             {
-                runner.Start(record.View, draft.Steps, claim, again: true);
+                runner.Start(record.View, steps, claim, again: true);
 
                 // A cancellation that was stored during the takeover found nothing to cancel. Reading the record again delivers it.
                 await book.FindAsync(id, ct);

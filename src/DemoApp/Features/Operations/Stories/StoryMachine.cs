@@ -14,7 +14,7 @@ internal static class StoryMachine
     /// <summary>An unattended story retries a failed reset after this delay.</summary>
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
 
-    public static StoryView Begin(StoryRequest request, DateTimeOffset now) =>
+    public static StoryView Begin(StorySettings request, DateTimeOffset now) =>
         new(StoryActs.Healthy, StoryActs.Healthy, 1, request.Pause?.TotalSeconds, request.Repeat, request.Rehearsal) { NextAt = now };
 
     /// <summary>Starts nothing more until <see cref="Next"/>. A running operation continues.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Limits;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Stories;
@@ -16,13 +15,13 @@ internal static class StoryPlan
         new(StoryActs.Reset, 1),
     ];
 
-    public static ImmutableArray<PlanLine> Of(StoryRequest request, ClusterSnapshot cluster, ObservedState world)
+    public static ImmutableArray<PlanLine> Of(StorySettings request, ClusterSnapshot cluster, ObservedState world)
     {
         var name = cluster.Name;
         var away = request.Away(world) switch
         {
             null => "no failover is available, so this act is skipped.",
-            { Kind: RouteKind.Id } => $"the shop in {name} fails over in its Redis client (route group).{Time(StoryActs.Federate, world)}",
+            RouteRequest => $"the shop in {name} fails over in its Redis client (route group).{Time(StoryActs.Federate, world)}",
             _ => $"the shop in {name} fails over to another cluster via {ClusterConfig.Federated}.{Time(StoryActs.Federate, world)}",
         };
         return
@@ -35,7 +34,7 @@ internal static class StoryPlan
             $"Repair: the database in {name} is recovered.{Time(StoryActs.Repair, world)}",
             $"Reset: every shop returns to its local database.{Time(StoryActs.Reset, world)}",
             .. DataSource.Warnings([cluster], world),
-            .. LimitGuard.Story(TimeLimit.Of(request.Break), [cluster]),
+            .. LimitGuard.Story(request.Break.Limit, [cluster]),
             .. Length(request, world),
             .. PlanLine.If(request.Repeat, "It then repeats until you stop it."),
             .. PlanLine.If(request.Rehearsal, "It ends with a checklist of what is ready for the stage."),
@@ -47,7 +46,7 @@ internal static class StoryPlan
         CultureInfo.InvariantCulture,
         $" {(IsMeasured(act, world) ? "Last time it took" : "It takes about")} {Math.Max(1, Math.Ceiling(Seconds(act, world))):0} s.");
 
-    private static IEnumerable<string> Length(StoryRequest request, ObservedState world)
+    private static IEnumerable<string> Length(StorySettings request, ObservedState world)
     {
         // Watch follows Break without a pause, and the last act has one only if the story repeats.
         var pauses = request.Repeat ? 5 : 4;

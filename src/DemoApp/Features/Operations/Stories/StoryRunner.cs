@@ -44,7 +44,8 @@ internal sealed partial class StoryRunner(
         {
             var (story, now) = (view.Story!, time.GetUtcNow());
             var started = story.Operation is { } operation ? log.Find(operation) : null;
-            var context = StoryScript.Look(story.Next!, StoryRequest.Of(registry.OriginOf(id)!.Request, world), world, started, now);
+            var settings = StorySettings.From((StoryRequest)registry.OriginOf(id)!.Request, world);
+            var context = StoryScript.Look(story.Next!, settings, world, started, now);
             (var next, start) = StoryMachine.Step(view, context, started, Refusal(context.Request, world), options.Deadline, now);
             return next is { IsRunning: false, Story.Rehearsal: true }
                 ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now) } } : next;
@@ -53,15 +54,8 @@ internal sealed partial class StoryRunner(
     }
 
     /// <summary>Prefers a refusal based on the cluster's state, which is more helpful than a conflict with another operation.</summary>
-    private string? Refusal(OperationRequest? request, ObservedState world)
-    {
-        if (request is null)
-        {
-            return null;
-        }
-        var kind = OperationKinds.Of(request);
-        return (kind.Draft(request, world).Refusal ?? guards.Draft(kind, request, world).Refusal)?.Detail;
-    }
+    private string? Refusal(OperationRequest? request, ObservedState world) =>
+        request is null ? null : (request.Draft(world).Refusal ?? guards.Draft(request, world).Refusal)?.Detail;
 
     private async Task<bool> TryStartAsync(string id, OperationRequest request, CancellationToken ct)
     {

@@ -14,7 +14,8 @@ internal static class StoryScript
     private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(2);
 
     /// <param name="started">The operation that the act has started, or null.</param>
-    public static StoryContext Look(string act, StoryRequest story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
+    public static StoryContext Look(
+        string act, StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
     {
         StoryActs.Healthy => Healthy(world),
         StoryActs.Break => Break(story, world, started, now),
@@ -33,7 +34,7 @@ internal static class StoryScript
     private static StoryContext Healthy(ObservedState world) => StateDrift.Obstacles(world) is [var first, ..]
         ? StoryContext.Wants(ResetKind.Request, first) : StoryContext.Seen("Every shop uses its local database.");
 
-    private static StoryContext Break(StoryRequest story, ObservedState world, OperationView? started, DateTimeOffset now) =>
+    private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) =>
         world.Testdb.FirstOrDefault(health => health.Site == story.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
             && (started is not null || now - health.Since >= MinOutage)
             ? StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.")
@@ -47,7 +48,7 @@ internal static class StoryScript
         _ => StoryContext.Waits($"Waiting for the pods in {cluster} to come back."),
     };
 
-    private static StoryContext Federate(StoryRequest story, ObservedState world) => world.Route(story.Cluster) switch
+    private static StoryContext Federate(StorySettings story, ObservedState world) => world.Route(story.Cluster) switch
     {
         { Service: not ClusterConfig.Own, Answers: true } away =>
             StoryContext.Seen($"The shop in {story.Cluster} is served via {away.Service}."),
@@ -61,7 +62,7 @@ internal static class StoryScript
         world.Serves(cluster) ? StoryContext.Seen($"The database in {cluster} is back.")
         : NodeLoss.IsLost(world.Cluster(cluster), world)
             ? StoryContext.Needless($"{cluster} has lost its quorum. The reset will recover it.")
-        : StoryContext.Wants(RepairKind.Request(cluster), $"Waiting for the database in {cluster} to respond.");
+        : StoryContext.Wants(new RepairRequest(cluster), $"Waiting for the database in {cluster} to respond.");
 }
 
 /// <param name="IsOver">Whether the outcome was observed or the act is no longer needed.</param>

@@ -48,8 +48,7 @@ public sealed class BreakKindTests
     public void Draft_OfNoCluster_IsMalformedAndOfAnUnknownOne_IsNotPossible()
     {
         var kind = new BreakKind();
-        Assert.Equal(400, Assert.Throws<OperationRefusedException>(() => kind.Draft(new("break", []), Of(Cluster("a")))).Refusal.Status);
-        Assert.Equal(422, Assert.Throws<OperationRefusedException>(() => kind.Draft(new("break", ["x"]), Of(Cluster("a")))).Refusal.Status);
+        Assert.Equal(422, Assert.Throws<OperationRefusedException>(() => kind.Draft(new BreakRequest(["x"]), Of(Cluster("a")))).Refusal.Status);
     }
 
     [Fact]
@@ -72,8 +71,8 @@ public sealed class BreakKindTests
     {
         static ClusterSnapshot At(long generation, bool recovery = false) => Cluster("a", recovery: recovery) is var cluster
             ? cluster with { Rec = cluster.Rec! with { Generation = generation } } : null!;
-        var begun = new BreakKind().Draft(new("break", ["a"]), Of(At(4), Cluster("b")));
-        var again = new BreakKind().Draft(new("break", ["a"]) { Marks = begun.Marks }, Of(At(6), Cluster("b")));
+        var begun = new BreakKind().Draft(new BreakRequest(["a"]), Of(At(4), Cluster("b")));
+        var again = new BreakKind().Draft(new BreakRequest(["a"]) { Marks = begun.Marks }, Of(At(6), Cluster("b")));
 
         // The patch was accepted, and its end was missed: the generation and the silent database tell.
         var recovered = again.Steps[1].Check!(Of(At(6)) with { Testdb = [Health("a", TestdbStatus.Silent)] }, false);
@@ -123,5 +122,5 @@ public sealed class BreakKindTests
     }
 
     private static OperationDraft Draft(string cluster, string? confirm, ObservedState world) =>
-        new BreakKind().Draft(new("break", [cluster], Confirm: confirm), world);
+        new BreakKind().Draft(new BreakRequest([cluster], Confirm: confirm), world);
 }

@@ -79,7 +79,7 @@ public sealed class DataSourceTests
         Assert.Null(DataSource.WaitsFor(world.Clusters[1], World(Shared, "b")));
         Assert.Null(DataSource.WaitsFor(world.Clusters[1], World(Alone, "a", "b")));
         var ready =
-            new ResetKind().Draft(new("reset"), world).Steps.Single(step => step.Name == "b: wait for a cluster to resync from").Check!;
+            new ResetKind().Draft(new ResetRequest(), world).Steps.Single(step => step.Name == "b: wait for a cluster to resync from").Check!;
         Assert.Equal((false, "a"), (ready(world, false).Over, ready(world, false).BlockedBy));
     }
 
@@ -105,9 +105,9 @@ public sealed class DataSourceTests
         Assert.Contains("Warning: sessions has no persistence and will come back empty.", Break(shared));
     }
 
-    private static ImmutableArray<string> Break(ObservedState world) => new BreakKind().Draft(new("break", ["a"]), world).WillHappen;
+    private static ImmutableArray<string> Break(ObservedState world) => new BreakKind().Draft(new BreakRequest(["a"]), world).WillHappen;
 
-    private static OperationDraft Repair(ObservedState world) => new RepairKind().Draft(new("repair", Cluster: "a"), world);
+    private static OperationDraft Repair(ObservedState world) => new RepairKind().Draft(new RepairRequest(Cluster: "a"), world);
 
     private static ObservedState World(DatabaseSnapshot database, params string[] down) =>
         Of(Cluster("a") with { Databases = [database] }, Cluster("b") with { Databases = [database] }) with

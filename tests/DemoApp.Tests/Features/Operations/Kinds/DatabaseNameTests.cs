@@ -37,10 +37,10 @@ public sealed partial class DatabaseNameTests
         var down = healthy with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
         OperationRequest[] requests =
         [
-            new("break", ["a"], TimeLimit: "60", Then: "repair"), new("killPods", Cluster: "a", Pods: 1),
-            new("killPods", Cluster: "a", Pods: 3), new OperationRequest("scale", Cluster: "a").With(ScaleKind.Nodes, 5),
-                new("federate", ["a"]), new("unfederate", ["a"]),
-            new("route", Service: "testdb-federated"), new("repair", Cluster: "a"), new("reset"),
+            new BreakRequest(["a"], TimeLimit: "60", Then: "repair"), new KillPodsRequest(Cluster: "a", Pods: 1),
+            new KillPodsRequest(Cluster: "a", Pods: 3), new ScaleRequest(Cluster: "a", Nodes: 5),
+                new FederateRequest(["a"]), new UnfederateRequest(["a"]),
+            new RouteRequest(Service: "testdb-federated"), new RepairRequest(Cluster: "a"), new ResetRequest(),
         ];
 
         var texts = requests.SelectMany(request => Texts(request, healthy).Concat(Texts(request, down))).ToArray();
@@ -63,7 +63,7 @@ public sealed partial class DatabaseNameTests
 
     private static IEnumerable<string> Texts(OperationRequest request, ObservedState world)
     {
-        var draft = OperationKinds.Of(request).Draft(request, world);
+        var draft = request.Draft(world);
         return
         [
             .. draft.WillHappen, draft.Refusal?.Detail ?? "",

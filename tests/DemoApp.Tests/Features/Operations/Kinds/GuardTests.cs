@@ -15,7 +15,7 @@ public sealed class GuardTests
 
     [Fact]
     public void Repair_OfADatabaseThatAnswers_HasNothingToRepair() =>
-        Assert.Equal("Nothing to repair", new RepairKind().Draft(new("repair", Cluster: "a"), Well).Refusal?.Title);
+        Assert.Equal("Nothing to repair", new RepairKind().Draft(new RepairRequest(Cluster: "a"), Well).Refusal?.Title);
 
     [Theory]
     [InlineData("RecoveringFirstPod", true, "Too early")]
@@ -24,7 +24,7 @@ public sealed class GuardTests
     public void Repair_OfASilentDatabase_WaitsForTheRec(string state, bool recovery, string? title)
     {
         var world = Of(Cluster("a", state, recovery), Cluster("b")) with { Testdb = [Health("a", TestdbStatus.Silent)] };
-        Assert.Equal(title, new RepairKind().Draft(new("repair", Cluster: "a"), world).Refusal?.Title);
+        Assert.Equal(title, new RepairKind().Draft(new RepairRequest(Cluster: "a"), world).Refusal?.Title);
     }
 
     [Fact]
@@ -32,8 +32,8 @@ public sealed class GuardTests
     {
         var world = Well with { Routes = [new("a", "testdb", []), new("b", "testdb-federated", [])] };
 
-        Assert.Equal("Still in use", new UnfederateKind().Draft(new("unfederate"), world).Refusal?.Title);
-        Assert.Null(new UnfederateKind().Draft(new("unfederate"), Well).Refusal);
+        Assert.Equal("Still in use", new UnfederateKind().Draft(new UnfederateRequest(), world).Refusal?.Title);
+        Assert.Null(new UnfederateKind().Draft(new UnfederateRequest(), Well).Refusal);
     }
 
     [Fact]
@@ -60,19 +60,12 @@ public sealed class GuardTests
     }
 
     [Fact]
-    public void Request_WithAFieldTheKindDoesNotTake_IsMalformed()
-    {
-        var refused = Assert.Throws<OperationRefusedException>(() => OperationKinds.Of(new("reset", Cluster: "a")));
-        Assert.Equal((400, "reset does not accept cluster. It accepts no fields but kind."), (refused.Refusal.Status, refused.Refusal.Detail));
-    }
-
-    [Fact]
     public void KillPods_GoneOnWith_KnowsWhichPodsItKilled()
     {
         var begun = Kill(Of(Cluster("a") with { Pods = Nodes }, Cluster("b")), 1);
         var back = Of(Cluster("a") with { Pods = Nodes.SetItem(0, Nodes[0] with { Uid = "new" }) }, Cluster("b"));
 
-        var again = new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: 1) { Marks = begun.Marks }, back);
+        var again = new KillPodsKind().Draft(new KillPodsRequest(Cluster: "a", Pods: 1) { Marks = begun.Marks }, back);
 
         Assert.Equal(begun.Steps.Select(step => step.Name), again.Steps.Select(step => step.Name));
         Assert.True(again.Steps[1].Check!(back, false).Over);
@@ -82,13 +75,13 @@ public sealed class GuardTests
     public void Unfederate_WithThePagesThatUseIt_LeadsThemAwayFirst()
     {
         var world = Well with { Routes = [new("a", "testdb-federated", ["testdb-federated"]), new("b", "testdb", ["testdb-federated"])] };
-        var draft = new UnfederateKind().Draft(new("unfederate", ["a"]), world);
+        var draft = new UnfederateKind().Draft(new UnfederateRequest(["a"]), world);
 
         Assert.Null(draft.Refusal);
         Assert.Contains("patch configmap demoapp-route", draft.Steps[0].Command, StringComparison.Ordinal);
         Assert.Equal(
             "a: the shop uses testdb-federated",
-                new FederateKind().Draft(new("federate", ["a"]), Well).Steps.Last(s => s.Lane == "a").Name);
+                new FederateKind().Draft(new FederateRequest(["a"]), Well).Steps.Last(s => s.Lane == "a").Name);
     }
 
     private static ImmutableArray<PodSnapshot> Nodes { get; } =
@@ -96,5 +89,5 @@ public sealed class GuardTests
             n => new PodSnapshot($"a-{n}", "2/2", "Running", "0", "1m", null) { Uid = $"{n}", IsNode = true })];
 
     private static OperationDraft Kill(ObservedState world, int pods, string? confirm = null) =>
-        new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: pods, Confirm: confirm), world);
+        new KillPodsKind().Draft(new KillPodsRequest(Cluster: "a", Pods: pods, Confirm: confirm), world);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using Xunit;
@@ -10,7 +11,7 @@ namespace DemoApp.Tests.Features.Operations.Kinds;
 /// <summary>What each plan promises, where the clusters are not all well: only what is observed.</summary>
 public sealed class PlanTests
 {
-    private static readonly OperationRequest BreakB = new("break", ["b"]);
+    private static readonly OperationRequest BreakB = new BreakRequest(["b"]);
     private static readonly ObservedState Well = Of(Node("a"), Node("b"));
     private static readonly ObservedState SilentA = Down("a");
 
@@ -40,7 +41,7 @@ public sealed class PlanTests
         Assert.Contains("The shop in b fails over via testdb-federated.", Plan(BreakB, federated));
         Assert.DoesNotContain("see 500", Text(Plan(BreakB, federated)), StringComparison.Ordinal);
         Assert.Contains("attendees see 500.", Text(Plan(BreakB, Routed(SilentA, "b", "testdb-federated"))), StringComparison.Ordinal);
-        Assert.Contains("attendees in a see 500.", Text(Plan(new("break", ["a", "b"]), Routed(Of(Node("a"), Node("b"), Node("c")), "b", "group"))), StringComparison.Ordinal);
+        Assert.Contains("attendees in a see 500.", Text(Plan(new BreakRequest(["a", "b"]), Routed(Of(Node("a"), Node("b"), Node("c")), "b", "group"))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -64,7 +65,7 @@ public sealed class PlanTests
     [Fact]
     public void Repair_TakesFromOthersOnlyWhatTheyCanGive()
     {
-        OperationRequest repair = new("repair", Cluster: "a");
+        OperationRequest repair = new RepairRequest(Cluster: "a");
         Assert.Contains("testdb in a starts empty and resyncs from b.", Plan(repair, SilentA));
         Assert.Contains("No other cluster is serving now. Their writes follow once they are back.", Plan(repair, Down("a", "b")));
         var federated = Routed(SilentA, "a", "testdb-federated");
@@ -77,27 +78,27 @@ public sealed class PlanTests
     public void Route_WhereTestdbIsDown_SaysWhatThePageWillMeet(string service, string sentence)
     {
         var away = Routed(SilentA, "a", "group");
-        Assert.Contains(sentence, Plan(new("route", Cluster: "a", Service: service), away with
+        Assert.Contains(sentence, Plan(new RouteRequest(Cluster: "a", Service: service), away with
         {
             Clusters = [.. away.Clusters.Select(cluster => cluster with { Federated = [] })],
         }));
         var allDown = Routed(Down("a", "b"), "a", "group");
-        Assert.Contains("will see", Text(Plan(new("route", Cluster: "a", Service: service), allDown)), StringComparison.Ordinal);
+        Assert.Contains("will see", Text(Plan(new RouteRequest(Cluster: "a", Service: service), allDown)), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Federate_AndBack_SayWhatIsThereAlready()
     {
         var federated = Of(Node("a") with { Federated = [] }, Node("b") with { Federated = [] });
-        Assert.Contains("testdb is already federated.", Plan(new("federate"), federated));
-        Assert.Contains("testdb is not federated: there is nothing to remove.", Plan(new("unfederate"), Well));
-        Assert.Contains("No database is serving now: attendees will see errors until one is.", Plan(new("federate", ["a"]), Down("a", "b")));
-        Assert.Contains("testdb in a is down", Text(Plan(new("unfederate", ["a"]), SilentA)), StringComparison.Ordinal);
+        Assert.Contains("testdb is already federated.", Plan(new FederateRequest(), federated));
+        Assert.Contains("testdb is not federated: there is nothing to remove.", Plan(new UnfederateRequest(), Well));
+        Assert.Contains("No database is serving now: attendees will see errors until one is.", Plan(new FederateRequest(["a"]), Down("a", "b")));
+        Assert.Contains("testdb in a is down", Text(Plan(new UnfederateRequest(["a"]), SilentA)), StringComparison.Ordinal);
     }
 
-    private static OperationRequest Kill(int pods) => new("killPods", Cluster: "a", Pods: pods);
+    private static OperationRequest Kill(int pods) => new KillPodsRequest(Cluster: "a", Pods: pods);
 
-    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
 
     private static ImmutableArray<string> Plan(OperationRequest request, ObservedState world) => Draft(request, world).WillHappen;
 

@@ -162,16 +162,16 @@ public sealed class RecoveryGuardTests
     public void Repair_DuringARollingUpdate_IsNotTooEarly()
     {
         var world = World(Nodes("RunningRollingUpdate", 3));
-        Assert.Null(new RepairKind().Draft(new("repair", Cluster: "a"), world).Refusal);
+        Assert.Null(new RepairKind().Draft(new RepairRequest(Cluster: "a"), world).Refusal);
     }
 
-    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new("reset"), world);
+    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new ResetRequest(), world);
 
     private static OperationDraft Kill(ObservedState world, int pods) =>
-        new KillPodsKind().Draft(new("killPods", Cluster: "a", Pods: pods), world);
+        new KillPodsKind().Draft(new KillPodsRequest(Cluster: "a", Pods: pods), world);
 
     private static OperationDraft Break(ObservedState world, string? confirm = null) =>
-        new BreakKind().Draft(new("break", ["a"], Confirm: confirm), world);
+        new BreakKind().Draft(new BreakRequest(["a"], Confirm: confirm), world);
 
     private static ObservedState World(ClusterSnapshot a, bool answers = false) => Of(a, Cluster("b")) with
     {

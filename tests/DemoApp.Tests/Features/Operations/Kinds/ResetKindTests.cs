@@ -1,5 +1,6 @@
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
@@ -73,7 +74,7 @@ public sealed class ResetKindTests
         var world = Complaining("OOM command not allowed") with { IsLab = isLab };
 
         Assert.EndsWith(ending, Assert.Single(Reset(world).WillHappen), StringComparison.Ordinal);
-        Assert.Equal("Out of memory", new RepairKind().Draft(new("repair", Cluster: "a"), world).Refusal?.Title);
+        Assert.Equal("Out of memory", new RepairKind().Draft(new RepairRequest(Cluster: "a"), world).Refusal?.Title);
     }
 
     [Fact]
@@ -95,7 +96,7 @@ public sealed class ResetKindTests
 
         Assert.Contains("recreated", wait(recreated, false).Detail, StringComparison.Ordinal);
         Assert.False(wait(Of(Federated("a") with { FederatedUid = "1" }), false).Over);
-        Assert.Null(new StoryKind().Draft(new("story"), recreated).Refusal);
+        Assert.Null(new StoryKind().Draft(new StoryRequest(), recreated).Refusal);
     }
 
     private static ObservedState Complaining(string error) => Healthy with
@@ -115,5 +116,5 @@ public sealed class ResetKindTests
 
     private static ClusterSnapshot Federated(string name) => Site(name) with { Federated = [], OwnsFederatedService = true };
 
-    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new("reset"), world);
+    private static OperationDraft Reset(ObservedState world) => new ResetKind().Draft(new ResetRequest(), world);
 }

@@ -19,9 +19,8 @@ public sealed class RouteKindTests
     }
 
     [Theory]
-    [InlineData(null, 400)]
     [InlineData("nowhere", 422)]
-    public void Draft_OfAServiceThereIsNot_IsRefused(string? service, int status) =>
+    public void Draft_OfAServiceThereIsNot_IsRefused(string service, int status) =>
         Assert.Equal(status, Assert.Throws<OperationRefusedException>(() => Draft("a", service, World)).Refusal.Status);
 
     [Fact]
@@ -51,6 +50,6 @@ public sealed class RouteKindTests
     public void Route_ThatSomeoneTakesBack_IsReportedAsReverted() =>
         Assert.True(Draft("a", "testdb-federated", World).Steps[1].Check!(Of(Seen("a")), true).IsSuspect);
 
-    private static OperationDraft Draft(string? cluster, string? service, ObservedState world) =>
-        new RouteKind().Draft(new("route", Cluster: cluster, Service: service), world);
+    private static OperationDraft Draft(string? cluster, string service, ObservedState world) =>
+        new RouteKind().Draft(new RouteRequest(Cluster: cluster, Service: service), world);
 }

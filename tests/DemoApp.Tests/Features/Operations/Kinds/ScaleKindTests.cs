@@ -22,12 +22,11 @@ public sealed class ScaleKindTests
     }
 
     [Theory]
-    [InlineData(null, 400)]
     [InlineData(1, 422)]
     [InlineData(4, 422)]
     [InlineData(11, 422)]
     [InlineData(99, 422)]
-    public void Draft_WithoutAnOddNumberFromThreeToNine_IsRefused(int? nodes, int status) =>
+    public void Draft_WithoutAnOddNumberFromThreeToNine_IsRefused(int nodes, int status) =>
         Assert.Equal(status, Assert.Throws<OperationRefusedException>(() => Draft(nodes, Of(Nodes(3)))).Refusal.Status);
 
     [Fact]
@@ -84,6 +83,6 @@ public sealed class ScaleKindTests
         };
     }
 
-    private static OperationDraft Draft(int? nodes, ObservedState world, string? confirm = null) =>
-        new ScaleKind().Draft(new OperationRequest("scale", Cluster: "a", Confirm: confirm).With(ScaleKind.Nodes, nodes), world);
+    private static OperationDraft Draft(int nodes, ObservedState world, string? confirm = null) =>
+        new ScaleKind().Draft(new ScaleRequest(Cluster: "a", Confirm: confirm, Nodes: nodes), world);
 }

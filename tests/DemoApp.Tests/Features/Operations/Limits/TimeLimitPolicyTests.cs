@@ -80,9 +80,9 @@ public sealed class TimeLimitPolicyTests
     {
         var view = Break("succeeded") with { Clusters = ["a", "b"] };
         var request = Assert.Single(TimeLimitPolicy.Next(view, Down, [view], isDue: true).Start);
-        Assert.Equal(("repair", "a"), (request.Kind, request.Cluster));
+        Assert.Equal(new RepairRequest("a"), request);
         view = Break("succeeded", "federate") with { Clusters = ["a", "b"] };
-        Assert.Equal(["a", "b"], Assert.Single(TimeLimitPolicy.Next(view, Down, [view], isDue: true).Start).Clusters);
+        Assert.Equal(["a", "b"], ((FederateRequest)TimeLimitPolicy.Next(view, Down, [view], isDue: true).Start.Single()).Clusters);
     }
 
     [Theory]

@@ -1,6 +1,5 @@
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Limits;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.Worlds;
 
@@ -14,7 +13,7 @@ public sealed class TimeLimitTests
     [InlineData("1.5", 1.5)]
     [InlineData("PT1H", 3600)]
     public void Of_SecondsOrADuration_IsTaken(string text, double seconds) =>
-        Assert.Equal(TimeSpan.FromSeconds(seconds), TimeLimit.Of(new("break", TimeLimit: text, Then: "repair"))?.After);
+        Assert.Equal(TimeSpan.FromSeconds(seconds), new BreakRequest(["a"], null, text, "repair").Limit?.After);
 
     [Theory]
     [InlineData("0", "repair")]
@@ -31,7 +30,7 @@ public sealed class TimeLimitTests
     [InlineData(null, "repair")]
     public void Of_AnythingElse_IsMalformed(string? limit, string? then) =>
         Assert.Equal(
-            400, Assert.Throws<OperationRefusedException>(() => TimeLimit.Of(new("break", TimeLimit: limit, Then: then))).Refusal.Status);
+            400, Assert.Throws<OperationRefusedException>(() => new BreakRequest(["a"], null, limit, then)).Refusal.Status);
 
     [Fact]
     public void Break_ThatWouldFederateToNoHealthyCluster_IsRefusedAndOneThatRepairs_IsNot()
@@ -52,5 +51,5 @@ public sealed class TimeLimitTests
     }
 
     private static OperationDraft Draft(string[] clusters, string then, ObservedState world, string? confirm = null) =>
-        new BreakKind().Draft(new("break", clusters, Confirm: confirm, TimeLimit: "PT2M", Then: then), world);
+        new BreakKind().Draft(new BreakRequest(clusters, Confirm: confirm, TimeLimit: "PT2M", Then: then), world);
 }

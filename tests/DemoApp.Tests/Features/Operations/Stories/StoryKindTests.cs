@@ -16,7 +16,7 @@ public sealed class StoryKindTests
     [Fact]
     public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
     {
-        var told = Draft(new OperationRequest("story", Cluster: "b").With(StoryKind.Pause, "PT20S").With(StoryKind.Repeat, true),
+        var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true),
             Well with { StoryTimes = [new("watch", 3.4)] }).WillHappen;
         Assert.Equal(["Healthy", "Break", "Watch", "Federate", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
         Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
@@ -36,35 +36,36 @@ public sealed class StoryKindTests
     [InlineData("NaN")]
     public void Pause_ThatIsNone_IsRefusedInPlainWords(string pause) =>
         Assert.StartsWith($"pause is '{pause}'. Use 0 seconds to 1 hour",
-            Refusal(new OperationRequest("story").With(StoryKind.Pause, pause)), StringComparison.Ordinal);
+            Refusal(() => new StoryRequest(Pause: pause)), StringComparison.Ordinal);
 
     [Fact]
     public void Rehearsal_ThatRepeats_IsRefused() =>
         Assert.StartsWith("A rehearsal runs only once.",
-            Refusal(new OperationRequest("story").With(StoryKind.Repeat, true).With(StoryKind.Rehearsal, true)), StringComparison.Ordinal);
+            Refusal(() => new StoryRequest(Repeat: true, Rehearsal: true)), StringComparison.Ordinal);
 
     [Fact]
     public void Story_BeginsWhenAllIsWell()
     {
         var down = Well with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Silent)] };
-        Assert.Equal("Play all needs a healthy start. The database in b is down. Reset first.", Draft(new("story"), down).Refusal?.Detail);
-        Assert.Null(Draft(new("story"), Well).Refusal);
+        Assert.Equal("Play all needs a healthy start. The database in b is down. Reset first.", Draft(new StoryRequest(), down).Refusal?.Detail);
+        Assert.Null(Draft(new StoryRequest(), Well).Refusal);
     }
 
     [Fact]
     public void Story_NeedsTheRightsOfAllThatItStarts() => Assert.Superset(
-        Needs(new("break", ["a"])).Union(Needs(new("federate", ["a"]))).Union(Needs(new("repair", Cluster: "a"))).Union(Needs(new("reset"))).ToHashSet(),
-        Draft(new("story"), Well).Starts.SelectMany(step => step.Needs).ToHashSet());
+        Needs(new BreakRequest(["a"])).Union(Needs(new FederateRequest(["a"]))).Union(Needs(new RepairRequest(Cluster: "a"))).Union(Needs(new ResetRequest())).ToHashSet(),
+        Draft(new StoryRequest(), Well).Starts.SelectMany(step => step.Needs).ToHashSet());
 
     [Fact]
     public void Record_OfAStory_HasANameThatEarlierVersionsLeaveAlone_AndIsReadAgain()
     {
-        var view = Draft(new OperationRequest("story").With(StoryKind.Pause, "next"), Well)
+        var view = Draft(new StoryRequest(Pause: "next"), Well)
             .Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
         view = view with { Story = view.Story! with { Took = [new("break", 0.7)], Left = ["not stored"] } };
-        var origin = new OperationOrigin(new("story"), [], []);
+        var origin = new OperationOrigin(new StoryRequest(), [], []);
         Assert.Equal(("demoapp-story-1", "demoapp-operation-1"), (OperationRecord.NameOf("story-1"), OperationRecord.NameOf("1")));
-        var read = OperationRecord.Read(new("demoapp-story-1", "1", OperationRecord.Of(view).AddRange(OperationRecord.Of(origin))))!.View;
+        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(origin));
+        var read = OperationRecord.Read(new("demoapp-story-1", "1", data), out _)!.View;
         Assert.Equal((OperationStatus.Playing, null, "healthy"), (read.Status, read.Story!.Pause, read.Story.Next));
         Assert.Equal([new StoryTime("break", 0.7)], read.Story.Took);
         Assert.Empty(read.Story.Left);
@@ -79,19 +80,19 @@ public sealed class StoryKindTests
     [InlineData("\"verdict\":[]", "\"verdict\":[{}]")]
     public void Record_OfAStory_ThatSomebodyHasSpoiled_IsLeftAlone(string part, string spoiled)
     {
-        var view = Draft(new("story"), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
-        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(new OperationOrigin(new("story"), [], [])));
-        Assert.NotNull(OperationRecord.Read(new("demoapp-story-1", "1", data)));
+        var view = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(new OperationOrigin(new StoryRequest(), [], [])));
+        Assert.NotNull(OperationRecord.Read(new("demoapp-story-1", "1", data), out _));
         Assert.Contains(part, data["operation"], StringComparison.Ordinal);
         Assert.Null(OperationRecord.Read(new(
-            "demoapp-story-1", "1", data.SetItem("operation", data["operation"].Replace(part, spoiled, StringComparison.Ordinal)))));
+            "demoapp-story-1", "1", data.SetItem("operation", data["operation"].Replace(part, spoiled, StringComparison.Ordinal))), out _));
     }
 
     /// <summary>Earlier versions would refuse to go on with an operation whose request has fields they do not know.</summary>
     [Fact]
     public void Record_OfABreak_HasNoFieldThatCameLater()
     {
-        var origin = OperationRecord.Of(new OperationOrigin(new("break", ["a"]), [], []))["origin"];
+        var origin = OperationRecord.Of(new OperationOrigin(new BreakRequest(["a"]), [], []))["origin"];
         Assert.All(["nodes", "pause", "repeat", "rehearsal"], field => Assert.DoesNotContain(field, origin, StringComparison.Ordinal));
     }
 
@@ -99,7 +100,7 @@ public sealed class StoryKindTests
     public void Verdict_SaysWhatWillWorkOnStage()
     {
         var now = DateTimeOffset.UnixEpoch;
-        var view = Draft(new OperationRequest("story").With(StoryKind.Rehearsal, true), Well)
+        var view = Draft(new StoryRequest(Rehearsal: true), Well)
             .Begin("story-1", new StoryKind(), "presenter", null, now) with
         { Kept = true };
         view = view with { Steps = [.. view.Steps.Select(step => step with { Status = StepStatus.Succeeded })] };
@@ -121,7 +122,7 @@ public sealed class StoryKindTests
     public void Result_OfAStoppedStory_SaysWhatIsLeft()
     {
         var now = DateTimeOffset.UnixEpoch;
-        var view = Draft(new("story"), Well).Begin("story-1", new StoryKind(), "presenter", null, now);
+        var view = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, now);
         view = view with
         {
             Status = OperationStatus.Cancelled,
@@ -131,9 +132,9 @@ public sealed class StoryKindTests
         Assert.Equal("Stopped after 34 s, in Watch, act 3 of 6. testdb of a does not answer. Reset to bring everything back.", view.Result);
     }
 
-    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
 
     private static HashSet<AccessNeed> Needs(OperationRequest request) => [.. Draft(request, Well).Steps.SelectMany(step => step.Needs)];
 
-    private static string Refusal(OperationRequest request) => Assert.Throws<OperationRefusedException>(() => Draft(request, Well)).Refusal.Detail;
+    private static string Refusal(Func<OperationRequest> parse) => Assert.Throws<OperationRefusedException>(() => Draft(parse(), Well)).Refusal.Detail;
 }

@@ -12,13 +12,13 @@ public sealed class StoryMachineTests
 {
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
-    private static readonly OperationRequest Wanted = new("break", ["a"]);
+    private static readonly OperationRequest Wanted = new BreakRequest(["a"]);
     private DateTimeOffset now = Start;
 
     [Fact]
     public void Act_BeginsAfterThePause_AndNotBeforeItIsAllowed()
     {
-        var view = Begin(new OperationRequest("story").With(StoryKind.Pause, "10"));
+        var view = Begin(new StoryRequest(Pause: "10"));
         (view, _) = Step(view, StoryContext.Seen("all well"));
         Assert.Equal(("healthy", "break", Start.AddSeconds(10)), (view.Story!.Act, view.Story.Next, view.Story.NextAt));
 
@@ -34,7 +34,7 @@ public sealed class StoryMachineTests
     [Fact]
     public void Break_IsFollowedByWatchAtOnce_AndWatchByAPause()
     {
-        var view = At("break", new OperationRequest("story").With(StoryKind.Pause, "10"));
+        var view = At("break", new StoryRequest(Pause: "10"));
         (view, _) = Step(view, StoryContext.Seen("down"));
         Assert.Equal(("watch", now), (view.Story!.Next, view.Story.NextAt));
         now += TimeSpan.FromSeconds(4);
@@ -46,12 +46,12 @@ public sealed class StoryMachineTests
     [Fact]
     public void Story_ThatIsPaused_StartsNothingUntilNext_ButSeesWhatHasBegun()
     {
-        var view = StoryMachine.Pause(At("break", new("story")));
+        var view = StoryMachine.Pause(At("break", new StoryRequest()));
         Assert.Null(Step(view, Wants).Start);
         Assert.Equal("watch", Step(view, StoryContext.Seen("down")).View.Story!.Next);
         now += TimeSpan.FromHours(2);
         Assert.False(StoryMachine.Next(view, now).Story!.Hurry);
-        view = StoryMachine.Pause(Step(At("federate", new("story")), StoryContext.Seen("served")).View);
+        view = StoryMachine.Pause(Step(At("federate", new StoryRequest()), StoryContext.Seen("served")).View);
         Assert.Null(Step(view, Wants).View.Story!.BegunAt);
         Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
     }
@@ -59,7 +59,7 @@ public sealed class StoryMachineTests
     [Fact]
     public void Next_WhileAnActIsOnItsWay_LeavesThePauseAfterItOut_AndABouncingButtonDoesNot()
     {
-        var view = At("federate", new OperationRequest("story").With(StoryKind.Pause, "next"));
+        var view = At("federate", new StoryRequest(Pause: "next"));
         Assert.Null(Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
         now += TimeSpan.FromSeconds(2);
         Assert.Equal(now, Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
@@ -68,7 +68,7 @@ public sealed class StoryMachineTests
     [Fact]
     public void Operation_ThatHasFailed_HoldsTheStoryForItsPresenter_WhoCanTryAgain()
     {
-        var (view, _) = Step(At("federate", new("story")), Wants, Ended(OperationStatus.Failed));
+        var (view, _) = Step(At("federate", new StoryRequest()), Wants, Ended(OperationStatus.Failed));
         Assert.Equal((OperationStatus.Paused, "federate", 1), (view.Status, view.Story!.Next, view.Story.Attempt));
         Assert.StartsWith("Federate: Failed", view.Story.WaitsFor, StringComparison.Ordinal);
         Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
@@ -78,7 +78,7 @@ public sealed class StoryMachineTests
     public void Operation_ThatHasFailedWhereNobodyIsThere_LeadsToTheReset_WhichIsTriedAgain()
     {
         var (view, _) =
-            Step(At("federate", new OperationRequest("story").With(StoryKind.Repeat, true)), Wants, Ended(OperationStatus.Failed));
+            Step(At("federate", new StoryRequest(Repeat: true)), Wants, Ended(OperationStatus.Failed));
         Assert.Equal((OperationStatus.Playing, "reset", now), (view.Status, view.Story!.Next, view.Story.NextAt));
         (view, _) = Step(view, Wants, Ended(OperationStatus.Failed));
         Assert.Equal((OperationStatus.Playing, "reset", now.AddSeconds(30)), (view.Status, view.Story!.Next, view.Story.NextAt));
@@ -87,7 +87,7 @@ public sealed class StoryMachineTests
     [Fact]
     public void Act_WithoutAnOutcome_FailsAfterItsPatience()
     {
-        var view = At("watch", new("story"));
+        var view = At("watch", new StoryRequest());
         now += Timeout + TimeSpan.FromSeconds(1);
         Assert.Equal(OperationStatus.Paused, Step(view, StoryContext.Waits("no pod yet")).View.Status);
     }
@@ -95,10 +95,10 @@ public sealed class StoryMachineTests
     [Fact]
     public void LastAct_EndsTheStory_OrBeginsTheNextRound()
     {
-        var (told, _) = Step(At("reset", new("story")), StoryContext.Seen("reset"));
+        var (told, _) = Step(At("reset", new StoryRequest()), StoryContext.Seen("reset"));
         Assert.Equal((OperationStatus.Succeeded, null, now), (told.Status, told.Story!.Next, told.FinishedAt));
         var (again, _) = Step(
-            At("reset", new OperationRequest("story").With(StoryKind.Pause, "5").With(StoryKind.Repeat, true)), StoryContext.Seen("reset"));
+            At("reset", new StoryRequest(Pause: "5", Repeat: true)), StoryContext.Seen("reset"));
         Assert.Equal((OperationStatus.Playing, "healthy", 2, now.AddSeconds(5)),
             (again.Status, again.Story!.Next, again.Story.Round, again.Story.NextAt));
         Assert.Equal(["running", "pending", "pending", "pending", "pending", "pending"], again.Steps.Select(step => step.Status.Name()));
@@ -109,7 +109,7 @@ public sealed class StoryMachineTests
     [InlineData("next", null)]
     public void Resume_AfterAPause_StartsNoActEarly(string pause, int? nextAt)
     {
-        var (view, _) = Step(Begin(new OperationRequest("story").With(StoryKind.Pause, pause)), StoryContext.Seen("all well"));
+        var (view, _) = Step(Begin(new StoryRequest(Pause: pause)), StoryContext.Seen("all well"));
 
         view = StoryMachine.Resume(StoryMachine.Pause(view), now);
 
@@ -119,7 +119,7 @@ public sealed class StoryMachineTests
     [Fact]
     public void Word_FromAnotherReplica_IsObeyedOnce()
     {
-        var view = Begin(new("story"));
+        var view = Begin(new StoryRequest());
         var ask = StoryCommands.Text(StoryCommand.Pause);
         view = StoryCommands.Hear(view, ask, null, now);
         Assert.Equal(OperationStatus.Paused, view.Status);
@@ -131,7 +131,7 @@ public sealed class StoryMachineTests
     private static OperationView Begin(OperationRequest request)
     {
         var world = Of(Seen("a"), Seen("b"));
-        return OperationKinds.Of(request).Draft(request, world).Begin("story-1", new StoryKind(), "presenter", null, Start);
+        return request.Draft(world).Begin("story-1", new StoryKind(), "presenter", null, Start);
     }
 
     /// <summary>The story while an act is on its way.</summary>

@@ -12,7 +12,7 @@ public sealed class StoryScriptTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddMinutes(1);
     private static readonly ObservedState Well = Of(Seen("a") with { Pods = [new PodSnapshot("a-0", "2/2", "Running", "0", "1m", null) { IsNode = true }] }, Seen("b"));
-    private static readonly StoryRequest Order = StoryRequest.Of(new("story"), Well);
+    private static readonly StorySettings Order = StorySettings.From(new StoryRequest(), Well);
 
     [Theory]
     [InlineData("healthy", "over")]
@@ -92,7 +92,7 @@ public sealed class StoryScriptTests
     {
         { IsOver: true, HasOutcome: true } => "over",
         { IsOver: true } => "needless",
-        { Request.Kind: { } kind } => kind,
+        { Request.Kind: { } kind } => kind.Name,
         _ => "waits",
     };
 }

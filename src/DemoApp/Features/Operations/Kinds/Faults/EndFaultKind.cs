@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
@@ -7,15 +8,11 @@ using DemoApp.Kubernetes.Chaos;
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
 /// <summary>Ends network faults, whoever started them, by deleting their NetworkChaos objects.</summary>
-internal sealed record EndFaultKind() : OperationKind(Id)
+internal sealed record EndFaultKind() : OperationKind<EndFaultRequest>(Id)
 {
     public const string Id = "endFault";
 
-    public static readonly OperationField<string?> Fault = new("fault", "a type of fault, or the name of one that a cluster shows.");
-
     public override string Description => "ends a network fault, whoever started it. Without fault, it ends all that affect the demo.";
-
-    public override ImmutableArray<OperationField> Fields => [OperationField.Clusters("the clusters to act on."), Fault];
 
     public override OperationSubject Subject => OperationSubject.Network;
 
@@ -34,15 +31,11 @@ internal sealed record EndFaultKind() : OperationKind(Id)
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         throw OperationRefusedException.NotPossible("Ending a fault cannot be undone. Start the fault again instead.");
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (request.Clusters is null or { Count: 0 })
-        {
-            throw OperationRefusedException.Malformed(
-                """clusters is required. Example: {"kind":"endFault","clusters":["demo-clustera"]}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new EndFaultRequest([clusters[0]]);
 
-        var fault = Fault.In(request);
+    public override OperationDraft Draft(EndFaultRequest request, ObservedState world)
+    {
+        var fault = request.Fault;
         var clusters = request.Clusters.Distinct().Select(world.Cluster).ToImmutableArray();
 
         // The marks fix the choice, so that an operation that resumes after a restart deletes nothing that its plan did not name.
@@ -81,7 +74,7 @@ internal sealed record EndFaultKind() : OperationKind(Id)
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, string[] names)
     {
         var (name, objects) = (cluster.Name, names.Select(NetworkChaos.Named).ToArray());
-        yield return new(name, $"{name}: delete NetworkChaos {string.Join(", ", names)}", Command(cluster, names))
+        yield return new(name, "delete-faults", $"{name}: delete NetworkChaos {string.Join(", ", names)}", Command(cluster, names))
         {
             Needs = [.. objects.Select(ChaosCommands.Delete)],
             Act = async (context, ct) =>
@@ -90,7 +83,7 @@ internal sealed record EndFaultKind() : OperationKind(Id)
         };
 
         // Chaos Mesh's finalizer keeps an object until its fault is undone.
-        yield return new(name, $"{name}: fault removed")
+        yield return new(name, "faults-gone", $"{name}: fault removed")
         {
             Timeout = new(FaultKind.Timeout, FaultAdvice.NotRemoved(cluster, objects)),
             Check = (state, _) => names.Any(fault => state.Cluster(name).Chaos.Find(fault) is not null)
@@ -98,3 +91,7 @@ internal sealed record EndFaultKind() : OperationKind(Id)
         };
     }
 }
+
+internal sealed record EndFaultRequest(
+    [Description(OperationField.Clusters)] IReadOnlyList<string> Clusters,
+    [Description("a type of fault, or the name of one that a cluster shows.")] string? Fault = null) : OperationRequest;

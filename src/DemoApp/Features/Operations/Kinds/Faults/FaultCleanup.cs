@@ -18,7 +18,8 @@ internal static class FaultCleanup
     {
         ExperimentName[] chosen =
             [.. marks.GetValueOrDefault(Mark(cluster), "").Split(' ').Select(ExperimentName.Parse).OfType<ExperimentName>()];
-        return new(cluster.Name, $"{cluster.Name}: delete faults", cluster.Line(["delete", .. chosen.Select(name => $"{name}")]))
+        var command = cluster.Line(["delete", .. chosen.Select(name => $"{name}")]);
+        return new(cluster.Name, "delete-faults", $"{cluster.Name}: delete faults", command)
         {
             IsIdle = chosen.Length == 0,
             Needs = AccessNeeds.DeleteFaults,

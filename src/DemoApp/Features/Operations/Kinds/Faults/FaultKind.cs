@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -8,13 +9,10 @@ using DemoApp.Kubernetes.Chaos;
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
 /// <summary>Starts a network fault by creating a NetworkChaos object, and waits until Chaos Mesh has injected it.</summary>
-internal sealed record FaultKind() : OperationKind("fault")
+internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
 {
     /// <summary>Chaos Mesh reacts within seconds, so a longer wait means that it is not running or has rejected the object.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
-
-    public static readonly OperationField<string?> Fault = new("fault", string.Join(
-        ' ', FaultTypes.All.Select(type => $"{type.Kind}{(type.LabOnlyReason is null ? "" : " (lab only)")}: {type.Description}")));
 
     /// <summary>
     /// For a fault that kills connections: whether their packets are dropped. If not, TCP-level timeouts cannot take effect.
@@ -22,12 +20,6 @@ internal sealed record FaultKind() : OperationKind("fault")
     public static readonly StepFact<bool> PacketsDropped = new("packetsDropped");
 
     public override string Description => "starts a network fault. It needs Chaos Mesh, and lasts until endFault or its timeLimit.";
-
-    public override ImmutableArray<OperationField> Fields =>
-    [
-        OperationField.Clusters("the clusters to act on."), Fault, OperationField.Confirm, TimeLimit.Field,
-        new("then", typeof(string), $"optional, because it is always {EndFaultKind.Id}."),
-    ];
 
     public override OperationSubject Subject => OperationSubject.Network;
 
@@ -42,24 +34,14 @@ internal sealed record FaultKind() : OperationKind("fault")
 
     public override bool Disrupts(OperationView view) => view.StopsTestdb;
 
-    public override OperationDraft Draft(OperationRequest request, ObservedState world)
-    {
-        if (request.Clusters is null or { Count: 0 } || Fault.In(request) is not { Length: > 0 } fault)
-        {
-            throw OperationRefusedException.Malformed(
-                """clusters and fault are required. Example: {"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}.""");
-        }
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new FaultRequest([clusters[0]], "slow", TimeLimit: "60");
 
-        var type = FaultTypes.Find(fault)
-            ?? throw OperationRefusedException.NotPossible($"There is no fault '{fault}'. Use one of {FaultTypes.Names}.");
+    public override OperationDraft Draft(FaultRequest request, ObservedState world)
+    {
+        var type = FaultTypes.Find(request.Fault)
+            ?? throw OperationRefusedException.NotPossible($"There is no fault '{request.Fault}'. Use one of {FaultTypes.Names}.");
         var clusters = request.Clusters.Distinct().Select(world.Cluster).ToImmutableArray();
-        var limit = request switch
-        {
-            { TimeLimit: null, Then: null } => null,
-            { TimeLimit: { } text, Then: null or EndFaultKind.Id } => new TimeLimit(TimeLimit.Parse(text), new EndFaultKind()),
-            _ => throw OperationRefusedException.Malformed(
-                """A fault ends at its time limit. Set timeLimit and leave out then. Example: "timeLimit":60."""),
-        };
+        var limit = request.Limit;
 
         // A fault deletes no pods, so only the rule about the last healthy cluster applies.
         var refusal = clusters.Select(cluster => Guard(type, cluster, world)).FirstOrDefault(found => found is not null)
@@ -86,8 +68,7 @@ internal sealed record FaultKind() : OperationKind("fault")
             + "To drop packets, the lab needs Linux, and on newer kernels root or CAP_NET_ADMIN.";
 
     /// <summary>Returns the request that deletes exactly the objects that the operation created.</summary>
-    private static OperationRequest End(OperationView view) =>
-        new OperationRequest(EndFaultKind.Id, [.. view.Clusters]).With(EndFaultKind.Fault, ObjectName(view));
+    private static EndFaultRequest End(OperationView view) => new([.. view.Clusters], ObjectName(view));
 
     private static string ObjectName(OperationView view) => FaultTypes.Find(view.Fault)?.Name ?? view.Fault ?? "";
 
@@ -125,7 +106,7 @@ internal sealed record FaultKind() : OperationKind("fault")
         var command = type.TargetsPeers || limit is not null || cluster.Namespace != ClusterConfig.DefaultNamespace
             ? $"echo {ShellCommand.Quote(manifest.ToJsonString())} | {cluster.Line("apply", "-f", "-")}"
             : cluster.Line("apply", "-f", $"k8s/chaos/{type.Name}.yaml");
-        yield return new(name, $"{name}: create NetworkChaos {type.Name}", command)
+        yield return new(name, "create-fault", $"{name}: create NetworkChaos {type.Name}", command)
         {
             // A fault must not start unless it can also be ended.
             Needs = [ChaosCommands.Create, ChaosCommands.Delete(id)],
@@ -138,7 +119,7 @@ internal sealed record FaultKind() : OperationKind("fault")
                     && await context.Commands.Chaos.DeleteAsync(id, ct)
                     ? $"NetworkChaos {type.Name} in {name} was deleted again" : null,
         };
-        yield return new(name, $"{name}: fault injected")
+        yield return new(name, "fault-injected", $"{name}: fault injected")
         {
             Timeout = new(
                 Timeout, $"Chaos Mesh did not inject the fault. To see why: {cluster.Line("events", "--for", $"{id}")}"),
@@ -156,7 +137,7 @@ internal sealed record FaultKind() : OperationKind("fault")
         };
         if (type.StopsTestdb)
         {
-            yield return new(name, $"{name}: {cluster.Database} stops responding")
+            yield return new(name, "fault-effect", $"{name}: {cluster.Database} stops responding")
             {
                 Timeout = new(
                     Timeout, $"the fault was injected, but {cluster.Database} still responded. It only affects DemoApp's pods in {name}"),
@@ -167,4 +148,25 @@ internal sealed record FaultKind() : OperationKind("fault")
             };
         }
     }
+}
+
+internal sealed record FaultRequest(
+    [Description(OperationField.Clusters)] IReadOnlyList<string> Clusters,
+    [FaultRequest.FaultTypesDescription] string Fault,
+    [Description(OperationField.Confirm)] string? Confirm = null,
+    [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
+    [Description($"optional, because it is always {EndFaultKind.Id}.")] string? Then = null) : OperationRequest
+{
+    /// <summary>The constructor parses it, so a <c>with</c> expression does not change it.</summary>
+    public TimeLimit? Limit { get; } = (TimeLimit, Then) switch
+    {
+        (null, null) => null,
+        ({ } text, null or EndFaultKind.Id) => Limits.TimeLimit.Parse(text, new EndFaultKind()),
+        _ => throw OperationRefusedException.Malformed(
+            """A fault ends at its time limit. Set timeLimit and leave out then. Example: "timeLimit":60."""),
+    };
+
+    [AttributeUsage(AttributeTargets.Parameter)]
+    internal sealed class FaultTypesDescriptionAttribute() : DescriptionAttribute(string.Join(
+        ' ', FaultTypes.All.Select(type => $"{type.Kind}{(type.LabOnlyReason is null ? "" : " (lab only)")}: {type.Description}")));
 }

@@ -27,7 +27,7 @@ internal sealed class CalicoProvider : IFederationProvider
         var name = cluster.Name;
         yield return FederationSteps.Label(cluster, Label, LabelValue, "label", "svc", cluster.Service, $"{Label}={LabelValue}");
         yield return new(
-            name, $"{name}: apply Service {ClusterConfig.Federated}",
+            name, "create-service", $"{name}: apply Service {ClusterConfig.Federated}",
             FederationSteps.ApplyLine(cluster, FederatedService.Manifest, fileFits: true, () => FederatedService.ToJson(cluster.Namespace)))
         {
             Needs = AccessNeeds.Federate,

@@ -28,7 +28,7 @@ internal sealed class CiliumProvider : IFederationProvider
     {
         var name = cluster.Name;
         yield return new(
-            name, $"{name}: create global Service {ClusterConfig.Federated}",
+            name, "create-global-service", $"{name}: create global Service {ClusterConfig.Federated}",
             cluster.Line(
                 "expose", "svc", cluster.Service, "--name", ClusterConfig.Federated,
                 "--labels", $"{ManagedByLabel.Key}={ManagedByLabel.Value}", "--overrides", Overrides))

@@ -13,7 +13,7 @@ internal static class FederationRemoval
     public static Task<StepProgress?[]> DryRunAsync(ClusterSnapshot cluster, ObservedStates states, CancellationToken ct)
     {
         var context = states.CreateContext(cluster.Name) with { IsDryRun = true };
-        return Task.WhenAll(Steps(FederationProviders.Back(new(null), context.World), cluster)
+        return Task.WhenAll(Steps(FederationProviders.Back(ResetKind.Request, context.World), cluster)
             .Select(async step => step.Act is { } act ? await act(context, ct) : (StepProgress?)null));
     }
 
@@ -27,7 +27,8 @@ internal static class FederationRemoval
                 : step with { IsIdle = !HasWork(cluster, world), IsConditional = isRacing });
 
     public static IEnumerable<OperationStep> Steps(IFederationProvider provider, ClusterSnapshot cluster) =>
-        provider.RemovalSteps(cluster).Prepend(new(cluster.Name, $"{cluster.Name}: wait until no shop uses {ClusterConfig.Federated}")
+        provider.RemovalSteps(cluster).Prepend(new(
+            cluster.Name, "service-unused", $"{cluster.Name}: wait until no shop uses {ClusterConfig.Federated}")
         {
             // The shop in another cluster may still depend on this cluster's database.
             Check = (world, _) => world.Routes.FirstOrDefault(route => route.Service == ClusterConfig.Federated) is { } user

@@ -13,7 +13,7 @@ internal static class FederationSteps
     /// <param name="writes">The object that the product is expected to write.</param>
     /// <param name="timeout">One minute by default.</param>
     public static OperationStep WaitForEndpoint(string cluster, string product, string writes, TimeSpan? timeout = null) =>
-        new(cluster, $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
+        new(cluster, "endpoint-ready", $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
         {
             Timeout = new(
                 timeout ?? Timeout,
@@ -31,7 +31,7 @@ internal static class FederationSteps
 
     /// <param name="command">The equivalent kubectl arguments.</param>
     public static OperationStep Label(ClusterSnapshot cluster, string label, string value, params string[] command) =>
-        new(cluster.Name, $"{cluster.Name}: label {cluster.Service}", cluster.Line(command))
+        new(cluster.Name, "add-label", $"{cluster.Name}: label {cluster.Service}", cluster.Line(command))
         {
             Needs = AccessNeeds.Label(cluster.Service),
             Act = async (context, ct) => await context.Commands.Federation.LabelAsync(label, value, ct)
@@ -40,7 +40,7 @@ internal static class FederationSteps
 
     /// <inheritdoc cref="FederationCommands.RemoveLabelAsync"/>
     public static OperationStep RemoveLabel(ClusterSnapshot cluster, string label, string value, bool isPartOfManifest) =>
-        new(cluster.Name, $"{cluster.Name}: remove the label of {cluster.Service}",
+        new(cluster.Name, "remove-label", $"{cluster.Name}: remove the label of {cluster.Service}",
             cluster.Line("label", "svc", cluster.Service, $"{label}-"))
         {
             Needs = AccessNeeds.Label(cluster.Service),
@@ -51,7 +51,7 @@ internal static class FederationSteps
 
     /// <summary>Leaves a Service that Linkerd created to Linkerd, which deletes it with its last member.</summary>
     public static OperationStep DeleteService(ClusterSnapshot cluster) => new(
-        cluster.Name, $"{cluster.Name}: delete Service {ClusterConfig.Federated}",
+        cluster.Name, "delete-service", $"{cluster.Name}: delete Service {ClusterConfig.Federated}",
         cluster.Line("delete", "svc", ClusterConfig.Federated, "--ignore-not-found"))
     {
         Needs = AccessNeeds.Unfederate,
@@ -64,7 +64,7 @@ internal static class FederationSteps
     };
 
     public static OperationStep WaitUntilGone(ClusterSnapshot cluster, string product) =>
-        new(cluster.Name, $"{cluster.Name}: its endpoints are gone")
+        new(cluster.Name, "endpoints-gone", $"{cluster.Name}: its endpoints are gone")
         {
             Timeout = new(
                 Timeout,

@@ -30,7 +30,7 @@ internal sealed class ServiceExportProvider : IFederationProvider
         var line = FederationSteps.ApplyLine(
             cluster, ServiceExport.ManifestOf(api.Group), fileFits: cluster.Service == ClusterConfig.Own,
             () => ServiceExport.Of(api, cluster.Service, cluster.Namespace).ToJson());
-        yield return new(name, $"{name}: export {cluster.Service}", line)
+        yield return new(name, "create-export", $"{name}: export {cluster.Service}", line)
         {
             Needs = AccessNeeds.Export(api.Group),
             Act = async (context, ct) => await context.Commands.Federation.ExportAsync(api, ct)
@@ -48,7 +48,7 @@ internal sealed class ServiceExportProvider : IFederationProvider
     {
         var (name, api) = (cluster.Name, ApiOf(cluster));
         yield return new(
-            name, $"{name}: stop exporting {cluster.Service}",
+            name, "delete-export", $"{name}: stop exporting {cluster.Service}",
             cluster.Line("delete", $"{ServiceExport.Plural}.{api.Group}", cluster.Service, "--ignore-not-found"))
         {
             Needs = AccessNeeds.StopExport(api.Group, cluster.Service),

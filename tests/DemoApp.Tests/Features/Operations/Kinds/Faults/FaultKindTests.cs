@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Stories;
@@ -106,14 +107,13 @@ public sealed class FaultKindTests
         Assert.Equal(title, Draft(Fault("silent"), Of(With("a", Silent with { IsInjected = isInjected }), With("b"))).Refusal?.Title);
 
     [Theory]
-    [InlineData(null, null, null, 400)]
     [InlineData("loud", null, null, 422)]
     [InlineData("slow", "0", null, 400)]
     [InlineData("slow", "60", "repair", 400)]
-    public void Request_WithABadField_IsRefused(string? fault, string? limit, string? then, int status) => Assert.Equal(
+    public void Request_WithABadField_IsRefused(string fault, string? limit, string? then, int status) => Assert.Equal(
         status,
         Assert.Throws<OperationRefusedException>(
-            () => Draft(Fault(fault) with { TimeLimit = limit, Then = then }, Healthy)).Refusal.Status);
+            () => Draft(Fault(fault, limit, then), Healthy)).Refusal.Status);
 
     [Theory]
     [InlineData(null, "testdb-silent theirs")]
@@ -124,7 +124,7 @@ public sealed class FaultKindTests
     {
         var world = Of(With("a", Silent, Slow, Slow with { Name = "paused", IsInjected = false }), With("b"));
 
-        var draft = Draft(new OperationRequest("endFault", ["a"]).With(FaultKind.Fault, fault), world);
+        var draft = Draft(new EndFaultRequest(["a"], Fault: fault), world);
 
         Assert.Equal(deleted is null ? [] : [$"kubectl --context a -n redis delete networkchaos {deleted}"], draft.Kubectl.ToArray());
         Assert.Equal(deleted is null, draft.Refusal is not null);
@@ -134,7 +134,7 @@ public sealed class FaultKindTests
     public void TimeLimit_EndsOnlyItsOwnFault_AndOnlyWhileItExists()
     {
         var start = DateTimeOffset.UnixEpoch;
-        var view = Draft(Fault("silent") with { TimeLimit = "60" }, Healthy).Begin("1", new FaultKind(), "presenter", null, start)
+        var view = Draft(Fault("silent", "60"), Healthy).Begin("1", new FaultKind(), "presenter", null, start)
             with
         { Status = OperationStatus.Succeeded };
         var later = view with { Id = "2", Fault = "slow", StartedAt = start.AddSeconds(1) };
@@ -143,7 +143,7 @@ public sealed class FaultKindTests
         Assert.Empty(TimeLimitPolicy.Next(view, active, [later, view], isDue: false).Start);
         Assert.Equal(TimeLimitStatus.NotNeeded, TimeLimitPolicy.Next(view, Healthy, [view], isDue: false).Limit.Status);
         var end = Assert.Single(TimeLimitPolicy.Next(view, active, [later, view], isDue: true).Start);
-        Assert.Equal(("endFault", "testdb-silent"), (end.Kind, EndFaultKind.Fault.In(end)));
+        Assert.Equal("testdb-silent", Assert.IsType<EndFaultRequest>(end).Fault);
     }
 
     [Theory]
@@ -155,7 +155,7 @@ public sealed class FaultKindTests
         var chaos = latencyMs is null ? Silent : Slow with { LatencyMs = latencyMs };
         var world = Of(With("a", chaos), With("b")) with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
 
-        var draft = Draft(new("repair", Cluster: "a"), world);
+        var draft = Draft(new RepairRequest(Cluster: "a"), world);
 
         Assert.Equal(isRefused, draft.Refusal is not null);
         var text = draft.Refusal?.Detail ?? string.Join(' ', draft.WillHappen);
@@ -166,7 +166,7 @@ public sealed class FaultKindTests
     public void Repair_ThatMeetsAFaultWhileItWaits_FailsAtOnce()
     {
         var down = Healthy with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
-        var wait = Draft(new("repair", Cluster: "a"), down).Steps[^1].Check!;
+        var wait = Draft(new RepairRequest(Cluster: "a"), down).Steps[^1].Check!;
 
         Assert.False(wait(down, false).Over);
         Assert.True(wait(down with { Clusters = [With("a", Silent), With("b")] }, false).HasFailed);
@@ -181,7 +181,7 @@ public sealed class FaultKindTests
             Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)],
         };
 
-        Assert.True(Draft(new("killPods", Cluster: "a", Pods: 1), cutOff).Steps[^1].Check!(cutOff, false).HasFailed);
+        Assert.True(Draft(new KillPodsRequest(Cluster: "a", Pods: 1), cutOff).Steps[^1].Check!(cutOff, false).HasFailed);
     }
 
     [Fact]
@@ -194,7 +194,7 @@ public sealed class FaultKindTests
     [InlineData("1", "5s")]
     public void TimeLimit_IsAlsoTheExperimentsDuration(string? limit, string? duration)
     {
-        var line = Assert.Single(Draft(Fault("slow") with { TimeLimit = limit }, Healthy).Kubectl);
+        var line = Assert.Single(Draft(Fault("slow", limit), Healthy).Kubectl);
 
         Assert.Contains(duration is null ? "-f k8s/chaos/" : $"\"duration\":\"{duration}\"", line, StringComparison.Ordinal);
     }
@@ -250,7 +250,7 @@ public sealed class FaultKindTests
         ];
         var inventory = Inventory.Empty with { Experiments = Inventory.Empty.Experiments.Add("a", [.. found]) };
 
-        var draft = Draft(new("reset"), Healthy with { Inventory = inventory });
+        var draft = Draft(new ResetRequest(), Healthy with { Inventory = inventory });
 
         Assert.Equal(["Deletes the network faults testdb-silent and theirs in a.", "Deletes the pod fault kill in a."], draft.WillHappen);
         Assert.EndsWith(
@@ -260,7 +260,7 @@ public sealed class FaultKindTests
     private static ClusterSnapshot With(string name, params NetworkChaos[] faults) =>
         Seen(name) with { ReplicationAddress = name, Chaos = new(true, true, true, [.. faults]) };
 
-    private static OperationRequest Fault(string? fault) => new OperationRequest("fault", ["a"]).With(FaultKind.Fault, fault);
+    private static FaultRequest Fault(string fault, string? limit = null, string? then = null) => new(["a"], fault, null, limit, then);
 
-    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using Xunit;
@@ -14,24 +15,24 @@ public sealed class FederationProvidersTests
     public void Federate_WhereTheClustersHaveNoProductInCommon_IsRefusedAtOnceAndOffersTheGroup()
     {
         var world = Of(Has("a", FederationProduct.Calico), Has("b"));
-        var draft = Draft(new("federate"), world with { Routes = [.. world.Routes.Select(route => route with { Known = ["testdb", "group"] })] });
+        var draft = Draft(new FederateRequest(), world with { Routes = [.. world.Routes.Select(route => route with { Known = ["testdb", "group"] })] });
 
         Assert.Equal(422, draft.Refusal?.Status);
         Assert.Contains("needs the same product in every cluster (Calico", draft.Refusal!.Detail, StringComparison.Ordinal);
         Assert.Contains("Use the route group instead", draft.Refusal.Detail, StringComparison.Ordinal);
         Assert.Empty(draft.Steps);
-        Assert.DoesNotContain("group", Draft(new("federate"), world).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.DoesNotContain("group", Draft(new FederateRequest(), world).Refusal!.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Federate_BeforeTheProductsAreDiscovered_AssumesNone() => Assert.Equal(
-        "Not known yet", Draft(new("federate"), Of(Cluster("a"), Cluster("b") with { Federations = null })).Refusal?.Title);
+        "Not known yet", Draft(new FederateRequest(), Of(Cluster("a"), Cluster("b") with { Federations = null })).Refusal?.Title);
 
     [Fact]
     public void Federate_WhoseServiceStaysEmptyWhileDatabasesServe_IsSubjectToTheTimeout()
     {
         var empty = Of(Cluster("a") with { Federated = [] }, Cluster("b"));
-        var wait = Draft(new("federate"), empty).Steps.Last(step => step.Lane == "a");
+        var wait = Draft(new FederateRequest(), empty).Steps.Last(step => step.Lane == "a");
 
         Assert.NotNull(wait.Timeout);
         Assert.Equal((false, true), (wait.Check!(empty, false).UnderWay, wait.Check!(empty with { Testdb = [] }, false).UnderWay));
@@ -39,11 +40,11 @@ public sealed class FederationProvidersTests
 
     [Fact]
     public void Break_HealedByAFederationThatCannotBe_IsRefused() => Assert.Contains(
-        "Use \"then\":\"repair\"", Draft(new("break", ["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail, StringComparison.Ordinal);
+        "Use \"then\":\"repair\"", Draft(new BreakRequest(["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail, StringComparison.Ordinal);
 
     [Fact]
     public void Reset_WhereNothingCanBeFederated_StillTakesAwayWhatDemoAppMadeBefore() =>
-        Assert.Contains("a: delete Service testdb-federated", Draft(new("reset"), Of(Has("a"), Has("b"))).Steps.Select(step => step.Name));
+        Assert.Contains("a: delete Service testdb-federated", Draft(new ResetRequest(), Of(Has("a"), Has("b"))).Steps.Select(step => step.Name));
 
     /// <summary>What DemoApp made with a product that the clusters had before is not left behind.</summary>
     [Theory]
@@ -54,18 +55,18 @@ public sealed class FederationProvidersTests
     public void Unfederate_WithEachProduct_DeletesTheServiceOfAnother(string product)
     {
         var one = Enum.Parse<FederationProduct>(product);
-        Assert.Contains("a: delete Service testdb-federated", Draft(new("unfederate"), Of(Has("a", one), Has("b", one))).Steps.Select(step => step.Name));
+        Assert.Contains("a: delete Service testdb-federated", Draft(new UnfederateRequest(), Of(Has("a", one), Has("b", one))).Steps.Select(step => step.Name));
     }
 
     /// <summary>An operation of the first release, which knew Calico only, has no mark.</summary>
     [Fact]
     public void Federate_GoneOnWithAfterARestart_HasTheSameStepsWhateverIsFoundThen()
     {
-        var begun = Draft(new("federate"), Of(Has("a", FederationProduct.Calico), Has("b", FederationProduct.Calico)));
+        var begun = Draft(new FederateRequest(), Of(Has("a", FederationProduct.Calico), Has("b", FederationProduct.Calico)));
         var other = Of(Has("a"), Has("b"));
 
-        Assert.Equal(Names(begun), Names(Draft(new("federate") { Marks = begun.Marks }, other)));
-        Assert.Equal(Names(begun), Names(Draft(new("federate") { Marks = ImmutableDictionary<string, string>.Empty }, other)));
+        Assert.Equal(Names(begun), Names(Draft(new FederateRequest() { Marks = begun.Marks }, other)));
+        Assert.Equal(Names(begun), Names(Draft(new FederateRequest() { Marks = ImmutableDictionary<string, string>.Empty }, other)));
 
         static IEnumerable<string> Names(OperationDraft draft) => draft.Steps.Select(step => step.Name);
     }
@@ -73,5 +74,5 @@ public sealed class FederationProvidersTests
     private static ClusterSnapshot Has(string name, params FederationProduct[] products) =>
         Cluster(name) with { Federations = [.. products.Select(product => new FederationApi(product, "example.org", "v1"))] };
 
-    private static OperationDraft Draft(OperationRequest request, ObservedState world) => OperationKinds.Of(request).Draft(request, world);
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
 }

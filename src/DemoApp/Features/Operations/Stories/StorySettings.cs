@@ -1,0 +1,32 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Operations.Stories;
+
+/// <summary>A <see cref="StoryRequest"/> with its defaults filled in.</summary>
+/// <param name="Pause">The pause between acts; null if each act waits for the presenter.</param>
+/// <param name="Break">The request that the Break act sends.</param>
+internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repeat, bool Rehearsal, BreakRequest Break)
+{
+    /// <exception cref="OperationRefusedException">The cluster does not exist.</exception>
+    public static StorySettings From(StoryRequest request, ObservedState world)
+    {
+        var cluster = world.Cluster(request.Cluster ?? world.Clusters[0].Name).Name;
+        return new(
+            cluster, request.PauseTime, request.Repeat == true, request.Rehearsal == true, request.Break with { Clusters = [cluster] });
+    }
+
+    /// <summary>Returns the request that fails the shop over, by the federated service or in the client; null if neither exists.</summary>
+    public OperationRequest? Away(ObservedState world)
+    {
+        var known = world.Route(Cluster).Known;
+        if (known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null)
+        {
+            return new FederateRequest([Cluster]);
+        }
+
+        return known.Contains(TestdbRoute.Group) ? new RouteRequest(TestdbRoute.Group, Cluster) : null;
+    }
+}
