@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Connections;
@@ -33,6 +34,9 @@ internal static class StartupErrors
         LabConfigurationException => [error.Message],
         InvalidDataException or UnauthorizedAccessException => [SettingsFile.DescribeError(error)],
         IOException { InnerException: AddressInUseException } => [$"Urls: {error.Message} Stop the other program or set Urls."],
+        // An options constructor makes the passcode, and reflection wraps its exception.
+        _ when error.GetBaseException() is CryptographicException cause =>
+            [$"DemoApp cannot use this system's cryptography: {cause.Message} (on Linux, check OpenSSL and its configuration)."],
         _ => null,
     };
 }

@@ -12,9 +12,10 @@ internal static class LabCertificates
     private static readonly IPAddress[] ServerAddresses =
         [.. Enumerable.Range(0, LabOptions.MaxClusters).Select(RestApiListeners.GetOwnAddress)];
 
+    /// <exception cref="LabConfigurationException">The system cannot make ECDSA keys.</exception>
     public static X509Certificate2 CreateAuthority(DateTimeOffset now)
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var key = CreateKey();
         var request = new CertificateRequest("CN=DemoApp lab CA", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, true));
@@ -25,7 +26,7 @@ internal static class LabCertificates
     /// <param name="authority">Must have its private key.</param>
     public static X509Certificate2 CreateServer(X509Certificate2 authority, DateTimeOffset now)
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var key = CreateKey();
         var request = new CertificateRequest("CN=DemoApp lab API server", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         Array.ForEach(ServerAddresses, names.AddIpAddress);
@@ -62,6 +63,19 @@ internal static class LabCertificates
         catch (Exception e) when (e is AsnContentException or CryptographicException)
         {
             return false;
+        }
+    }
+
+    private static ECDsa CreateKey()
+    {
+        try
+        {
+            return ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        }
+        catch (Exception e) when (e is CryptographicException or PlatformNotSupportedException)
+        {
+            throw new LabConfigurationException(
+                $"The lab needs ECDSA P-256 keys for its certificates, and this system cannot make them: {e.Message}", e);
         }
     }
 }
