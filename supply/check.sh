@@ -8,7 +8,7 @@ trap 'rm -rf "$work"' EXIT
 
 parts() {
   node supply/sbom.mjs
-  git diff --quiet -- supply/licences.md || { echo "docs/licences.md was not up to date: commit it as it is now"; return 1; }
+  git diff --quiet -- supply/licences.md || { echo "supply/licences.md was not up to date: commit it as it is now"; return 1; }
 }
 
 weaknesses() {

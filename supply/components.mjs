@@ -24,7 +24,7 @@ function nuget(root, packages) {
 }
 
 /** The expression where there is one; else the address of the text, which only a person can judge. */
-function nuspec(packages, name, version) {
+export function nuspec(packages, name, version) {
   const id = name.toLowerCase();
   const file = join(packages, id, version.toLowerCase(), `${id}.nuspec`);
   if (!existsSync(file)) return { licence: null, licenceUrl: null };
@@ -33,7 +33,8 @@ function nuspec(packages, name, version) {
   const url = /<licenseUrl>([^<]+)<\/licenseUrl>/.exec(text)?.[1].trim() ?? null;
   const known = /licenses\.nuget\.org\/([^/?]+)$/.exec(url ?? "")?.[1] ?? null;
   const file2 = /<license type="file">([^<]+)<\/license>/.exec(text)?.[1].trim() ?? null;
-  return { licence: expression ?? known, licenceUrl: file2 ? `the package's ${file2}` : url };
+  const copyright = (/<copyright>([^<]+)</.exec(text) ?? /<authors>([^<]+)</.exec(text))?.[1].trim();
+  return { licence: expression ?? known, licenceUrl: file2 ? `the package's ${file2}` : url, copyright };
 }
 
 /** The browser gets what the pages name, not what the library needs in Node: those that are named directly. */

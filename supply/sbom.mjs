@@ -29,7 +29,8 @@ export function licenceTable(all) {
   const rows = all.map((one) => `| ${one.name} | ${one.version} | ${one.licence ?? one.licenceUrl ?? "not stated by the package"} |`);
   return `# Licences of the packages in DemoApp
 
-Made by \`node supply/sbom.mjs\` from the lock files and the packages' own metadata. The container image also has the .NET runtime (MIT).
+Made by \`node supply/sbom.mjs\` from the lock files and the packages' own metadata. The container image and the archives also have the .NET
+runtime (MIT). An archive has the full texts and copyright notices in its folder licences.
 
 | package | version | licence |
 |---|---|---|
