@@ -117,6 +117,17 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   clients
 }
 
+archive() { # builds this machine's Linux archive for ArchiveTests, from the libraries of the Release build
+  local runtime
+  case $(uname -sm) in
+    "Linux x86_64") runtime=linux-x64 ;;
+    "Linux aarch64") runtime=linux-arm64 ;;
+    *) return ;;
+  esac
+  DEMOAPP_ARCHIVE=$(./release.sh "$runtime") || fail "the archive could not be built"
+  export DEMOAPP_ARCHIVE
+}
+
 run() { # project, filter (none: all)
   dotnet test "tests/$1" -p:Tier="$tier" --configuration "$configuration" --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
     --logger "console;verbosity=minimal" --blame-hang-timeout "$longest" --blame-hang-dump-type none --results-directory "$results" \
@@ -156,6 +167,7 @@ area() { # name -> runs its tests and ends
     exit 2
   fi
   [ "$name" = "$1" ] || { clients; conda_tools; }
+  [ "$1" != EndToEnd/Installation ] || archive
   for project in "${found[@]}"; do
     build "tests/$project" || { fail "the build failed"; finish; }
     if [[ $project == *".$name.Tests" ]]; then run "$project"; else run "$project" "FullyQualifiedName~.$name."; fi
@@ -179,6 +191,7 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   { build DemoApp.sln && ./bench.sh --build; } || fail "the build failed"
   wait
   [ "$failed" = 0 ] || finish
+  archive
   javascript
   checks
   # One project at a time: each of them keeps two cores busy.
