@@ -78,7 +78,7 @@ internal sealed partial class SitePrimary(
         writer.Outgoing.Use(peers.Links.Count);
         try
         {
-            await writer.AskAsync(_ => writer.Records.AddEpoch(time.GetUtcNow().ToUnixTimeMilliseconds()));
+            await writer.AskAsync(_ => writer.Records.AddMarker(LogRecordKind.Epoch, time.GetUtcNow().ToUnixTimeMilliseconds()));
         }
         catch (DiskFullException)
         {

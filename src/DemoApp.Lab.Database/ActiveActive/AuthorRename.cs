@@ -22,9 +22,7 @@ internal static class AuthorRename
         var expiry = state.ExpireAt == ExpiryChange.Never ? ExpiryWrite.Clear : ExpiryWrite.Until(state.ExpireAt);
         if (part == Part.HyperLogLog)
         {
-            var registers = state.HyperLogLog!.Registers!;
-            var raised = Enumerable.Range(0, registers.Length).Where(i => registers[i] > 0).Select(i => ((ushort)i, registers[i]));
-            author.Raise(to, [.. raised], expiry, replaces: true);
+            author.Raise(to, [.. state.HyperLogLog!.Registers!.NonZero()], expiry, replaces: true);
         }
         else
         {

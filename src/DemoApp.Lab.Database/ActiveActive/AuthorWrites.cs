@@ -16,13 +16,33 @@ internal static class AuthorWrites
     public static void SetText(this Author author, byte[] key, byte[] value, ExpiryWrite expiry)
     {
         var state = author.Open(key);
-        if (state is { } other && !other.IsTextOnly && (other.Hash ?? other.Set ?? other.SortedSet ?? other.List ?? (object?)other.HyperLogLog) is not null)
+        if (state?.HasOtherParts == true)
         {
             author.Replace(Part.Text, key, [new CellWrite(NoElement, value)], expiry);
             return;
         }
 
         author.Write(Part.Text, key, [Replacing(state?.Text, new CellWrite(NoElement, value))], expiry.Of(state));
+    }
+
+    /// <summary>APPEND, SETRANGE, SETBIT, BITFIELD: writes a patch if that is worthwhile and can be applied everywhere.</summary>
+    /// <param name="before">The visible string.</param>
+    /// <param name="length">The length afterwards.</param>
+    public static void PatchText(this Author author, byte[] key, byte[] before, int length, TextRange[] ranges)
+    {
+        var state = author.Open(key);
+        var shown = state is { HasLiveRun: false, Shown: { } entry } ? entry.Dot : default;
+        var hasBase = before.Length >= TextPatch.MinTextBytes && !shown.IsNone &&
+            author.Replica.IsStoredBase(key, shown) && author.Replica.IsSharedBase(shown);
+        var patch = hasBase ? new TextPatch(shown, length, ranges) : new TextPatch(default, length, [new(0, before), .. ranges]);
+        if (length < TextPatch.MinTextBytes || patch.Bytes > length / 2 || state?.HasOtherParts == true)
+        {
+            author.SetText(key, TextPatch.Apply(before, patch), ExpiryWrite.Keep);
+            return;
+        }
+
+        var change = Replacing(state?.Text, new CellWrite(NoElement)) with { Patch = patch };
+        author.Write(Part.Text, key, [change], null);
     }
 
     /// <summary>HSET, SADD, ZADD: an element that is there already is written anew, so that it outlives a concurrent removal.</summary>

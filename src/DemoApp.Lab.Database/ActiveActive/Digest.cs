@@ -35,7 +35,7 @@ internal static class Digest
 
             if (part == Part.HyperLogLog)
             {
-                sum += ByteKeys.Mix(state.HyperLogLog!.Registers, key);
+                sum += ByteKeys.Mix(state.HyperLogLog!.Registers!.ToDense(), key);
             }
         }
 
@@ -81,7 +81,7 @@ internal static class Digest
             }
         }
 
-        return sum + (state.HyperLogLog?.Registers is { } registers ? ByteKeys.Mix(registers, key) : 0);
+        return sum + (state.HyperLogLog?.Registers is { } registers ? ByteKeys.Mix(registers.ToDense(), key) : 0);
     }
 
     private static ulong Of(Cell cell, ulong seed)

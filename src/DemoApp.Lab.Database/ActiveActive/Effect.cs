@@ -6,7 +6,7 @@ namespace DemoApp.Lab.Database.ActiveActive;
 /// One replicated change of one key, made once at one replica and applied once at every other, in any order.
 /// Everything it removes is named: a change never takes away what its author had not seen. Immutable; arrays are never written to.
 /// </summary>
-internal sealed class Effect
+internal sealed record Effect
 {
     public required Dot Dot { get; init; }
 
@@ -28,10 +28,19 @@ internal sealed class Effect
     public ExpiryChange? Expiry { get; init; }
 
     public HyperLogLogChange? HyperLogLog { get; init; }
+
+    public TextPatch? Patch => Cells is [var only] ? only.Patch : null;
+
+    /// <summary>Returns the same effect with the whole string in place of its <see cref="Patch"/>.</summary>
+    /// <param name="text">Null if the write is void, because its removal has arrived before it.</param>
+    public Effect WithText(byte[]? text) => this with
+    {
+        Cells = [Cells[0] with { Patch = null, Writes = text is not null, Content = text is null ? default : Content.Of(text) }],
+    };
 }
 
 /// <summary>A change of one text, field or member: what was seen is removed, then written or added to.</summary>
-internal sealed class CellChange
+internal sealed record CellChange
 {
     /// <summary>Field or member; empty for the text of a key.</summary>
     public required byte[] Element { get; init; }
@@ -46,6 +55,9 @@ internal sealed class CellChange
     public bool Writes { get; init; }
 
     public Content Content { get; init; }
+
+    /// <summary>Stands in place of <see cref="Content"/> for a small change of a long string.</summary>
+    public TextPatch? Patch { get; init; }
 
     public Increment? Increment { get; init; }
 }

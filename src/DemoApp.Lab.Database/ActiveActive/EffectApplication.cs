@@ -38,6 +38,10 @@ internal sealed class EffectApplication(KeyStore store)
         store.Settle(state, before);
     }
 
+    /// <summary>Returns true if the removal of a string has arrived before the effect that writes it.</summary>
+    public bool IsTextRemoved(byte[] key, Dot dot) =>
+        store.Find(key)?.Removed?.Contains(dot) == true || store.Pending.Covers(dot, key, Part.Text, []);
+
     private void Change(KeyState state, Effect effect, CellChange change)
     {
         var cell = state.GetOrAdd(effect.Part, change.Element);

@@ -7,6 +7,8 @@ internal sealed class Peers(DotContext own)
 
     public IEnumerable<string> Sites => sites.Keys;
 
+    public bool IsEmpty => sites.Count == 0;
+
     public void Set(IEnumerable<string> names)
     {
         var wanted = names.ToHashSet(StringComparer.Ordinal);
@@ -74,6 +76,9 @@ internal sealed class Peers(DotContext own)
 
         return true;
     }
+
+    /// <summary>Returns true if every peer has made the effect, or has reported it as seen.</summary>
+    public bool AllHave(Dot dot) => sites.All(site => site.Key == dot.Replica.Site || site.Value?.Seen.Contains(dot) == true);
 
     /// <summary>Every peer has spoken since.</summary>
     public bool HeardAllSince(long time)

@@ -8,6 +8,7 @@ namespace DemoApp.Lab.Database.ActiveActive;
 /// </summary>
 internal sealed class Replica
 {
+    private readonly TextHistory history = new();
     private KeyStore store = new();
     private EffectApplication application;
     private Peers peers;
@@ -34,6 +35,9 @@ internal sealed class Replica
     /// <summary>About how many bytes the keys take; see <see cref="MemoryUsage"/>. For any thread.</summary>
     public long Used => store.Used;
 
+    /// <summary>A peer's state that the newest snapshot on disk may contain already, and this replica not yet.</summary>
+    public Snapshot? Merging { get; set; }
+
     /// <summary>Is called after each change of a key.</summary>
     public Action<KeyState>? Written
     {
@@ -44,17 +48,78 @@ internal sealed class Replica
     public int MetadataCount => Metadata.Count(store);
 
     /// <summary>Applies an effect of any replica, in any order; false when it was known already.</summary>
+    /// <exception cref="MissingBaseException">The effect has a patch of an unknown string. Nothing was changed.</exception>
     public bool Apply(Effect effect)
     {
+        if (effect.Patch is not null && store.Context.Contains(effect.Dot))
+        {
+            return false;
+        }
+
+        var whole = Expand(effect);
         if (!store.Context.Add(effect.Dot))
         {
             return false;
         }
 
+        var mayRemoveText = !peers.IsEmpty && (effect.Removal is not null || effect is { Part: Part.Text, Cells: [{ Removed: not [] }] });
+        var before = mayRemoveText ? TextHistory.FindLongEntries(Find(effect.Key)) : [];
         Clock.Observe(effect.Time);
-        application.Apply(effect);
+        application.Apply(whole);
+        foreach (var entry in before)
+        {
+            var state = Find(effect.Key);
+            if (state?.Has(entry.Dot) != true)
+            {
+                history.Add(entry, effect, state);
+            }
+        }
+
         return true;
     }
+
+    /// <summary>Replaces an effect's patch with the string that results from it.</summary>
+    /// <exception cref="MissingBaseException">The patched string is unknown.</exception>
+    public Effect Expand(Effect effect)
+    {
+        if (effect.Patch is not { } patch)
+        {
+            return effect;
+        }
+
+        if (application.IsTextRemoved(effect.Key, effect.Dot))
+        {
+            return effect.WithText(null);
+        }
+
+        return effect.WithText(TextPatch.Apply(FindText(effect.Key, patch.Base) ?? throw new MissingBaseException(), patch));
+    }
+
+    /// <summary>Returns the string that an entry of the key holds or recently held, or null if it is unknown.</summary>
+    public byte[]? FindText(byte[] key, Dot dot) => dot.IsNone ? [] : history.Find(Find(key), dot);
+
+    /// <summary>Checks that no effect of a command or transaction will throw <see cref="MissingBaseException"/>.</summary>
+    /// <param name="batch">New effects of one replica, in order.</param>
+    public bool CanApply(Effect[] batch) => Array.TrueForAll(batch, effect =>
+    {
+        if (effect.Patch is not { Base: var from } || application.IsTextRemoved(effect.Key, effect.Dot))
+        {
+            return true;
+        }
+
+        var isInBatch = from.Replica == effect.Dot.Replica && from.Sequence >= batch[0].Dot.Sequence && !Context.Contains(from);
+        return isInBatch ? !application.IsTextRemoved(effect.Key, from) : FindText(effect.Key, from) is not null;
+    });
+
+    /// <summary>Returns true if a replay of the files will find this entry, so that a patch of it may be logged.</summary>
+    public bool IsStoredBase(byte[] key, Dot dot) =>
+        dot.IsNone || (Find(key)?.Has(dot) == true && Merging?.HasRemovedText(key, dot) != true);
+
+    /// <summary>Returns true if every peer gets this entry before the next own effect.</summary>
+    public bool IsSharedBase(Dot dot) => dot.Replica == Self || peers.AllHave(dot);
+
+    /// <summary>Limits the cache of overwritten strings. It must not be called between <see cref="CanApply"/> and its batch.</summary>
+    public void TrimHistory() => history.Trim(static _ => false);
 
     /// <summary>Takes over all that the snapshot has and this replica has not, removals included.</summary>
     public void Merge(Snapshot snapshot)
@@ -111,6 +176,7 @@ internal sealed class Replica
     /// <summary>Forgets what every peer has seen; ends keys whose time is over. Returns effects to log and send, as any other.</summary>
     public Effect[] Collect()
     {
+        history.Trim(peers.IsSettled);
         var author = new Author(this);
         new Stability(store, peers, author).Collect(Clock.Now);
         return author.Take();
@@ -119,6 +185,8 @@ internal sealed class Replica
     /// <summary>Goes back to an earlier state of the same replica. What peers have seen they must say again.</summary>
     public void Return(Replica earlier)
     {
+        // The sequence numbers of the effects that are rolled back will name other strings.
+        history.Trim(static _ => true);
         earlier.store.GoOnFrom(store);
         var sites = peers.Sites.ToArray();
         (store, application, peers) = (earlier.store, earlier.application, earlier.peers);
@@ -149,4 +217,8 @@ internal sealed class Snapshot
     public required KeyTable Keys { get; init; }
 
     public required PendingRemovals Pending { get; init; }
+
+    public bool HasRemovedText(byte[] key, Dot dot) => Context.Contains(dot)
+        ? Keys.Find(key)?.Has(dot) != true
+        : Pending.Covers(dot, key, Part.Text, []) || Keys.Find(key)?.Removed?.Contains(dot) == true;
 }

@@ -16,9 +16,6 @@ internal sealed class Keyspace(Author author)
     /// <summary>The RESP version of the client: 2 or 3.</summary>
     public int Protocol { get; set; } = 2;
 
-    /// <summary>The result of the running command's <see cref="StringPatch"/>, if a background thread has built it.</summary>
-    public (byte[] Before, byte[] After)? Prebuilt { get; set; }
-
     public Part TypeOf(byte[] key) => Visible.PartOf(author.Replica.Find(key), Now);
 
     public KeyState? Find(byte[] key) => author.Replica.Find(key) is var state && Visible.PartOf(state, Now) != Part.None ? state : null;
@@ -40,7 +37,7 @@ internal sealed class Keyspace(Author author)
         {
             Part.None => null,
             Part.Text => CellValue.Text(state!.Text!),
-            Part.HyperLogLog => HyperLogLogBytes.ToDense(state!.HyperLogLog!.Registers),
+            Part.HyperLogLog => HyperLogLogBytes.ToDense(state!.HyperLogLog!.Registers!.ToDense()),
             _ => throw CommandException.WrongType(),
         };
     }

@@ -115,6 +115,9 @@ internal enum LogRecordKind
 
     /// <summary>Effects that came from another site.</summary>
     Foreign,
+
+    /// <summary>A peer's state was merged. It has no effects: only snapshots hold that state.</summary>
+    Merge,
 }
 
 /// <summary>How far a log is.</summary>

@@ -117,9 +117,10 @@ internal sealed record VolumeContent(ReplicaId? Self, Replica Replica, LogPositi
             }
 
             var file = VolumeFiles.Log(directory, logs[i]);
-            var broken = false;
-            var scan = LogScan.Run(File.ReadAllBytes(file), tail, (_, payload) => broken |= !Apply(payload, replica));
-            if (broken || scan.Damaged > 0 || (scan.Torn && i + 1 < logs.Count))
+            var replay = new LogReplay(replica);
+            var scan = LogScan.Run(File.ReadAllBytes(file), tail, (_, payload) => replay.Apply(payload));
+            replay.Flush();
+            if (!replay.IsWhole || scan.Damaged > 0 || (scan.Torn && i + 1 < logs.Count))
             {
                 damaged.Add(Path.GetFileName(file));
             }
@@ -129,25 +130,5 @@ internal sealed record VolumeContent(ReplicaId? Self, Replica Replica, LogPositi
         }
 
         return tail;
-    }
-
-    private static bool Apply(ReadOnlySpan<byte> payload, Replica replica)
-    {
-        var whole = true;
-        for (var at = 0; at < payload.Length;)
-        {
-            if (RecordCodec.TryRead(payload, ref at, out var record) is not RecordState.Whole ||
-                EffectCodec.Read(record) is not { } effects)
-            {
-                return false;
-            }
-
-            foreach (var effect in effects)
-            {
-                replica.Apply(effect);
-            }
-        }
-
-        return whole;
     }
 }

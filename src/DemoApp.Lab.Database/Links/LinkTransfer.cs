@@ -120,7 +120,7 @@ internal sealed class LinkTransfer
 
             if (frame.Records.Count > 0)
             {
-                await target.ReceiveAsync(frame.Records, ct);
+                await ReceiveAsync(frame.Records, ct);
             }
 
             foreach (var message in frame.Messages)
@@ -142,6 +142,19 @@ internal sealed class LinkTransfer
             {
                 await HearAsync(ct);
             }
+        }
+    }
+
+    private async Task ReceiveAsync(IReadOnlyList<OutgoingRecord> records, CancellationToken ct)
+    {
+        try
+        {
+            await target.ReceiveAsync(records, ct);
+        }
+        catch (MissingBaseException)
+        {
+            // The state includes these records and all that are on the way.
+            await talk.SendStateAsync(ct);
         }
     }
 

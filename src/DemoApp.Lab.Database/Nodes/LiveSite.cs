@@ -51,18 +51,21 @@ internal sealed class LiveSite : IDisposable
         }
     }
 
-    /// <summary>Small ones together, large ones each by itself.</summary>
+    /// <summary>Applies the records in order: consecutive small ones together, and each large one by itself.</summary>
     private async Task TakeAsync(IReadOnlyList<OutgoingRecord> records)
     {
-        var small = records.Where(record => !LargeRemoteWrite.Matches(record)).ToArray();
-        if (small.Length > 0)
+        for (var next = 0; next < records.Count;)
         {
-            await Writer.AskAsync(primary => small.Sum(record => primary.Apply(record)));
-        }
-
-        foreach (var large in records.Where(LargeRemoteWrite.Matches))
-        {
-            await LargeRemoteWrite.ApplyAsync(large, Writer);
+            var small = records.Skip(next).TakeWhile(record => !LargeRemoteWrite.Matches(record)).ToArray();
+            if (small.Length > 0)
+            {
+                await Writer.AskAsync(primary => small.Sum(record => primary.Apply(record)));
+                next += small.Length;
+            }
+            else
+            {
+                await LargeRemoteWrite.ApplyAsync(records[next++], Writer);
+            }
         }
     }
 
@@ -76,9 +79,7 @@ internal sealed class LiveSite : IDisposable
         }
 
         await Writer.Disk.Writable.WaitAsync(ct);
-        // On disk first: what the peer is told is here must not be gone after a restart.
         await snapshots.TakeAsync(this, reading.Snapshot, ct);
-        await Writer.AskAsync(primary => primary.Replica.Merge(reading.Snapshot));
     }
 
     public void Dispose()

@@ -14,7 +14,7 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
     private readonly SemaphoreSlim one = new(1);
 
     /// <param name="of">The site.</param>
-    /// <param name="more">A peer's state that the snapshot is to hold too, though the site does not yet; null: none.</param>
+    /// <param name="more">A peer's state, or null. It goes to disk first, so that no restart loses what the peer is told has arrived.</param>
     /// <param name="ct">Ends the wait for another snapshot.</param>
     /// <exception cref="IOException">No volume has room for it.</exception>
     public async Task TakeAsync(LiveSite of, Snapshot? more, CancellationToken ct)
@@ -29,6 +29,7 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
                     volume.BeginLog();
                 }
 
+                primary.Replica.Merging = more;
                 var file = new SnapshotFile(primary.Replica.Self, of.Writer.Records.Tail);
                 return (file, Freeze(primary.Replica, more), of.Writer.Volumes.Current.ToArray(), primary.Changes);
             });
@@ -39,9 +40,20 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
             {
                 volume.Keep(head, needed);
             }
+
+            if (more is not null)
+            {
+                await of.Writer.AskAsync(primary =>
+                {
+                    primary.Replica.Merge(more);
+                    of.Writer.Volumes.ResetAllExcept(written, of.Writer.Records.Tail);
+                    of.Writer.Records.AddMarker(LogRecordKind.Merge, primary.Replica.Clock.Now);
+                });
+            }
         }
         finally
         {
+            of.Writer.Primary.Replica.Merging = null;
             one.Release();
         }
     }

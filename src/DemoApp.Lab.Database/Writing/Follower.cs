@@ -22,7 +22,7 @@ internal static class Follower
     }
 
     /// <summary>
-    /// Copies the records behind the volume's last; false when the two are not of one history, or the logs do not reach back.
+    /// Copies the records behind the volume's last; false when the two are not of one history, or the logs do not hold all it missed.
     /// </summary>
     private static bool CopyMissing(Volume from, Volume volume, LogPosition to)
     {
@@ -34,9 +34,13 @@ internal static class Follower
         foreach (var log in logs)
         {
             var bytes = File.ReadAllBytes(log);
-            var missing = 0;
-            var scan = LogScan.Run(bytes, volume.Tail, (record, _) => missing += LogRecord.HeadLength + record.Length);
-            if (scan.Damaged > 0)
+            var (missing, missesMerge) = (0, false);
+            var scan = LogScan.Run(bytes, volume.Tail, (record, _) =>
+            {
+                missing += LogRecord.HeadLength + record.Length;
+                missesMerge |= record.Kind is LogRecordKind.Merge;
+            });
+            if (scan.Damaged > 0 || missesMerge)
             {
                 return false;
             }

@@ -11,6 +11,7 @@ internal sealed class Incoming(Replica replica)
 
     /// <summary>Applies a peer's record, and skips the effects that are already known.</summary>
     /// <returns>The number of new effects.</returns>
+    /// <exception cref="MissingBaseException">A command or transaction cannot be applied. Those before it were.</exception>
     public int Apply(OutgoingRecord record, LogBuilder log)
     {
         try
@@ -36,13 +37,13 @@ internal sealed class Incoming(Replica replica)
                 throw new InvalidDataException("A link delivered bytes that are not changes.");
             }
 
-            var isNew = true;
+            var isLoggedAsItIs = true;
             foreach (var effect in batches.All)
             {
-                isNew &= !replica.Context.Contains(effect.Dot);
+                isLoggedAsItIs &= effect.Patch is null && !replica.Context.Contains(effect.Dot);
             }
 
-            if (!isNew)
+            if (!isLoggedAsItIs)
             {
                 added += ApplyUnknown(log, now);
                 continue;
@@ -60,7 +61,7 @@ internal sealed class Incoming(Replica replica)
         return added;
     }
 
-    /// <summary>Some of what came was known: a link began anew.</summary>
+    /// <summary>Encodes the effects again, because some are known already, or have a patch that may have to be expanded.</summary>
     private int ApplyUnknown(LogBuilder log, long now)
     {
         var added = 0;
@@ -75,7 +76,21 @@ internal sealed class Incoming(Replica replica)
     private int ApplyUnknown(Effect[] batch, LogBuilder log, long now)
     {
         var unknown = Array.FindAll(batch, effect => !replica.Context.Contains(effect.Dot));
-        Apply(unknown);
+        if (!replica.CanApply(unknown))
+        {
+            throw new MissingBaseException();
+        }
+
+        foreach (ref var effect in unknown.AsSpan())
+        {
+            if (effect.Patch is { } patch && !replica.IsStoredBase(effect.Key, patch.Base))
+            {
+                effect = replica.Expand(effect);
+            }
+
+            replica.Apply(effect);
+        }
+
         log.Add(LogRecordKind.Foreign, unknown, now);
         return unknown.Length;
     }

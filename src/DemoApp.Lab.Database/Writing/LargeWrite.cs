@@ -1,13 +1,10 @@
-using DemoApp.Lab.Database.Commands;
-using DemoApp.Lab.Database.Commands.Strings;
 using DemoApp.Lab.Database.Files;
 
 namespace DemoApp.Lab.Database.Writing;
 
 /// <summary>
-/// Prepares a write of a large value in the background, so that other clients do not wait for it: builds the value and stages it on disk.
-/// The writer then receives this object as an <see cref="IQuestion"/>, and runs the command as usual. If the key has changed meanwhile,
-/// what was prepared is not used.
+/// Prepares a write of a large value in the background, so that other clients do not wait for it: it stages the value on disk.
+/// The writer then receives this object as an <see cref="IQuestion"/>, and runs the command as usual.
 /// </summary>
 internal sealed class LargeWrite : IQuestion
 {
@@ -18,39 +15,28 @@ internal sealed class LargeWrite : IQuestion
     private const int MaxHeaderBytes = 512;
 
     private readonly WriteJob job;
-    private readonly StringPatch? patch;
     private Exception? failure;
 
-    private LargeWrite(WriteJob job, StringPatch? patch) => (this.job, this.patch) = (job, patch);
+    private LargeWrite(WriteJob job) => this.job = job;
 
     public StagedValue? Staged { get; private set; }
 
     private WriteCommand Command => job.Commands[0];
 
     /// <summary>
-    /// Returns null for a job that the writer runs at once. A refused one is such a job: its value would be built in vain.
+    /// Returns null for a job that the writer runs at once. A refused one is such a job: its value would be staged in vain.
     /// </summary>
     public static LargeWrite? TryCreate(WriteJob job, Primary primary)
     {
-        if (job.IsTransaction || job.Commands is not [var command] || (job.Bytes < MinValueBytes && command.Info.Growth is null) ||
-            command.Info.Validate(command.Args) is not null)
+        if (job.IsTransaction || job.Bytes < MinValueBytes || job.Commands is not [var command] ||
+            command.Info.Name is not ("SET" or "SETEX" or "PSETEX" or "SETNX" or "GETSET" or "HSET" or "HMSET" or "HSETNX") ||
+            command.Info.Validate(command.Args) is not null || !Array.Exists(command.Args, arg => arg.Length >= MinValueBytes))
         {
             return null;
         }
 
-        var write = command.Info.Name switch
-        {
-            "SET" or "SETEX" or "PSETEX" or "SETNX" or "GETSET" or "HSET" or "HMSET" or "HSETNX" when
-                Array.Exists(command.Args, arg => arg.Length >= MinValueBytes) => new(job, null),
-            "APPEND" or "SETRANGE" or "SETBIT" => TryCreatePatch(job, primary.Keyspace),
-            _ => null,
-        };
-        if (write is not null)
-        {
-            primary.Limits.Expect(job.Bytes);
-        }
-
-        return write is not null && primary.Limits.GetRefusal(command, mayReclaim: false) is null ? write : null;
+        primary.Limits.Expect(job.Bytes);
+        return primary.Limits.GetRefusal(command, mayReclaim: false) is null ? new(job) : null;
     }
 
     /// <summary>Writes a value to the volumes, and leaves space before it for the rest of its record.</summary>
@@ -62,8 +48,7 @@ internal sealed class LargeWrite : IQuestion
     {
         try
         {
-            var (key, value) = (Command.Args[1], patch?.Build() ?? Command.Args.MaxBy(arg => arg.Length)!);
-            Staged = Stage(key, value, volumes);
+            Staged = Stage(Command.Args[1], Command.Args.MaxBy(arg => arg.Length)!, volumes);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -75,9 +60,7 @@ internal sealed class LargeWrite : IQuestion
     {
         if (failure is null)
         {
-            primary.Keyspace.Prebuilt = patch is { } built ? (built.Before, Staged!.Value) : null;
             primary.WithLargeValue(Staged!.Offset, () => primary.Execute(job));
-            primary.Keyspace.Prebuilt = null;
         }
         else
         {
@@ -98,21 +81,6 @@ internal sealed class LargeWrite : IQuestion
         else
         {
             job.Fail(e);
-        }
-    }
-
-    private static LargeWrite? TryCreatePatch(WriteJob job, Keyspace db)
-    {
-        try
-        {
-            return StringPatch.Parse(db, job.Commands[0].Args) is { Length: >= MinValueBytes, Bytes.Length: > 0 } patch
-                ? new(job, patch)
-                : null;
-        }
-        catch (CommandException)
-        {
-            // The command reports its own error when it runs.
-            return null;
         }
     }
 }

@@ -45,6 +45,16 @@ internal sealed class LiveVolumes(Replica replica, DiskState disk, TimeProvider 
         CatchUp(current.Count == 0 ? [.. lagging] : [], tail);
     }
 
+    /// <summary>Writes the replica's state to the up-to-date volumes that have missed a snapshot with a peer's state.</summary>
+    public void ResetAllExcept(IReadOnlyList<Volume> written, LogPosition tail)
+    {
+        var missed = current.FindAll(volume => !written.Contains(volume));
+        missed.ForEach(volume => volume.Disown());
+        current.RemoveAll(missed.Contains);
+        lagging.AddRange(missed);
+        CatchUp(missed, tail);
+    }
+
     /// <summary>Makes the volume the one that links read from, unless it lags.</summary>
     public void Prefer(Volume volume)
     {

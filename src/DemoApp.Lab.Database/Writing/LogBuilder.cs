@@ -74,11 +74,11 @@ internal sealed class LogBuilder
         buffer.Write(batch);
     }
 
-    /// <summary>Adds a record without effects: a node became the primary.</summary>
-    public void AddEpoch(long now)
+    /// <summary>Adds a record without effects.</summary>
+    public void AddMarker(LogRecordKind of, long now)
     {
         End();
-        Begin(LogRecordKind.Epoch, now);
+        Begin(of, now);
         End();
     }
 
@@ -98,7 +98,7 @@ internal sealed class LogBuilder
         {
             foreach (var cell in effect.Cells)
             {
-                if (cell.Content.Large is not null)
+                if (cell.Content.Large is not null || cell.Patch?.Ranges.Any(range => ValueSink.IsLarge(range.Bytes)) == true)
                 {
                     return true;
                 }

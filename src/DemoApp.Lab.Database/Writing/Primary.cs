@@ -57,6 +57,7 @@ internal sealed class Primary : IDisposable
     public void BeginBatch()
     {
         Replica.Clock.Hold();
+        Replica.TrimHistory();
         Replica.Expire();
     }
 

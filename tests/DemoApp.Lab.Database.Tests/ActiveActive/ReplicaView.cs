@@ -53,7 +53,7 @@ internal sealed class ReplicaView(Replica replica)
         (Part.SortedSet, { SortedSet.Ranks: var ranks }) =>
             ranks.GetRange(0, ranks.Count).Select(one => (Text(one.Member), one.Score.ToString("R", CultureInfo.InvariantCulture))),
         (Part.HyperLogLog, { HyperLogLog.Registers: { } registers }) =>
-            [("", string.Concat(registers.Index().Where(one => one.Item > 0).Select(one => $"{one.Index}:{one.Item} ")))],
+            [("", string.Concat(registers.NonZero().Select(one => $"{one.Index}:{one.Value} ")))],
         _ => [],
     };
 }

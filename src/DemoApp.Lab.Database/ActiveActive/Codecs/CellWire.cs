@@ -15,13 +15,15 @@ internal static class CellWire
         Score = 16,
         Increment = 32,
         LegacyScore = 64,
+        Patch = 128,
     }
 
     public static void Write(WireWriter wire, CellChange change)
     {
         var has = (change.Removed.Length == 0 ? 0 : Has.Removed) | (change.Resets.Length == 0 ? 0 : Has.Resets) |
             (change.Writes ? Has.Write : 0) | (change.Content.IsScore ? 0 : Has.Value) | (change.Content.Score == 0 ? 0 : Has.Score) |
-            (change.Increment is null ? 0 : Has.Increment) | (change.Content.IsLegacyScore ? Has.LegacyScore : 0);
+            (change.Increment is null ? 0 : Has.Increment) | (change.Content.IsLegacyScore ? Has.LegacyScore : 0) |
+            (change.Patch is null ? 0 : Has.Patch);
         wire.Bytes(change.Element);
         wire.Byte((byte)has);
         if (change.Removed.Length > 0)
@@ -52,6 +54,11 @@ internal static class CellWire
             Write(wire, increment.Run);
             wire.Fixed(increment.Bits);
             Write(wire, increment.Base);
+        }
+
+        if (change.Patch is { } patch)
+        {
+            PatchWire.Write(wire, patch);
         }
     }
 
@@ -146,6 +153,7 @@ internal static class CellWire
             Writes = has.HasFlag(Has.Write),
             Content = content,
             Increment = increment,
+            Patch = has.HasFlag(Has.Patch) ? PatchWire.Read(ref wire) : null,
         };
     }
 }

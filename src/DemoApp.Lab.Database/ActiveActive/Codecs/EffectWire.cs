@@ -128,29 +128,13 @@ internal static class EffectWire
     {
         wire.Vector(change.Deletions);
         wire.Vector(change.Seen);
-        wire.Count(change.Registers.Length);
-        foreach (var (index, value) in change.Registers)
-        {
-            wire.Number((ulong)index);
-            wire.Byte(value);
-        }
+        RegistersWire.WriteList(wire, change.Registers);
     }
 
     private static HyperLogLogChange ReadRegisters(ref WireReader wire)
     {
         var deletions = wire.Vector();
         var seen = wire.Vector();
-        var registers = new (ushort, byte)[wire.Count(2)];
-        for (var i = 0; i < registers.Length; i++)
-        {
-            var index = wire.Number();
-            registers[i] = ((ushort)index, wire.Byte());
-            if (index >= HyperLogLogState.RegisterCount)
-            {
-                wire.Break();
-            }
-        }
-
-        return new HyperLogLogChange(deletions, seen, wire.IsBroken ? [] : registers);
+        return new HyperLogLogChange(deletions, seen, RegistersWire.ReadList(ref wire));
     }
 }

@@ -47,7 +47,7 @@ internal static class KeyWire
             wire.Byte((byte)Part.HyperLogLog);
             wire.Vector(registers.Deletions);
             wire.Vector(registers.Added);
-            wire.Bytes(registers.Registers);
+            RegistersWire.Write(wire, registers.Registers);
             wire.Number(registers.Stamp.Time);
             wire.Dot(registers.Stamp.Replica.IsNone ? new Dot(ReplicaId.Of("-"), 1) : new Dot(registers.Stamp.Replica, 1));
         }
@@ -166,15 +166,10 @@ internal static class KeyWire
         var registers = new HyperLogLogState();
         var deletions = wire.Vector();
         var added = wire.Vector();
-        var bytes = wire.Bytes();
+        var values = RegistersWire.Read(ref wire);
         var time = wire.Number();
         var replica = wire.Dot().Replica;
-        if (bytes.Length is not 0 and not HyperLogLogState.RegisterCount)
-        {
-            wire.Break();
-        }
-
-        registers.Restore(deletions, added, bytes.Length == 0 ? null : bytes, time == 0 ? default : new Stamp(time, replica));
+        registers.Restore(deletions, added, values, time == 0 ? default : new Stamp(time, replica));
         return registers;
     }
 }

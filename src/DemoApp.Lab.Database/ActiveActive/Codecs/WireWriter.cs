@@ -10,8 +10,8 @@ namespace DemoApp.Lab.Database.ActiveActive.Codecs;
 /// </summary>
 internal sealed class WireWriter
 {
-    /// <summary>3: with lists.</summary>
-    public const byte Version = 4;
+    /// <summary>3 added lists, 4 Redis' geo scores, and 5 string patches and sparse HyperLogLogs.</summary>
+    public const byte Version = 5;
 
     private const int LongestFiller = 100;
 

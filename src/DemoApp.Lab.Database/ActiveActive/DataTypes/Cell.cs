@@ -48,6 +48,8 @@ internal class Cell
 
     public bool Has(Dot dot) => entries.IndexOf(dot) >= 0;
 
+    public Entry? FindEntry(Dot dot) => entries.IndexOf(dot) is >= 0 and var at ? entries.At(at) : null;
+
     public void Add(in Entry entry) => entries.Add(entry);
 
     public bool Remove(Dot dot)

@@ -5,12 +5,10 @@ namespace DemoApp.Lab.Database.ActiveActive.DataTypes;
 /// </summary>
 internal sealed class HyperLogLogState
 {
-    public const int RegisterCount = 16384;
-
     public VersionVector Deletions { get; private set; } = new();
 
     /// <summary>Null when there are none: deleted, or never written.</summary>
-    public byte[]? Registers { get; private set; }
+    public Registers? Registers { get; private set; }
 
     /// <summary>Caches the result of PFCOUNT. Every change of the registers clears it.</summary>
     public long? Estimate { get; set; }
@@ -49,12 +47,8 @@ internal sealed class HyperLogLogState
             }
         }
 
-        (Registers, Estimate) = (Registers ?? new byte[RegisterCount], null);
-        foreach (var (index, value) in change.Registers)
-        {
-            Registers[index] = Math.Max(Registers[index], value);
-        }
-
+        (Registers, Estimate) = (Registers ?? new Registers(), null);
+        Registers.Raise(change.Registers);
         Added.Raise(dot.Replica, dot.Sequence);
 
         Stamp = stamp.CompareTo(Stamp) > 0 ? stamp : Stamp;
@@ -77,12 +71,8 @@ internal sealed class HyperLogLogState
             return changed;
         }
 
-        (Registers, Estimate) = (Registers ?? new byte[RegisterCount], null);
-        for (var i = 0; i < RegisterCount; i++)
-        {
-            Registers[i] = Math.Max(Registers[i], other.Registers[i]);
-        }
-
+        (Registers, Estimate) = (Registers ?? new Registers(), null);
+        Registers.UnionWith(other.Registers);
         Added.Join(other.Added);
 
         Stamp = other.Stamp.CompareTo(Stamp) > 0 ? other.Stamp : Stamp;
@@ -106,11 +96,11 @@ internal sealed class HyperLogLogState
         return changed;
     }
 
-    public void Restore(VersionVector deletions, VersionVector added, byte[]? registers, Stamp stamp) =>
+    public void Restore(VersionVector deletions, VersionVector added, Registers? registers, Stamp stamp) =>
         (Deletions, Added, Registers, Stamp, Estimate) = (deletions, added, registers, stamp, null);
 
     public HyperLogLogState Clone() =>
-        new() { Deletions = Deletions.Clone(), Added = Added.Clone(), Registers = (byte[]?)Registers?.Clone(), Stamp = Stamp };
+        new() { Deletions = Deletions.Clone(), Added = Added.Clone(), Registers = Registers?.Clone(), Stamp = Stamp };
 
     private static bool IsWithin(VersionVector added, VersionVector seen)
     {

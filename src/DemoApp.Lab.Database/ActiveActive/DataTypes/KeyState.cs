@@ -86,6 +86,9 @@ internal sealed class KeyState(byte[] key) : Cell
     /// <summary>Nothing else is here: what most keys are can be seen at one look.</summary>
     public bool IsTextOnly => other is null;
 
+    /// <summary>True if the key holds anything of another type than a string, visible or not.</summary>
+    public bool HasOtherParts => other is not (null or { Hash: null, Set: null, SortedSet: null, List: null, HyperLogLog: null });
+
     public int LiveParts => int.PopCount(LiveMask);
 
     /// <summary>A bit for each live part, at the position of its number.</summary>

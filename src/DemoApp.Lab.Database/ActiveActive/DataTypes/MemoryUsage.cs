@@ -15,5 +15,5 @@ internal static class MemoryUsage
 
     private static long EstimateCollections(KeyState state) =>
         (state.Hash?.Bytes ?? 0) + (state.Set?.Bytes ?? 0) + (state.SortedSet?.Bytes ?? 0) + (state.List?.Bytes ?? 0) +
-        (state.HyperLogLog?.Registers?.Length ?? 0);
+        (state.HyperLogLog?.Registers?.Bytes ?? 0);
 }

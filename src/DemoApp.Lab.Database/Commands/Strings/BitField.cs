@@ -18,11 +18,12 @@ internal sealed record BitField(string Operation, bool IsSigned, int Width, long
         }
 
         var before = db.GetBytes(args[1]) ?? [];
-        var text = required == 0 ? before : new StringPatch(before, (int)required, []).Build();
+        var text = required == 0 ? before : TextPatch.Apply(before, new TextPatch(default, Math.Max(before.Length, (int)required), []));
         var reply = Reply.Array([.. fields.Select(field => field.Apply(text))]);
         if (!text.AsSpan().SequenceEqual(before))
         {
-            db.Author.SetText(args[1], text, ExpiryWrite.Keep);
+            var ranges = fields.Where(field => field.Operation is not "GET").Select(field => field.GetRange(text));
+            db.Author.PatchText(args[1], before, text.Length, [.. ranges]);
         }
 
         return reply;
@@ -100,6 +101,8 @@ internal sealed record BitField(string Operation, bool IsSigned, int Width, long
 
         return Reply.Integer(Operation is "SET" ? old : value);
     }
+
+    private TextRange GetRange(byte[] text) => new((int)(Offset / 8), text[(int)(Offset / 8)..(int)((Offset + Width + 7) / 8)]);
 
     private long Wrap(Int128 value) =>
         IsSigned ? (long)value << (64 - Width) >> (64 - Width) : (long)value << (64 - Width) >>> (64 - Width);

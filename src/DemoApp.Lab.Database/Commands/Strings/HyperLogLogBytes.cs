@@ -10,7 +10,7 @@ namespace DemoApp.Lab.Database.Commands.Strings;
 /// </summary>
 internal static class HyperLogLogBytes
 {
-    public const int DenseLength = HeadLength + (HyperLogLogState.RegisterCount * 6 / 8);
+    public const int DenseLength = HeadLength + (Registers.Count * 6 / 8);
     private const int HeadLength = 16;
     private const int SparseHeadLength = HeadLength + 2;
 
@@ -51,7 +51,7 @@ internal static class HyperLogLogBytes
 
     private static byte[] ReadDense(ReadOnlySpan<byte> packed)
     {
-        var registers = new byte[HyperLogLogState.RegisterCount];
+        var registers = new byte[Registers.Count];
         for (var i = 0; i < registers.Length; i++)
         {
             var bit = i * 6;
@@ -70,7 +70,7 @@ internal static class HyperLogLogBytes
             return null;
         }
 
-        var registers = new byte[HyperLogLogState.RegisterCount];
+        var registers = new byte[Registers.Count];
         var at = 0;
         foreach (var code in bytes.Slice(SparseHeadLength, length))
         {

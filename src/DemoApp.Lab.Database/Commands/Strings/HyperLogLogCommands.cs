@@ -12,7 +12,7 @@ namespace DemoApp.Lab.Database.Commands.Strings;
 /// </summary>
 internal static class HyperLogLogCommands
 {
-    private const int Count = HyperLogLogState.RegisterCount;
+    private const int Count = Registers.Count;
 
     /// <summary>A register holds one more than the leading zeros of the 50 hash bits that do not select it.</summary>
     private const int MaxRank = 51;
@@ -22,8 +22,8 @@ internal static class HyperLogLogCommands
 
     private static RespValue Estimate(Keyspace db, byte[][] args) => Reply.Integer(
         args.Length == 2 && db.TypeOf(args[1]) == Part.HyperLogLog && db.Find(args[1])!.HyperLogLog is { } state
-            ? state.Estimate ??= Estimate(state.Registers)
-            : Estimate(Union(db, args)));
+            ? state.Estimate ??= Estimate(state.Registers!.ToDense())
+            : Estimate(Union(db, args).ToDense()));
 
     private static RespValue Add(Keyspace db, byte[][] args)
     {
@@ -64,11 +64,11 @@ internal static class HyperLogLogCommands
     private static RespValue Merge(Keyspace db, byte[][] args)
     {
         var before = GetRegisters(db, args[1]);
-        Raise(db, args[1], before, [.. ListAbove(Union(db, args), before)]);
+        Raise(db, args[1], before, [.. Union(db, args).NonZero().Where(register => register.Value > (before?[register.Index] ?? 0))]);
         return Reply.Ok;
     }
 
-    private static bool Raise(Keyspace db, byte[] key, byte[]? before, List<(ushort, byte)> raised)
+    private static bool Raise(Keyspace db, byte[] key, Registers? before, List<(ushort, byte)> raised)
     {
         if (before is not null && raised.Count == 0)
         {
@@ -77,31 +77,24 @@ internal static class HyperLogLogCommands
 
         // A string that SET has filled with the bytes of a HyperLogLog becomes one.
         var isString = db.TypeOf(key) == Part.Text;
-        db.Author.Raise(key, isString ? [.. ListAbove(before!, null), .. raised] : [.. raised], ExpiryWrite.Keep, replaces: isString);
+        db.Author.Raise(key, isString ? [.. before!.NonZero(), .. raised] : [.. raised], ExpiryWrite.Keep, replaces: isString);
         return true;
     }
 
-    private static IEnumerable<(ushort, byte)> ListAbove(byte[] registers, byte[]? floor) =>
-        Enumerable.Range(0, Count).Where(i => registers[i] > (floor?[i] ?? 0)).Select(i => ((ushort)i, registers[i]));
-
-    private static byte[]? GetRegisters(Keyspace db, byte[] key) => db.TypeOf(key) switch
+    private static Registers? GetRegisters(Keyspace db, byte[] key) => db.TypeOf(key) switch
     {
         Part.None => null,
         Part.HyperLogLog => db.Find(key)!.HyperLogLog!.Registers,
-        _ => HyperLogLogBytes.Read(db.GetString(key)) ?? throw new CommandException(
-            "WRONGTYPE Key is not a valid HyperLogLog string value."),
+        _ => Registers.FromDense(HyperLogLogBytes.Read(db.GetString(key)) ?? throw new CommandException(
+            "WRONGTYPE Key is not a valid HyperLogLog string value.")),
     };
 
-    private static byte[] Union(Keyspace db, byte[][] args)
+    private static Registers Union(Keyspace db, byte[][] args)
     {
-        var union = new byte[Count];
+        var union = new Registers();
         foreach (var key in args.AsSpan(1))
         {
-            var registers = GetRegisters(db, key) ?? [];
-            for (var i = 0; i < registers.Length; i++)
-            {
-                union[i] = Math.Max(union[i], registers[i]);
-            }
+            union.UnionWith(GetRegisters(db, key) ?? new());
         }
 
         return union;

@@ -5,7 +5,7 @@ using DemoApp.Lab.Database.Resp;
 
 namespace DemoApp.Lab.Database.Commands.Strings;
 
-/// <summary>Implements the commands for strings. A change to a part of a string writes all of it, so the last writer wins.</summary>
+/// <summary>Implements the commands for strings. A change to a part of a string counts as a write of all of it.</summary>
 internal static class StringCommands
 {
     public static IEnumerable<CommandInfo> All =>

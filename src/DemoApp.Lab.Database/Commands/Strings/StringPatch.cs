@@ -39,15 +39,5 @@ internal readonly record struct StringPatch(byte[] Before, int Offset, byte[] By
         return patch.Length - patch.Before.Length;
     }
 
-    /// <summary>Creates the string after the change. Any thread may call it.</summary>
-    public byte[] Build()
-    {
-        var text = new byte[Length];
-        Before.CopyTo(text, 0);
-        Bytes.CopyTo(text, Offset);
-        return text;
-    }
-
-    public void Write(Keyspace db, byte[] key) => db.Author.SetText(
-        key, db.Prebuilt is var (before, after) && before.AsSpan().SequenceEqual(Before) ? after : Build(), ExpiryWrite.Keep);
+    public void Write(Keyspace db, byte[] key) => db.Author.PatchText(key, Before, Length, [new(Offset, Bytes)]);
 }
