@@ -1,17 +1,25 @@
+using DemoApp.Lab.Database.Files;
 using DemoApp.Lab.Database.Nodes;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Database;
 
 /// <summary>
-/// Decides when a site takes an automatic snapshot. It retries a failed snapshot after a delay, and logs the failure once.
+/// Decides when a site takes an automatic snapshot: after some time, when its log is long, or when its files are much larger than its data.
+/// It retries a failed snapshot after a delay, and logs the failure once.
 /// </summary>
 internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, SiteSnapshots snapshots, TimeProvider time, ILogger logger)
 {
+    /// <summary>Smaller files are not worth a snapshot, however little data they hold.</summary>
+    private const long SlackBytes = 8 << 20;
+
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SpaceCheckInterval = TimeSpan.FromSeconds(10);
 
     private long lastTakenAt = time.GetTimestamp();
+    private long lastSpaceCheckAt = time.GetTimestamp();
     private long lastIndex;
+    private long lastUsed;
     private long? failedAt;
 
     /// <param name="index">The index of the last record in the log.</param>
@@ -19,8 +27,19 @@ internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, Site
     /// <param name="ct">Cancels the wait for a concurrent snapshot.</param>
     public async Task TakeIfDueAsync(LiveSite site, long index, long bytes, CancellationToken ct)
     {
-        var isDue = time.GetElapsedTime(lastTakenAt) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes;
-        if (!isDue || index == lastIndex || (failedAt is { } before && time.GetElapsedTime(before) < RetryDelay))
+        var used = site.Writer.Primary.Replica.Used;
+        var isDue = index != lastIndex && (time.GetElapsedTime(lastTakenAt) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes);
+        if (!isDue && time.GetElapsedTime(lastSpaceCheckAt) >= SpaceCheckInterval)
+        {
+            lastSpaceCheckAt = time.GetTimestamp();
+            await snapshots.PruneAsync(site, ct);
+
+            // Dropping the metadata of deleted keys shrinks the data without a log record.
+            var hasChanged = index != lastIndex || used != lastUsed;
+            isDue = hasChanged && VolumeFiles.CurrentBytes(site.Writer.Volumes.Directory) > (2 * used) + SlackBytes;
+        }
+
+        if (!isDue || (failedAt is { } before && time.GetElapsedTime(before) < RetryDelay))
         {
             return;
         }
@@ -28,7 +47,7 @@ internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, Site
         try
         {
             await snapshots.TakeAsync(site, null, ct);
-            (lastTakenAt, lastIndex) = (time.GetTimestamp(), index);
+            (lastTakenAt, lastIndex, lastUsed) = (time.GetTimestamp(), index, used);
             if (failedAt is not null)
             {
                 failedAt = null;

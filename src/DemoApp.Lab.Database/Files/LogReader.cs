@@ -12,6 +12,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
     private long offset;
     private string directory = "";
     private long last;
+    private (long Index, long Offset) closed;
 
     /// <summary>Some records behind the sequence, in order; none when the end is reached for now.</summary>
     /// <param name="sequence">The last that is known.</param>
@@ -22,7 +23,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
         if (volume() is var now && now != directory)
         {
             file?.Dispose();
-            (file, fileIndex, directory) = (null, -1, now);
+            (file, fileIndex, directory, closed) = (null, -1, now, default);
         }
 
         var found = new List<OutgoingRecord>();
@@ -50,6 +51,18 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
         }
 
         return found;
+    }
+
+    /// <summary>Closes the file, because an open one keeps its space after it is deleted. The next read opens it again.</summary>
+    public void Close()
+    {
+        if (file is not null)
+        {
+            file.Dispose();
+            file = null;
+            closed = (fileIndex, offset);
+            fileIndex--;
+        }
     }
 
     public void Dispose() => file?.Dispose();
@@ -117,7 +130,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
             {
                 var path = VolumeFiles.Log(directory, index);
                 file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-                (fileIndex, offset) = (index, 0);
+                (fileIndex, offset) = (index, index == closed.Index ? closed.Offset : 0);
                 return true;
             }
             catch (FileNotFoundException)

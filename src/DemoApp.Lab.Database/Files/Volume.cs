@@ -8,10 +8,10 @@ namespace DemoApp.Lab.Database.Files;
 /// </summary>
 internal sealed class Volume : IDisposable
 {
-    /// <summary>The newest snapshot may turn out damaged: the one before it is kept, with all logs from there on.</summary>
-    private const int KeptSnapshots = 2;
-
+    /// <summary>Serialises deletions, because <see cref="Prune"/> runs beside the writer.</summary>
+    private readonly Lock deleting = new();
     private readonly LogFile log;
+    private bool isDisposed;
 
     /// <exception cref="NewerFormatException">A newer program wrote a file; none is changed.</exception>
     public Volume(string directory)
@@ -67,16 +67,23 @@ internal sealed class Volume : IDisposable
     /// <summary>What follows goes to a new log, for a snapshot of what was up to now.</summary>
     public void BeginLog() => log.Begin(Tail.Index);
 
-    /// <summary>Keeps a snapshot that was written, and forgets what older ones and their logs are not needed for any more.</summary>
-    /// <param name="head">Of the snapshot.</param>
-    /// <param name="needed">Logs from this index on are kept in any case: a peer has not seen them.</param>
-    public void Keep(SnapshotFile head, long needed)
+    /// <summary>Gives a completely written snapshot its final name.</summary>
+    public void Keep(SnapshotFile head)
     {
         var file = VolumeFiles.Snapshot(Directory, head.Position.Index);
         File.Move(VolumeFiles.UnfinishedOf(file), file, overwrite: true);
-        var kept = VolumeFiles.Snapshots(Directory).Take(KeptSnapshots).ToArray();
-        var first = LogsAfter(Math.Min(kept[^1], needed)) is [var oldest, ..] ? VolumeFiles.IndexOf(oldest) : kept[^1];
-        Forget(first, index => kept.Contains(index));
+    }
+
+    /// <inheritdoc cref="Retention.Prune"/>
+    public void Prune(long needed)
+    {
+        lock (deleting)
+        {
+            if (!isDisposed)
+            {
+                Retention.Prune(Directory, needed);
+            }
+        }
     }
 
     /// <summary>Begins anew with this state: what else was here is another history, or another replica's.</summary>
@@ -86,9 +93,8 @@ internal sealed class Volume : IDisposable
         SnapshotWriter.Write(head, state, [this]);
         log.Dispose();
         (Tail, Owner, IsWhole) = (head.Position, head.Self, true);
-        Forget(long.MaxValue, _ => false);
-        var file = VolumeFiles.Snapshot(Directory, head.Position.Index);
-        File.Move(VolumeFiles.UnfinishedOf(file), file, overwrite: true);
+        DeleteFiles();
+        Keep(head);
         BeginLog();
     }
 
@@ -102,7 +108,7 @@ internal sealed class Volume : IDisposable
     public void Wipe()
     {
         log.Dispose();
-        Forget(long.MaxValue, _ => false);
+        DeleteFiles();
         (Tail, Owner, IsWhole) = (default, default, true);
     }
 
@@ -114,18 +120,28 @@ internal sealed class Volume : IDisposable
         return first < 0 ? null : [.. logs.Where(l => l >= first).Select(l => VolumeFiles.Log(Directory, l))];
     }
 
-    public void Dispose() => log.Dispose();
-
-    private void Forget(long before, Func<long, bool> keep)
+    public void Dispose()
     {
-        foreach (var index in VolumeFiles.Logs(Directory).Where(index => index < before))
+        lock (deleting)
         {
-            File.Delete(VolumeFiles.Log(Directory, index));
+            isDisposed = true;
+            log.Dispose();
         }
+    }
 
-        foreach (var index in VolumeFiles.Snapshots(Directory).Where(index => !keep(index)))
+    private void DeleteFiles()
+    {
+        lock (deleting)
         {
-            File.Delete(VolumeFiles.Snapshot(Directory, index));
+            foreach (var index in VolumeFiles.Logs(Directory))
+            {
+                File.Delete(VolumeFiles.Log(Directory, index));
+            }
+
+            foreach (var index in VolumeFiles.Snapshots(Directory))
+            {
+                File.Delete(VolumeFiles.Snapshot(Directory, index));
+            }
         }
     }
 }

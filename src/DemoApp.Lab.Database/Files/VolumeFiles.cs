@@ -22,7 +22,11 @@ internal static class VolumeFiles
     /// <summary>The first indexes of the logs, the oldest first.</summary>
     public static IReadOnlyList<long> Logs(string directory) => [.. Numbers(directory, LogPrefix).Order()];
 
-    public static long IndexOf(string log) => NumberOf(Path.GetFileName(log)[LogPrefix.Length..]) ?? 0;
+    /// <summary>The size of the newest snapshot and the logs after it, which a new snapshot would replace.</summary>
+    public static long CurrentBytes(string directory) => Snapshots(directory) is [var newest, ..]
+        ? Logs(directory).Where(index => index >= newest).Select(index => new FileInfo(Log(directory, index)))
+            .Append(new FileInfo(Snapshot(directory, newest))).Sum(file => file.Exists ? file.Length : 0)
+        : 0;
 
     public static bool Any(string directory) => Snapshots(directory).Count + Logs(directory).Count > 0;
 

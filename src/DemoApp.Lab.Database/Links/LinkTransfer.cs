@@ -66,7 +66,7 @@ internal sealed class LinkTransfer
             {
                 var grew = source.Writer.Outgoing.Grew;
                 var records = Next(files, sent);
-                if (records.Count == 0)
+                if (records is [])
                 {
                     // One timer serves all waits of a heartbeat's length, because a busy link waits thousands of times a second.
                     var isIdle = silent >= BeatsUntilIdle;
@@ -76,7 +76,7 @@ internal sealed class LinkTransfer
                     records = Next(files, sent);
                 }
 
-                if (records.Count > 0 && records[0].Record.First > sent + 1)
+                if (records is null)
                 {
                     // The log was cut before it came this far.
                     var end = new Frame([], [], sent, 0, NeedsState: true, line.ArrivalOf(0, link.Conditions));
@@ -102,8 +102,18 @@ internal sealed class LinkTransfer
         }
     }
 
-    private IReadOnlyList<OutgoingRecord> Next(LogReader files, long sent) =>
-        source.Writer.Outgoing.After(sent, FrameBytes) ?? files.Next(sent, source.Writer.Outgoing.Last);
+    /// <returns>The next records to send, or null if the log no longer has them.</returns>
+    private IReadOnlyList<OutgoingRecord>? Next(LogReader files, long sent)
+    {
+        if (source.Writer.Outgoing.After(sent, FrameBytes) is { } recent)
+        {
+            files.Close();
+            return recent;
+        }
+
+        var stored = files.Next(sent, source.Writer.Outgoing.Last);
+        return stored is [var first, ..] && first.Record.First <= sent + 1 ? stored : null;
+    }
 
     private async Task DeliverAsync(ChannelReader<Frame> frames, CancellationToken ct)
     {

@@ -8,9 +8,6 @@ namespace DemoApp.Lab.Database.Nodes;
 /// <param name="acknowledged">Returns the newest own sequence that every peer has.</param>
 internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) : IDisposable
 {
-    /// <summary>A peer that is away for long gets the whole state; logs beyond this are not kept for it.</summary>
-    private const long KeptForPeers = 256 << 20;
-
     private readonly SemaphoreSlim one = new(1);
 
     /// <param name="of">The site.</param>
@@ -35,10 +32,9 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
             });
             var written = await Task.Run(() => SnapshotWriter.Write(head, writeState, into), ct);
             of.Writer.Primary.SavedChanges = changes;
-            var needed = Needed(of);
             foreach (var volume in written)
             {
-                volume.Keep(head, needed);
+                volume.Keep(head);
             }
 
             if (more is not null)
@@ -50,10 +46,27 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
                     of.Writer.Records.AddMarker(LogRecordKind.Merge, primary.Replica.Clock.Now);
                 });
             }
+
+            await Task.Run(() => Prune(of, written), CancellationToken.None);
         }
         finally
         {
             of.Writer.Primary.Replica.Merging = null;
+            one.Release();
+        }
+    }
+
+    /// <summary>Deletes the logs that were kept for a peer, once it has caught up.</summary>
+    public async Task PruneAsync(LiveSite of, CancellationToken ct)
+    {
+        await one.WaitAsync(ct);
+        try
+        {
+            var volumes = await of.Writer.AskAsync(_ => of.Writer.Volumes.Current.ToArray());
+            await Task.Run(() => Prune(of, volumes), ct);
+        }
+        finally
+        {
             one.Release();
         }
     }
@@ -79,9 +92,12 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
         return both.Borrow();
     }
 
-    /// <summary>The first index that a peer has not seen, if the logs from there on are not too many.</summary>
-    private long Needed(LiveSite of) =>
-        VolumeFiles.Bytes(of.Writer.Volumes.Directory) > KeptForPeers
-            ? long.MaxValue
-            : of.Writer.Outgoing.IndexOf(acknowledged());
+    private void Prune(LiveSite of, IReadOnlyList<Volume> volumes)
+    {
+        var needed = of.Writer.Outgoing.IndexOf(acknowledged());
+        foreach (var volume in volumes)
+        {
+            volume.Prune(needed);
+        }
+    }
 }
