@@ -34,9 +34,9 @@ internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, Site
             lastSpaceCheckAt = time.GetTimestamp();
             await snapshots.PruneAsync(site, ct);
 
-            // Dropping the metadata of deleted keys shrinks the data without a log record.
-            var hasChanged = index != lastIndex || used != lastUsed;
-            isDue = hasChanged && VolumeFiles.CurrentBytes(site.Writer.Volumes.Directory) > (2 * used) + SlackBytes;
+            // Some data takes more space in a snapshot than in memory, and another snapshot of it would gain nothing.
+            var mayGain = lastIndex == 0 || bytes > SlackBytes || used < lastUsed * 0.9;
+            isDue = mayGain && VolumeFiles.CurrentBytes(site.Writer.Volumes.Directory) > (2 * used) + SlackBytes;
         }
 
         if (!isDue || (failedAt is { } before && time.GetElapsedTime(before) < RetryDelay))
