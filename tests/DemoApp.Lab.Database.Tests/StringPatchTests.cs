@@ -54,6 +54,24 @@ public sealed class StringPatchTests
     }
 
     [Fact]
+    public async Task Patches_ThatConflict_WriteLittleToo()
+    {
+        await using var sites = await Sites.StartAsync(2, nodes: 2);
+        Ask(sites, 0, "SETRANGE k 999999 x");
+        await Sites.UntilAsync(sites.AgreeAsync);
+
+        await SetCutAsync(sites, true);
+        Ask(sites, 0, "SETBIT k 7 1 ; APPEND k longer");
+        await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Ct);
+        var expected = Ask(sites, 1, "SETBIT k 4000000 1 ; SETRANGE k 1000009 b ; GET k");
+        await SetCutAsync(sites, false);
+
+        await Sites.UntilAsync(sites.AgreeAsync);
+        Assert.All(sites.All, site => Assert.InRange(site.Facts.Bytes, 1, 10_000));
+        await AssertSameAfterFailoversAsync(sites, expected);
+    }
+
+    [Fact]
     public async Task Patch_OfAStringThatThePeerNoLongerKnows_ArrivesWithTheFullStateOnEveryNode()
     {
         using var log = new LogLines();

@@ -54,7 +54,7 @@ internal sealed class LogReplay(Replica replica)
 
         if (chains.Count > 0 && chains.TryGetValue(effect.Key, out var chain))
         {
-            if (effect.Patch?.Base == chain[^1].Dot && !replica.Context.Contains(effect.Dot))
+            if (Continues(effect, chain[^1]) && !replica.Context.Contains(effect.Dot))
             {
                 chain.Add(effect);
                 return;
@@ -74,6 +74,10 @@ internal sealed class LogReplay(Replica replica)
         }
     }
 
+    private static bool Continues(Effect effect, Effect last) =>
+        effect.Patch is { } patch && patch.Base == last.Dot && patch.Length >= last.Patch!.Length &&
+        effect.Cells[0].Removed.Contains(last.Dot);
+
     private void ApplyChain(List<Effect> chain)
     {
         if (replica.FindText(chain[0].Key, chain[0].Patch!.Base) is not { } before)
@@ -83,7 +87,8 @@ internal sealed class LogReplay(Replica replica)
         }
 
         // Each effect removes the entry of the one before it, so only the last string matters.
-        var text = TextPatch.Apply(before, [.. chain.Select(effect => effect.Patch!)]);
+        var kept = before.AsSpan(0, Math.Min(before.Length, chain[0].Patch!.Length));
+        var text = TextPatch.Apply(kept, [.. chain.Select(effect => effect.Patch!)]);
         chain.ForEach(effect => replica.Apply(effect.WithText(text)));
     }
 }

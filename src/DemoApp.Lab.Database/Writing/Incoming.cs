@@ -1,5 +1,6 @@
 using DemoApp.Lab.Database.ActiveActive;
 using DemoApp.Lab.Database.ActiveActive.Codecs;
+using DemoApp.Lab.Database.ActiveActive.DataTypes;
 using DemoApp.Lab.Database.Files;
 
 namespace DemoApp.Lab.Database.Writing;
@@ -85,14 +86,31 @@ internal sealed class Incoming(Replica replica)
         {
             if (effect.Patch is { } patch && !replica.IsStoredBase(effect.Key, patch.Base))
             {
-                effect = replica.Expand(effect);
+                var whole = replica.Expand(effect);
+                effect = Rebase(whole);
+                replica.Apply(whole);
             }
-
-            replica.Apply(effect);
+            else
+            {
+                replica.Apply(effect);
+            }
         }
 
         log.Add(LogRecordKind.Foreign, unknown, now);
         return unknown.Length;
+    }
+
+    /// <summary>Describes a peer's string as a patch of the one that is stored here. After concurrent patches, they differ little.</summary>
+    private Effect Rebase(Effect whole)
+    {
+        var change = whole.Cells[0];
+        if (change.Content.Shared is { } text && replica.Find(whole.Key)?.Shown is { Content.Shared: { } stored } entry &&
+            replica.IsStoredBase(whole.Key, entry.Dot) && TextPatch.Diff(entry.Dot, stored, text) is { } patch)
+        {
+            return whole with { Cells = [change with { Content = default, Patch = patch }] };
+        }
+
+        return whole;
     }
 
     private void Apply(ReadOnlySpan<Effect> batch)

@@ -13,6 +13,28 @@ internal sealed record TextPatch(Dot Base, int Length, TextRange[] Ranges)
 
     public long Bytes => Ranges.Sum(range => (long)range.Bytes.Length);
 
+    /// <summary>Finds the ranges in which a string differs from a base.</summary>
+    /// <returns>Null if more than half of it differs.</returns>
+    public static TextPatch? Diff(Dot from, ReadOnlySpan<byte> baseText, byte[] text)
+    {
+        const int RangeBytes = 64;
+        var ranges = new List<TextRange>();
+        var at = baseText.CommonPrefixLength(text);
+        while (at < text.Length)
+        {
+            if (ranges.Count * RangeBytes > text.Length / 2)
+            {
+                return null;
+            }
+
+            var end = Math.Min(at + RangeBytes, text.Length);
+            ranges.Add(new TextRange(at, text[at..end]));
+            at = end + baseText[Math.Min(end, baseText.Length)..].CommonPrefixLength(text.AsSpan(end));
+        }
+
+        return new TextPatch(from, text.Length, [.. ranges]);
+    }
+
     /// <summary>Applies a chain of patches with one copy of the string. The lengths must only grow, or only shrink.</summary>
     public static byte[] Apply(ReadOnlySpan<byte> text, params ReadOnlySpan<TextPatch> chain)
     {
