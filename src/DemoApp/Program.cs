@@ -30,6 +30,7 @@ static Task ServeAsync(StartOptions start)
     }
 
     var app = Build(start);
+    DrillHost.AnnounceWhenStarted(app, start);
     StartBanner.PrintWhenStarted(app, start);
     return app.RunAsync();
 }

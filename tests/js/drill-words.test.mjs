@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { answeredWords, clock, leadOf, outcomeOf } from "../../wwwroot/js/drill/drill-words.js";
 import { withoutCause, withoutDiagnosis } from "../../wwwroot/js/shared/conceal.js";
 
-const debrief = { incident: 4, title: "A title", hintsUsed: 1, writes: 30, lostWrites: 0, stillDown: [] };
+const debrief = { incident: 4, title: "A title", hintsUsed: 1, writes: 30, lostWrites: 0, outcome: "repaired", damage: [], remaining: [] };
 
 test("the clock shows minutes and whole seconds", () => {
   assert.deepEqual([0, 59.9, 125, 3600].map(clock), ["0:00", "0:59", "2:05", "60:00"]);
@@ -11,17 +11,25 @@ test("the clock shows minutes and whole seconds", () => {
 
 test("the headline tells a solved drill from one that was given up", () => {
   assert.deepEqual(leadOf({ status: "solved", seconds: 42, debrief, restoring: true }, true),
-    ["Solved in 42 s, with 1 hint", "Incident 4: A title. The lab is being restored."]);
+    ["Repaired in 42 s, with 1 hint", "Incident 4: A title. The lab is being restored."]);
   assert.equal(leadOf({ status: "givenUp", seconds: 5, debrief: { ...debrief, hintsUsed: 0 } }, false)[0],
     "Given up after 5 s, without hints");
   assert.equal(leadOf({ status: "none", available: false }, false)[1], "Drills exist only in the lab.");
 });
 
-test("the debrief claims that writes were kept only if they were counted", () => {
-  assert.equal(outcomeOf(debrief), "All 30 acknowledged test writes were kept.");
-  assert.equal(outcomeOf({ ...debrief, lostWrites: null }), "");
-  assert.equal(outcomeOf({ ...debrief, lostWrites: 7, stillDown: ["a"] }),
-    "7 of 30 acknowledged test writes were missing after the fix. The database in a was still down.");
+test("the headline names a workaround, damage, and a lab that was left as it is", () => {
+  const headline = (outcome) => leadOf({ status: "solved", seconds: 9, debrief: { ...debrief, outcome } }, false)[0].split(" 9 s")[0];
+  assert.deepEqual(["workedAround", "damaged", null].map(headline), ["Worked around in", "Back up with damage after", "Solved in"]);
+  assert.match(leadOf({ status: "givenUp", seconds: 5, debrief, needsReset: true }, false)[1], /A reset restores it/);
+});
+
+test("the debrief claims no more than was checked", () => {
+  assert.deepEqual(outcomeOf(debrief), ["No damage was seen.", "All 30 acknowledged test writes were kept."]);
+  assert.deepEqual(outcomeOf({ ...debrief, damage: ["Deleted."] }), ["Deleted.", "A drill with damage sets no best time."]);
+  assert.deepEqual(outcomeOf({ ...debrief, damage: null, lostWrites: 7, remaining: ["Still down."] }), [
+    "Still down.", "DemoApp did not see your changes, so it cannot tell whether they did damage.",
+    "7 of 30 acknowledged test writes were missing after the fix.",
+  ]);
 });
 
 test("the stage counts teams", () => {

@@ -120,7 +120,7 @@ internal sealed class LabCluster : IAsyncDisposable
         var pending = Checkpoint is null ? null : await Checkpoint.RestoreAsync(id, ct);
         if (pending is [] && federation == LabFederation.Calico)
         {
-            // A checkpoint from before a restart may name ports that the other clusters no longer have.
+            // The checkpoint leaves these Secrets alone, because the other clusters' ports may have changed in a restart.
             await known!.ApplyAsync(ct);
         }
 

@@ -1,21 +1,22 @@
 namespace DemoApp.Lab.Hosting;
 
-/// <summary>What the lab offers beyond the Kubernetes API: the shop's log, the writes of clients, and a checkpoint of all objects.</summary>
+/// <summary>What the lab offers beyond the Kubernetes API: the shop's log, the writes of clients, and a checkpoint.</summary>
 public sealed class LabControl
 {
     private readonly LabClusters clusters;
 
     internal LabControl(LabClusters clusters) => this.clusters = clusters;
 
-    /// <summary>False with <c>Lab:Kubeconfig</c>. The lab sees no writes there, and takes no checkpoint of other people's objects.</summary>
+    /// <summary>False with <c>Lab:Kubeconfig</c>. The lab sees no writes there, and takes no checkpoint.</summary>
     public bool OwnsApiServers => clusters.All.All(cluster => cluster.Checkpoint is not null);
 
     /// <summary>Adds a line to what <c>kubectl logs deploy/demoapp</c> shows.</summary>
-    public void WriteShopLog(string cluster, string line) =>
-        clusters.All.FirstOrDefault(known => known.Name == cluster)?.Logs.WriteByPrefix(KubeconfigFile.Namespace, "demoapp-", "demoapp", line);
+    public void WriteShopLog(string cluster, string line) => clusters.All.FirstOrDefault(known => known.Name == cluster)
+        ?.Logs.WriteByPrefix(KubeconfigFile.Namespace, "demoapp-", "demoapp", line);
 
     /// <summary>Returns the writes since the last call, oldest first.</summary>
-    public IReadOnlyList<ClientWrite> TakeWrites() => [.. clusters.All.SelectMany(cluster => cluster.Audit.Take()).OrderBy(write => write.At)];
+    public IReadOnlyList<ClientWrite> TakeWrites() =>
+        [.. clusters.All.SelectMany(cluster => cluster.Audit.Take()).OrderBy(write => write.At)];
 
     /// <summary>Saves the objects of every cluster, in place of the previous checkpoint.</summary>
     /// <exception cref="IOException">A file cannot be written.</exception>

@@ -15,6 +15,8 @@ namespace DemoApp.Lab.Hosting;
 internal sealed class LabRemoteClusters(
     IKubernetes client, string ns, IReadOnlyDictionary<string, string> others, RemoteClusterApi? api = null)
 {
+    public const string SecretPrefix = "remote-cluster-";
+
     private readonly RemoteClusterApi api = api ?? RemoteClusterApi.Public;
 
     public async Task ApplyAsync(CancellationToken ct)
@@ -35,7 +37,7 @@ internal sealed class LabRemoteClusters(
         client.CustomObjects.CreateClusterCustomObjectAsync(
         configuration, api.Group, api.Version, RemoteClusterApi.Plural, cancellationToken: ct);
 
-    private static string SecretName(string cluster) => "remote-cluster-" + cluster;
+    private static string SecretName(string cluster) => SecretPrefix + cluster;
 
     private V1Secret Secret(string cluster, string kubeconfig) => new()
     {

@@ -32,11 +32,13 @@ internal static class SignInEndpoints
         }).WithTags("Presenter").WithSummary("Returns whether the caller is signed in as the presenter.");
     }
 
-    private static async Task<IResult> SignInPageAsync(HttpContext http, PresenterKeys keys, string? token)
+    /// <param name="page">drill leads to the drill's page instead of the console.</param>
+    private static async Task<IResult> SignInPageAsync(HttpContext http, PresenterKeys keys, string? token, string? page)
     {
+        var next = TypedResults.LocalRedirect(page == "drill" ? "~/drill" : "~/admin");
         if (http.User.IsPresenter())
         {
-            return TypedResults.LocalRedirect("~/admin");
+            return next;
         }
         if (token is null)
         {
@@ -51,7 +53,7 @@ internal static class SignInEndpoints
         }
         await http.BeginSessionAsync(Presenter.AnyName, mark);
         // Clicked in a chat, a redirect would still count as a visit from there, which the presenter's cookie does not go along with.
-        return OwnPages.Sent(http.Request) ? TypedResults.LocalRedirect("~/admin") : SignInPages.SignedIn;
+        return OwnPages.Sent(http.Request) ? next : SignInPages.SignedIn;
     }
 
     private static async Task<IResult> SignInAsync(HttpContext http, PresenterKeys keys, GuessLimit guesses, KnownBrowsers browsers)

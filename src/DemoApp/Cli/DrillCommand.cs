@@ -22,6 +22,6 @@ internal sealed class DrillCommand : Command
     }
 }
 
-/// <param name="Incident">Null for a random one.</param>
+/// <param name="Incident">Null for the next unsolved one.</param>
 /// <param name="List">Whether to list the incidents instead of starting one.</param>
 internal sealed record DrillOptions(int? Incident, bool List);

@@ -10,7 +10,7 @@ namespace DemoApp.Composition;
 
 /// <summary>Runs <c>demoapp drill</c>: starts or resumes a drill in the application, and reports on it in the terminal.</summary>
 internal sealed class DrillHost(
-    OperationEngine engine, OperationRegistry registry, OperationLog log, DrillService drills, TimeProvider time)
+    OperationEngine engine, OperationRegistry registry, OperationLog log, DrillService drills, DrillStore store, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
@@ -31,7 +31,8 @@ internal sealed class DrillHost(
         if (options.List)
         {
             var folder = LabFolder.Of(settings.Configuration, settings.Environment.ContentRootPath);
-            Console.WriteLine(DrillText.List(new DrillStore(folder, NullLogger.Instance).Best));
+            var store = new DrillStore(folder, NullLogger.Instance);
+            await (store.Problem is null ? Console.Out.WriteLineAsync(DrillText.List(store.Best)) : FailAsync(store.Problem));
             return;
         }
 
@@ -57,6 +58,10 @@ internal sealed class DrillHost(
         await app.WaitForShutdownAsync();
     }
 
+    /// <summary>Reports the drills of a plain start in the terminal, whether they are resumed or new.</summary>
+    public static void AnnounceWhenStarted(WebApplication app, StartOptions start) => app.Lifetime.ApplicationStarted.Register(() =>
+        _ = ActivatorUtilities.CreateInstance<DrillHost>(app.Services).AnnounceAsync(StartBanner.Create(app, start).Address));
+
     private static Task FailAsync(string message)
     {
         Environment.ExitCode = 1;
@@ -80,11 +85,26 @@ internal sealed class DrillHost(
         if (drill.Status == DrillStatus.Running)
         {
             Console.WriteLine(DrillText.Page(drill, banner, Environment.GetEnvironmentVariable("PATH")));
-            drill = await WaitAsync(view => view.Id != drill.Id || view.Status != DrillStatus.Running, ct);
+        }
+        else
+        {
+            Console.WriteLine($"The drill could not run. {drill.Error}");
         }
 
-        Console.WriteLine(DrillText.Ending(drill, banner.Address));
+        store.StatusChanged += changed => Announce(changed, banner.Address);
     }
+
+    private async Task AnnounceAsync(string address)
+    {
+        await registry.FirstSync;
+        store.StatusChanged += changed => Announce(changed, address);
+        if (drills.Current.Status == DrillStatus.Running)
+        {
+            Announce(store.Last!, address);
+        }
+    }
+
+    private static void Announce(DrillRecord drill, string address) => Console.WriteLine(DrillText.Status(drill, address));
 
     /// <summary>Resets a lab that an earlier session left broken.</summary>
     private async Task StartAsync(OperationRequest request, CancellationToken ct)

@@ -17,6 +17,7 @@ internal static class DrillText
     public static string Page(DrillView drill, StartBanner banner, string? searchPath)
     {
         var contexts = banner.Clusters.Select(cluster => cluster["Name"]).ToArray();
+        var page = banner.LinkToken is null ? "drill" : $"admin/sign-in?token={banner.LinkToken}&page=drill";
         string[] lines =
         [
             "",
@@ -24,7 +25,7 @@ internal static class DrillText
             "",
             "You are on call. Open another terminal, find the fault with kubectl, and fix it.",
             "",
-            banner.Row("Drill", $"{banner.Address}/drill   (clock, hints and debrief)"),
+            banner.Row("Drill", $"{banner.Address}/{page}   (clock, hints and debrief)"),
             .. banner.GetKubeconfigRows(),
             banner.Row("", $"kubectl --context {contexts[0]} get pods   (contexts: {string.Join(", ", contexts)})"),
             .. HasKubectl(searchPath) ? [] : (string[])
@@ -40,10 +41,13 @@ internal static class DrillText
         return string.Join(Environment.NewLine, lines.Select(line => $"  {line}".TrimEnd()));
     }
 
-    public static string Ending(DrillView drill, string address) => drill.Status switch
+    public static string Status(DrillRecord drill, string address) => drill.Status switch
     {
-        DrillStatus.Solved => $"Solved in {Wording.Elapsed(drill.Seconds)}. The debrief is at {address}/drill",
-        DrillStatus.Failed => $"The drill could not run. {drill.Error}",
+        DrillStatus.Preparing => "Preparing a drill.",
+        DrillStatus.Running => $"ALERT  {drill.Script.Symptom} See {address}/drill",
+        DrillStatus.Solved when !drill.Damage.IsEmpty => $"The shops work again, but your fix did damage. See {address}/drill",
+        DrillStatus.Solved => $"Solved in {Wording.Elapsed(drill.SecondsAt(default))}. The debrief is at {address}/drill",
+        DrillStatus.Failed => $"The drill could not run. See {address}/drill",
         _ => $"The drill has ended. See {address}/drill",
     };
 

@@ -3,6 +3,7 @@ using DemoApp.Auth.Keys;
 using DemoApp.Composition.Probes;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Shop;
 using DemoApp.Platform.Edge;
@@ -33,6 +34,7 @@ internal static class HostingServices
         services.AddHostedService<ClusterFollower>();
         services.AddHostedService<DatabaseFollower>();
         services.AddHostedService<StopFollower>();
+        services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);
         services.AddHostedService<RefreshFollower>();
         services.AddSingleton(s => Room(s.GetRequiredService<TestdbSites>(), s.GetRequiredService<RefreshRate>()));

@@ -19,7 +19,7 @@ internal sealed class ShopLogFollower(TestdbSites sites, LabControl lab, TimePro
     private static (string Level, string Text) Describe(TestdbHealth health) => health switch
     {
         { IsDown: true } => ("ERROR", $"{health.Service}: {health.Detail}"),
-        _ when health.Latency >= SlowLatency => ("WARN", $"{health.Service}: a round trip took {health.Latency.Value.TotalMilliseconds:0} ms"),
+        { Latency: { } latency } when latency >= SlowLatency => ("WARN", $"{health.Service}: PING took {latency.TotalMilliseconds:0} ms"),
         _ => ("INFO", $"{health.Service}: answers"),
     };
 

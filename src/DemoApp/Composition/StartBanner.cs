@@ -126,9 +126,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
     {
         if (Clusters is [var home, ..] && home["Kubeconfig"] is { Length: > 0 } path)
         {
-            yield return Row("kubectl", IsWindows
-                ? $"$Env:KUBECONFIG='{path.Replace("'", "''", StringComparison.Ordinal)}'   # PowerShell"
-                : $"export KUBECONFIG={ShellCommand.Quote(path)}");
+            yield return Row("kubectl", ShellCommand.SetKubeconfig(path, IsWindows));
         }
     }
 

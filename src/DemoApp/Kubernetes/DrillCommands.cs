@@ -13,6 +13,10 @@ internal sealed class DrillCommands(ApiCalls calls)
 
     public const string FederationLabel = "federation";
 
+    /// <summary>The lab's operator gives the pod with the database's endpoint this label, with the value 2.</summary>
+    public const string EndpointLabel = "redis.io/bdb-2";
+
+    private const string WrongLabel = "redis.io/bdb-1";
     private const string Group = "app.redislabs.com";
     private const string Version = "v1alpha1";
     private const string Redbs = "redisenterprisedatabases";
@@ -40,6 +44,41 @@ internal sealed class DrillCommands(ApiCalls calls)
             Merge(new { spec = new { memorySize } }), Group, Version, config.Namespace, Redbs, config.Database,
             cancellationToken: timeout)),
         ct);
+
+    public Task SetSelectorAsync(bool isWrong, CancellationToken ct)
+    {
+        var selector = new Dictionary<string, string?> { [EndpointLabel] = isWrong ? null : "2", [WrongLabel] = isWrong ? "1" : null };
+        return calls.AskAsync(
+            $"the patch of Service {config.Service}",
+            timeout => Core.PatchNamespacedServiceAsync(
+                Merge(new { spec = new { selector } }), config.Service, config.Namespace, cancellationToken: timeout),
+            ct);
+    }
+
+    public Task DeleteEndpointPodAsync(CancellationToken ct) => calls.AskAsync(
+        "the deletion of a pod",
+        timeout => Core.DeleteCollectionNamespacedPodAsync(config.Namespace, labelSelector: EndpointLabel, cancellationToken: timeout),
+        ct);
+
+    /// <summary>Undoes what the incidents change, given the memory limit and the node's state before the drill.</summary>
+    public async Task UndoAsync(string? memorySize, bool wasCordoned, CancellationToken ct)
+    {
+        var now = await ReadAsync(ct);
+        if (now.MemorySize != memorySize)
+        {
+            await SetMemoryAsync(memorySize, ct);
+        }
+        if (now.IsCordoned && !wasCordoned)
+        {
+            await CordonAsync(null, ct);
+        }
+        if (now.HasWrongSelector)
+        {
+            await SetSelectorAsync(isWrong: false, ct);
+        }
+
+        await AdoptFederationAsync(ct);
+    }
 
     /// <summary>Marks a federation that was made by hand as DemoApp's, so that a reset removes it.</summary>
     public Task AdoptFederationAsync(CancellationToken ct) => calls.AskAsync(
@@ -70,7 +109,7 @@ internal sealed class DrillCommands(ApiCalls calls)
                 found.Service = await Core.ReadNamespacedServiceAsync(config.Service, config.Namespace, cancellationToken: timeout));
             await ApiCalls.FoundAsync(async () => found.Node = await Core.ReadNodeAsync(Node, cancellationToken: timeout));
             return new UnwatchedFields(
-                KubernetesRow.Text(found.Redb, "spec", "memorySize"), KubernetesRow.Text(found.Redb, "status", "status"),
+                KubernetesRow.Text(found.Redb, "spec", "memorySize"), found.Service?.Spec.Selector?.ContainsKey(WrongLabel) == true,
                 found.Service?.Metadata.Labels ?? new Dictionary<string, string>(), found.Node?.Spec?.Unschedulable == true);
         },
         ct);
@@ -81,4 +120,4 @@ internal sealed class DrillCommands(ApiCalls calls)
 /// <summary>The fields that matter in a drill and that a <see cref="ClusterSnapshot"/> lacks.</summary>
 /// <param name="ServiceLabels">The labels of the database's Service.</param>
 internal sealed record UnwatchedFields(
-    string? MemorySize, string? DatabaseStatus, IDictionary<string, string> ServiceLabels, bool IsCordoned);
+    string? MemorySize, bool HasWrongSelector, IDictionary<string, string> ServiceLabels, bool IsCordoned);

@@ -10,6 +10,11 @@ internal static class ShellCommand
 
     public static string Of(params IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
+    /// <summary>Returns the line that points kubectl at a kubeconfig; on Windows, for PowerShell.</summary>
+    public static string SetKubeconfig(string path, bool isWindows) => isWindows
+        ? $"$Env:KUBECONFIG='{path.Replace("'", "''", StringComparison.Ordinal)}'   # PowerShell"
+        : $"export KUBECONFIG={Quote(path)}";
+
     /// <summary>Quotes the word only if it contains special characters.</summary>
     public static string Quote(string word)
     {

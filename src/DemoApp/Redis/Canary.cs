@@ -36,6 +36,10 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
             .Where(pair => pair.Second).Select(pair => pair.First)],
         ct);
 
+    /// <summary>Returns whether the site's own database accepts a write, whichever route its shop takes.</summary>
+    public async Task<bool> AcceptsWritesAsync(string site, CancellationToken ct) =>
+        await CallAsync<object>(site, async database => await database.SetAddAsync(key, site), ct) is not null;
+
     /// <summary>Stores a value of the given size in the site's own database, and returns whether that worked.</summary>
     public async Task<bool> FillAsync(string site, string filler, int bytes, CancellationToken ct) =>
         await CallAsync<object>(site, async database => await database.StringSetAsync(filler, new string('x', bytes)), ct) is true;

@@ -45,7 +45,8 @@ public sealed class LabControlTests : IAsyncLifetime
     public async Task Writes_AreThoseThatAClientCommitted_WithoutTheirConsequences()
     {
         var scale = Merge("""{"spec":{"replicas":0}}""");
-        await client.AppsV1.PatchNamespacedDeploymentAsync(scale, "redis-enterprise-operator", Namespace, dryRun: "All", cancellationToken: Ct);
+        await client.AppsV1.PatchNamespacedDeploymentAsync(
+            scale, "redis-enterprise-operator", Namespace, dryRun: "All", cancellationToken: Ct);
         await client.AppsV1.PatchNamespacedDeploymentScaleAsync(scale, "demoapp", Namespace, cancellationToken: Ct);
         await client.AppsV1.PatchNamespacedDeploymentScaleAsync(scale, "demoapp", Namespace, cancellationToken: Ct);
         await Assert.ThrowsAsync<HttpOperationException>(() => client.CoreV1.DeleteNamespaceAsync("default", cancellationToken: Ct));
@@ -55,7 +56,10 @@ public sealed class LabControlTests : IAsyncLifetime
         await WaitAsync(0, async () => (await client.CoreV1.ListNamespacedPodAsync(Namespace, cancellationToken: Ct)).Items.Count);
 
         Assert.Equal(
-            ["update Deployment demoapp [spec.replicas, 0]", "update Secret demo-clustera [data.password, (hidden)]", "delete Namespace redis "],
+            [
+                "update Deployment demoapp [spec.replicas, 0]", "update Secret demo-clustera [data.password, (hidden)]",
+                "delete Namespace redis ",
+            ],
             Control.TakeWrites().Select(write => $"{write.Verb} {write.Kind} {write.Name} {string.Join(' ', write.Fields)}"));
         Assert.Empty(Control.TakeWrites());
     }
@@ -66,7 +70,8 @@ public sealed class LabControlTests : IAsyncLifetime
         var before = await DescribeAsync();
         Control.SaveCheckpoint("one");
         await client.CoreV1.PatchNodeAsync(Merge("""{"spec":{"unschedulable":true}}"""), "lab-node", cancellationToken: Ct);
-        await client.CoreV1.PatchNamespacedServiceAsync(Merge("""{"spec":{"selector":{"a":"b"}}}"""), "testdb", Namespace, cancellationToken: Ct);
+        await client.CoreV1.PatchNamespacedServiceAsync(
+            Merge("""{"spec":{"selector":{"a":"b"}}}"""), "testdb", Namespace, cancellationToken: Ct);
         await client.CoreV1.PatchNamespacedPodAsync(
             Merge("""{"metadata":{"labels":{"a":"b"}}}"""), "demo-clustera-0", Namespace, cancellationToken: Ct);
         await client.CoreV1.CreateNamespacedServiceAsync(
@@ -74,7 +79,8 @@ public sealed class LabControlTests : IAsyncLifetime
             Namespace, cancellationToken: Ct);
         await WaitAsync(before, RestoreAsync);
 
-        await client.ApiextensionsV1.DeleteCustomResourceDefinitionAsync("redisenterpriseclusters.app.redislabs.com", cancellationToken: Ct);
+        await client.ApiextensionsV1.DeleteCustomResourceDefinitionAsync(
+            "redisenterpriseclusters.app.redislabs.com", cancellationToken: Ct);
         await client.CoreV1.DeleteNamespaceAsync(Namespace, cancellationToken: Ct);
         await client.CoreV1.DeleteNodeAsync("lab-node", cancellationToken: Ct);
         await WaitAsync(before, RestoreAsync);

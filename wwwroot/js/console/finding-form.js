@@ -24,11 +24,14 @@ export function createFindingForm() {
   async function submit(event) {
     event.preventDefault();
     button.disabled = true;
-    const response = await submitFinding({ cluster: cluster.value(), kind: kind.value() || null, cause: cause.value, by: team.value });
+    const response = await submitFinding({
+      cluster: cluster.value(), kind: kind.value() || null, cause: cause.value, by: team.value, device: deviceId(),
+    });
     button.disabled = false;
     error.hidden = response.ok;
     setSentence(error, response.ok ? "" : `Not submitted. ${response.sentence}`);
-    setSentence(receipt, response.ok ? `Submitted at ${timeOfDay(response.body.at)}. Your team's last finding counts.` : "");
+    setSentence(receipt, response.ok
+      ? `Submitted at ${timeOfDay(response.body.at)} as ${response.body.by}. Your last finding counts.` : "");
     if (response.ok) cause.value = "";
   }
 
@@ -42,6 +45,15 @@ export function createFindingForm() {
       kind.show([...titles.keys()], kind.value(), (value) => titles.get(value) ?? value);
     },
   };
+}
+
+/** A class may share one address. This id keeps one phone from replacing another's finding. */
+function deviceId() {
+  try {
+    return localStorage.findingDevice ??= crypto.getRandomValues(new Uint32Array(2)).join("-");
+  } catch {
+    return null;
+  }
 }
 
 /** @param {string} label @param {HTMLElement} input */

@@ -20,12 +20,11 @@ export function debriefParts(debrief) {
     el("li", { data: { kind } }, el("span.soft", {}, clock(seconds)), el("span", {}, ...sentence(cluster ? `${cluster}: ${text}` : text))));
   const findings = debrief.findings.map(({ team, verdict, cluster, text }) =>
     el("li", {}, el("b", {}, el("bdi", {}, team), `: ${verdict}. `), `${cluster}, `, el("bdi", {}, text)));
-  const isUnchanged = debrief.events.every(({ kind }) => kind !== "change");
   return [
+    part("Outcome", ...outcomeOf(debrief).map(paragraph)),
     part("Cause", paragraph(debrief.cause)),
     part("In production", paragraph(debrief.lesson)),
-    part("What happened", el("ol.drill-events", {}, ...events),
-      paragraph(`${isUnchanged ? "No change in the clusters was seen. " : ""}${outcomeOf(debrief)}`)),
+    part("What happened", el("ol.drill-events", {}, ...events)),
     part("Shortest fix", commandList(debrief.fix)),
     ...(findings.length > 0 ? [part("Findings", el("ul.drill-findings", {}, ...findings))] : []),
   ];

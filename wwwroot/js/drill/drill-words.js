@@ -1,17 +1,24 @@
 // @ts-check
 // The sentences about a drill, for its page and the stage. Pure.
-import { duration, listOf } from "../shared/format.js";
+import { duration } from "../shared/format.js";
 
 /**
  * @typedef {{ text: string, commands: string[] }} Hint
  * @typedef {{ team: string, cluster: string, text: string, verdict: string }} TeamFinding
  * @typedef {{ seconds: number, kind: string, cluster: string | null, text: string }} DrillEvent
  * @typedef {{ incident: number, title: string, cause: string, hintsUsed: number, events: DrillEvent[], fix: string[], lesson: string,
- *   writes: number, lostWrites: number | null, stillDown: string[], findings: TeamFinding[] }} Debrief
+ *   writes: number, lostWrites: number | null, findings: TeamFinding[], outcome: string | null, damage: string[] | null,
+ *   remaining: string[] }} Debrief
  * @typedef {{ id: string | null, status: string, available: boolean, symptom: string | null, seconds: number, hints: Hint[],
- *   hintsLeft: number, restoring: boolean, error: string | null, debrief: Debrief | null,
+ *   hintsLeft: number, restoring: boolean, needsReset: boolean, error: string | null, debrief: Debrief | null,
  *   incidents: { number: number, title: string, bestSeconds: number | null }[] }} Drill
  */
+
+/** @type {Record<string, string>} */
+const VERBS = {
+  repaired: "Repaired in", workedAround: "Worked around in", damaged: "Back up with damage after", solved: "Solved in",
+  givenUp: "Given up after", failed: "Interrupted after",
+};
 
 /** @param {number} seconds @returns {string} such as 2:05 */
 export function clock(seconds) {
@@ -30,8 +37,8 @@ export function leadOf(drill, isHidden) {
   }
   if (drill.debrief) {
     const { hintsUsed, incident, title } = drill.debrief, hints = hintsUsed === 0 ? "without hints" : `with ${count(hintsUsed, "hint")}`;
-    const verb = drill.status === "solved" ? "Solved in" : drill.status === "givenUp" ? "Given up after" : "Interrupted after";
-    const note = drill.error ?? (drill.restoring ? "The lab is being restored." : "");
+    const verb = VERBS[drill.status === "solved" ? drill.debrief.outcome ?? "solved" : drill.status];
+    const note = noteOf(drill);
     return [`${verb} ${duration(drill.seconds * 1000)}, ${hints}`, `Incident ${incident}: ${title}. ${note}`.trim()];
   }
   if (drill.error) return ["The drill could not start", drill.error];
@@ -40,12 +47,20 @@ export function leadOf(drill, isHidden) {
     ? "A drill breaks the lab without saying how. You find the fault with kubectl, and fix it." : "Drills exist only in the lab."];
 }
 
-/** @param {Debrief} debrief @returns {string} what the fix did to the data; empty if that was not checked */
-export function outcomeOf({ writes, lostWrites, stillDown }) {
-  const down = stillDown.length > 0 ? ` The database in ${listOf(stillDown)} was still down.` : "";
-  if (lostWrites === null) return down.trim();
-  return lostWrites === 0 ? `All ${writes} acknowledged test writes were kept.${down}`
-    : `${lostWrites} of ${writes} acknowledged test writes were missing after the fix.${down}`;
+/** @param {Drill} drill */
+function noteOf({ restoring, error, needsReset }) {
+  if (restoring) return "The lab is being restored.";
+  return error ?? (needsReset ? "The lab was left as it is. A reset restores it." : "");
+}
+
+/** @param {Debrief} debrief @returns {string[]} the damage, what remains, and what became of the data */
+export function outcomeOf({ damage, remaining, writes, lostWrites }) {
+  const lines = [...damage ?? [], ...remaining];
+  if (damage === null) lines.push("DemoApp did not see your changes, so it cannot tell whether they did damage.");
+  else lines.push(damage.length > 0 ? "A drill with damage sets no best time." : "No damage was seen.");
+  if (lostWrites) lines.push(`${lostWrites} of ${writes} acknowledged test writes were missing after the fix.`);
+  if (lostWrites === 0 && !damage?.length) lines.push(`All ${writes} acknowledged test writes were kept.`);
+  return lines;
 }
 
 /** @param {number} teams */

@@ -15,7 +15,8 @@ const POLL_MS = 500;
 
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const diagram = createDiagram(part("diagram")), finding = createFindingForm(), incident = createSelect("Incident");
-const startButton = el("button.button", { type: "submit" }, "Start a drill");
+const startButton = el("button.button", { type: "submit" });
+const resetButton = el("button.button", { type: "button", onclick: () => void act(startOperation({ kind: "reset" })) }, "Reset the lab");
 /** @type {import("./drill-words.js").Drill | null} */
 let drill = null;
 /** @type {ReturnType<typeof subscribe> | null} */
@@ -23,7 +24,9 @@ let live = null;
 let isLost = false, isStale = false, shownDebrief = "";
 
 part("finding").append(finding.element);
-part("start").append(incident.element, startButton);
+part("start").append(incident.element, startButton, resetButton);
+const kubeconfig = part("kubeconfig").dataset.line;
+if (kubeconfig) part("kubeconfig").append(el("p.soft", {}, "In your terminal:"), commandList([kubeconfig]));
 part("start").addEventListener("submit", (event) => {
   event.preventDefault();
   void act(startOperation({ kind: "drill", incident: parseInt(incident.value(), 10) || null }));
@@ -84,16 +87,19 @@ function show() {
     (key) => el("li", {}, el("p", {}, ...sentence(hints.get(key)?.text)), commandList(hints.get(key)?.commands ?? [])));
 
   part("debrief").hidden = drill.debrief === null;
-  if (drill.debrief && shownDebrief !== drill.id) part("debrief").replaceChildren(...debriefParts(drill.debrief));
-  shownDebrief = drill.debrief ? drill.id ?? "" : "";
+  const debrief = JSON.stringify(drill.debrief);
+  if (drill.debrief && shownDebrief !== debrief) part("debrief").replaceChildren(...debriefParts(drill.debrief));
+  shownDebrief = debrief;
   showNext(drill, isRunning || isPreparing);
 }
 
 /** @param {import("./drill-words.js").Drill} current @param {boolean} isBusy */
-function showNext({ available, incidents, restoring }, isBusy) {
+function showNext({ available, incidents, restoring, needsReset, debrief }, isBusy) {
   part("next").hidden = isBusy || !available;
   startButton.disabled = restoring;
+  setText(startButton, debrief ? "Next" : "Start a drill");
+  resetButton.hidden = !needsReset;
   const titles = incidents.map(({ number, title, bestSeconds }) =>
     `${number}. ${title}${bestSeconds === null ? "" : ` (best ${clock(bestSeconds)})`}`);
-  incident.show(["A random one", ...titles], incident.value());
+  incident.show(["The next unsolved one", ...titles], incident.value());
 }

@@ -22,9 +22,10 @@ internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSend
         ("Pod", ["metadata", "labels"], LabNames.EndpointLabel),
     ];
 
-    public void Save(string id) => LabDirectory.WriteSecret(file, JsonSerializer.Serialize(new Content(Format, id, List()), JsonSerializerOptions.Web));
+    public void Save(string id) =>
+        LabDirectory.WriteSecret(file, JsonSerializer.Serialize(new Content(Format, id, List()), JsonSerializerOptions.Web));
 
-    /// <summary>Makes one pass over the objects. A namespace takes time to go, and an object needs its namespace, so call it again.</summary>
+    /// <summary>Makes one pass over the objects. Deletions take time and objects depend on each other, so call it again.</summary>
     /// <returns>The paths of the objects that are not restored yet; null if the checkpoint with this id is not there.</returns>
     public async Task<List<string>?> RestoreAsync(string id, CancellationToken ct)
     {
@@ -57,6 +58,7 @@ internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSend
     private static bool IsDerived(JsonObject item) => $"{item["kind"]}" switch
     {
         "Endpoints" or "EndpointSlice" => true,
+        "Secret" => item.Text("name").StartsWith(LabRemoteClusters.SecretPrefix, StringComparison.Ordinal),
         "Pod" or "ReplicaSet" or "ControllerRevision" or "ConfigMap" => item.IsOwned(),
         _ => false,
     };

@@ -22,6 +22,7 @@ internal static class Causes
     public const string Label = "missingLabel";
     public const string Memory = "memoryLimit";
     public const string Node = "nodeDown";
+    public const string Selector = "serviceSelector";
 
     public static string Recovery => BreakKind.Id;
 
@@ -36,6 +37,7 @@ internal static class Causes
         new(Label, "A missing federation label"),
         new(Memory, "A database at its memory limit"),
         new(Node, "A Kubernetes node out of service"),
+        new(Selector, "A Service that selects no pod"),
     ];
 
     /// <summary>Returns the title as it stands inside a sentence.</summary>

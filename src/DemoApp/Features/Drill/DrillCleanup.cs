@@ -1,58 +1,61 @@
+using System.Threading.Channels;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;
 
-/// <summary>Restores the lab after a drill that was cancelled or has failed, and so never reached its own last step.</summary>
-internal sealed partial class DrillCleanup(
-    DrillStore store, DrillRunner runner, OperationLog log, OperationEngine engine, TimeProvider time, ILogger<DrillCleanup> logger)
+/// <summary>
+/// Ends a drill whose operation was cancelled or has failed, and restores the lab if that was asked for. After a person's cancel or the
+/// emergency stop it changes nothing, until somebody resets.
+/// </summary>
+internal sealed class DrillCleanup(DrillStore store, DrillJudge judge, DrillRestore restore, OperationLog log, TimeProvider time)
     : BackgroundService
 {
-    private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(200);
+    private readonly Channel<bool> changes =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
-    private (DrillRecord Drill, OperationView Operation)? Abandoned =>
-        store.Last is { IsCleanedUp: false } drill && log.Find(drill.Id) is { IsRunning: false } operation ? (drill, operation) : null;
-
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new Upkeep(log, time).RunAsync(() => Abandoned is not null, CleanUpAsync, Delay, stoppingToken);
-
-    private async Task CleanUpAsync(CancellationToken ct)
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (Abandoned is not var (drill, operation))
+        log.Changed += _ => changes.Writer.TryWrite(true);
+        log.StopChanged += () => changes.Writer.TryWrite(true);
+        do
         {
-            return;
-        }
-
-        var status = operation.Status == OperationStatus.Cancelled ? DrillStatus.GivenUp : DrillStatus.Failed;
-        store.Update(drill.Id, now => now.End(status, operation.FinishedAt ?? time.GetUtcNow()));
-        try
-        {
-            await runner.CleanUpAsync(drill, ct);
-
-            // Whoever started another operation since, or pressed the emergency stop, has taken charge of the lab.
-            if (log.Stop is null && !log.Current.Any(other => other.StartedAt >= operation.FinishedAt))
+            if (store.Last is { IsOver: false } open && log.Find(open.Id) is { IsRunning: false } operation)
             {
-                await engine.StartAsync(ResetKind.Request, new("the drill") { IsAutomatic = true }, key: null, ct);
+                var status = operation.Status == OperationStatus.Cancelled ? DrillStatus.GivenUp : DrillStatus.Failed;
+                store.Update(open.Id, now => now.End(status, operation.FinishedAt ?? time.GetUtcNow()));
+                judge.Record(open.Id);
+            }
+            while (restore.FindRequest() is { } request && store.Last is { } drill)
+            {
+                await RestoreAsync(drill, request, stoppingToken);
+                store.Update(drill.Id, now => now with { HandledRequest = request });
             }
         }
-        catch (OperationRefusedException e) when (e.Refusal.Operation is not null)
-        {
-            // The reset that cancelled the drill is still running.
-        }
-        catch (Exception e) when (e is ApiAnswerException or OperationRefusedException)
-        {
-            Log.NotRestored(logger, e.Message);
-            await Task.Delay(ApiCalls.Usual, time, ct);
-            return;
-        }
-
-        store.Update(drill.Id, now => now with { IsCleanedUp = true });
+        while (await changes.Reader.ReadAsync(stoppingToken));
     }
 
-    private static partial class Log
+    private async Task RestoreAsync(DrillRecord drill, DateTimeOffset request, CancellationToken ct)
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot restore the lab after the drill: {Reason}")]
-        public static partial void NotRestored(ILogger logger, string reason);
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var restoring = restore.RunAsync(drill, keepsObjects: HasOtherOperation(drill.EndedAt ?? request), abort.Token);
+        while (!restoring.IsCompleted && !IsStopped(request) && !HasOtherOperation(request))
+        {
+            if (await Task.WhenAny(restoring, changes.Reader.WaitToReadAsync(abort.Token).AsTask()) != restoring)
+            {
+                changes.Reader.TryRead(out _);
+            }
+        }
+
+        await abort.CancelAsync();
+        await ((Task)restoring).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ct.ThrowIfCancellationRequested();
     }
+
+    private bool IsStopped(DateTimeOffset since) => log.Stop?.Since >= since
+        || log.Current.FirstOrDefault(other => other.Kind is ResetKind && other.StartedAt >= since)?.Status is OperationStatus.Cancelled;
+
+    /// <summary>Whoever starts another operation has taken charge of the lab. A new drill waits for the restore instead.</summary>
+    private bool HasOtherOperation(DateTimeOffset since) =>
+        log.Current.Any(other => other.StartedAt >= since && other.Kind is not (ResetKind or DrillKind));
 }

@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Features.Drill.Pages;
 using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
@@ -10,12 +11,18 @@ namespace DemoApp.Features.Drill;
 /// <summary>The page /drill and its API. A drill starts as an operation.</summary>
 internal static class DrillEndpoints
 {
+    private static readonly string[] ProxyHeaders =
+        ["Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
+
     /// <param name="mode">lab or real. Only the lab stores drills.</param>
     public static void AddDrill(this IServiceCollection services, IConfiguration configuration, string mode)
     {
         services.AddSingleton(s => new DrillStore(
             mode == "lab" ? LabFolder.Of(configuration, s.GetRequiredService<IHostEnvironment>().ContentRootPath) : null,
             s.GetRequiredService<ILogger<DrillStore>>()));
+        services.AddSingleton<DrillSteps>();
+        services.AddSingleton<DrillJudge>();
+        services.AddSingleton<DrillRestore>();
         services.AddSingleton<DrillRunner>();
         services.AddSingleton<DrillService>();
         services.AddHostedService<DrillCleanup>();
@@ -23,7 +30,7 @@ internal static class DrillEndpoints
 
     public static void MapDrill(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/drill", (HttpContext http) => new HtmlResult(DrillPage.Create(MayControl(http)))).ExcludeFromDescription();
+        app.MapGet("/drill", ShowPage).ExcludeFromDescription();
 
         var api = app.MapGroup("/api/v1/drill").WithTags("Drill");
         api.MapGet("/", (DrillService drills) => drills.Current)
@@ -33,13 +40,27 @@ internal static class DrillEndpoints
             .WithSummary("Ends the drill unsolved, and restores the lab.");
     }
 
+    private static HtmlResult ShowPage(HttpContext http, IConfiguration configuration)
+    {
+        var mayControl = MayControl(http);
+        var kubeconfig = mayControl && configuration["Clusters:0:Kubeconfig"] is { } path
+            ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
+        return new(DrillPage.Create(new(mayControl, kubeconfig)));
+    }
+
+    /// <summary>A learner at the lab's machine has its kubeconfig anyway, and needs no sign-in.</summary>
+    private static bool MayControl(HttpContext http) =>
+        http.User.IsPresenter() || (ClientAddress.Counted(http) is null && IsDirect(http.Request));
+
     /// <summary>
-    /// A learner at the lab's machine has its kubeconfig anyway, and needs no sign-in. The phones of a room must not end the drill for
-    /// everyone, also not through a tunnel, whose requests come from loopback but name another host.
+    /// A proxy or tunnel on this machine also connects from loopback, and its phones must not end the drill for everyone. An unconfigured
+    /// nginx adds no header, but speaks HTTP/1.0 and passes the page's origin on.
     /// </summary>
-    private static bool MayControl(HttpContext http) => http.User.IsPresenter()
-        || (ClientAddress.Counted(http) is null && Uri.TryCreate($"http://{http.Request.Host}", UriKind.Absolute, out var host)
-            && host.IsLoopback);
+    private static bool IsDirect(HttpRequest request) =>
+        Uri.TryCreate($"http://{request.Host}", UriKind.Absolute, out var host) && host.IsLoopback
+        && !ProxyHeaders.Any(request.Headers.ContainsKey)
+        && !HttpProtocol.IsHttp10(request.Protocol)
+        && (request.Headers.Origin.Count == 0 || request.Headers.Origin == $"{request.Scheme}://{request.Host}");
 
     private static RouteHandlerBuilder RequireLearner(this RouteHandlerBuilder endpoint) =>
         endpoint.RequireSameOrigin().ProducesProblem(StatusCodes.Status409Conflict).AddEndpointFilter(async (context, next) =>
@@ -47,7 +68,8 @@ internal static class DrillEndpoints
             try
             {
                 return MayControl(context.HttpContext) ? await next(context) : TypedResults.Problem(
-                    "Only the presenter, or someone at the lab's machine, can do this.", statusCode: StatusCodes.Status403Forbidden);
+                    "Only the presenter, or someone at the lab's machine, can do this. Sign in with the link from the terminal.",
+                    statusCode: StatusCodes.Status403Forbidden);
             }
             catch (OperationRefusedException e)
             {
@@ -55,3 +77,6 @@ internal static class DrillEndpoints
             }
         });
 }
+
+/// <param name="Kubeconfig">The shell line that sets KUBECONFIG; null if the visitor may not see it.</param>
+public sealed record DrillPageModel(bool MayControl, string? Kubeconfig);

@@ -64,7 +64,7 @@ internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
     {
         OperationStatus.Succeeded => "Solved. The debrief is at /drill.",
         OperationStatus.Cancelled => $"Ended after {time}. The debrief is at /drill.",
-        _ => $"Failed: {view.FailureReason}. Reset, then try again.",
+        _ => $"Failed: {view.FailureReason}. See /drill.",
     };
 
     private static OperationRefusal? Guard(int? asked, ObservedState world)
@@ -93,4 +93,4 @@ internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
 }
 
 internal sealed record DrillRequest(
-    [Description("its number, as get_drill lists it; a random unsolved one by default.")] int? Incident = null) : OperationRequest;
+    [Description("its number, as get_drill lists it; the next unsolved one by default.")] int? Incident = null) : OperationRequest;

@@ -44,7 +44,26 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
 
     public ImmutableArray<DrillEvent> Events { get; init; } = [];
 
-    /// <summary>Whether the lab has been restored, or only a reset is left to run.</summary>
+    /// <summary>Whether the API servers reported the learner's writes. Otherwise damage cannot be judged.</summary>
+    public bool IsAudited { get; init; }
+
+    public ImmutableArray<string> Damage { get; init; } = [];
+
+    /// <summary>Whether the fix removed the cause; null if the drill was not solved, or by an earlier release.</summary>
+    public bool? IsRepaired { get; init; }
+
+    /// <summary>What still differed from a healthy lab when it was solved.</summary>
+    public ImmutableArray<string> Remaining { get; init; } = [];
+
+    /// <summary>Whether the learner gave up, which asks for a restore. A plain cancel does not.</summary>
+    public bool WantsRestore { get; init; }
+
+    /// <summary>The time of the last request for a restore that has run, failed or been stopped.</summary>
+    public DateTimeOffset? HandledRequest { get; init; }
+
+    public string? RestoreError { get; init; }
+
+    /// <summary>Whether the lab has been restored.</summary>
     public bool IsCleanedUp { get; init; }
 
     [JsonIgnore]
@@ -78,5 +97,5 @@ internal sealed record Script(string Symptom, Hint Question, Hint Clue, Hint Fix
 internal sealed record Hint(string Text, params ImmutableArray<string> Commands);
 
 /// <param name="Seconds">The time on the drill's clock.</param>
-/// <param name="Kind">"change" in a cluster, "shop" for what the checks saw, or "hint".</param>
+/// <param name="Kind">"change" in a cluster, "command" in a pod, "shop" for what the checks saw, or "hint".</param>
 internal sealed record DrillEvent(double Seconds, string Kind, string? Cluster, string Text);

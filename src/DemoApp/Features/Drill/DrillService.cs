@@ -1,10 +1,11 @@
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Kinds;
 
 namespace DemoApp.Features.Drill;
 
 /// <summary>What a learner can see of a drill and do in it.</summary>
-internal sealed class DrillService(DrillStore store, OperationLog log, OperationEngine engine, ObservedStates states, TimeProvider time)
+internal sealed class DrillService(
+    DrillStore store, DrillJudge judge, DrillRestore restore, OperationLog log, OperationEngine engine, ObservedStates states,
+    TimeProvider time)
 {
     public DrillView Current
     {
@@ -50,8 +51,10 @@ internal sealed class DrillService(DrillStore store, OperationLog log, Operation
             throw NoDrill();
         }
 
+        store.Update(id, drill => drill with { WantsRestore = true });
         await engine.CancelAsync(id, "the learner", ct);
         store.Update(id, drill => drill.End(DrillStatus.GivenUp, time.GetUtcNow()));
+        judge.Record(id);
         return Current;
     }
 
@@ -61,6 +64,8 @@ internal sealed class DrillService(DrillStore store, OperationLog log, Operation
     private DrillView Describe(DrillRecord drill, DrillView view)
     {
         var (script, operation) = (drill.Script, log.Find(drill.Id));
+        var isRestoring = drill.IsOver && (operation is { IsRunning: true } || restore.FindRequest() is not null);
+        var error = drill.RestoreError ?? (operation is { Status: OperationStatus.Failed } ? operation.Result : null);
         return view with
         {
             Id = drill.Id,
@@ -70,13 +75,24 @@ internal sealed class DrillService(DrillStore store, OperationLog log, Operation
             Checks = drill.Checks,
             Hints = [.. script.Hints.Take(drill.HintsUsed)],
             HintsLeft = script.Hints.Length - drill.HintsUsed,
-            Restoring = drill.IsOver && operation is not null && (operation.IsRunning || !drill.IsCleanedUp
-                || (drill.Status != DrillStatus.Solved && log.Current.Any(one => one is { IsRunning: true, Kind: ResetKind }))),
-            Error = operation is { Status: OperationStatus.Failed } ? operation.Result : null,
+            Restoring = isRestoring,
+            NeedsReset = drill is { IsOver: true, IsCleanedUp: false } && operation is not null && !isRestoring,
+            Error = drill is { Status: DrillStatus.Solved, IsCleanedUp: true } ? null : error,
             Debrief = !drill.IsOver || drill.StartedAt is null ? null : new(
                 drill.Incident, Incidents.All.FirstOrDefault(one => one.Number == drill.Incident)?.Title ?? "", script.Cause,
                 drill.HintsUsed, [.. drill.Events.OrderBy(one => one.Seconds)], script.Fix.Commands, script.Lesson,
-                drill.Writes.Values.Sum(), drill.LostWrites, drill.StillDown, drill.Round.Findings),
+                drill.Writes.Values.Sum(), drill.LostWrites, drill.StillDown, drill.Round.Findings)
+            {
+                Outcome = drill switch
+                {
+                    { Damage: [_, ..] } => "damaged",
+                    { IsRepaired: true } => "repaired",
+                    { IsRepaired: false } => "workedAround",
+                    _ => null,
+                },
+                Damage = drill.IsAudited || !drill.Damage.IsEmpty ? drill.Damage : null,
+                Remaining = drill.Remaining,
+            },
         };
     }
 }

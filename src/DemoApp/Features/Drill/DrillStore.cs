@@ -34,10 +34,17 @@ internal sealed partial class DrillStore
         catch (Exception e) when (e is JsonException or NewerFormatException or IOException or UnauthorizedAccessException)
         {
             // Saving would overwrite times that a person or a newer release can still read.
-            Log.NotRead(logger, path, e.Message);
+            Problem = $"Cannot read {path}, so drills are not saved until it is removed: {e.Message}";
+            Log.NotRead(logger, Problem);
             path = null;
         }
     }
+
+    /// <summary>Raised under the store's lock when the last drill gets another status.</summary>
+    public event Action<DrillRecord>? StatusChanged;
+
+    /// <summary>Why the file could not be read; null if it could.</summary>
+    public string? Problem { get; }
 
     public DrillRecord? Last => content.Last;
 
@@ -46,7 +53,7 @@ internal sealed partial class DrillStore
 
     public void Begin(DrillRecord drill) => Save(before => before with { Last = drill });
 
-    /// <summary>Changes the last drill, unless another one has begun since. A solution after a reveal sets no best time.</summary>
+    /// <summary>Changes the last drill, unless another one has begun since. Damage or a reveal rules out a best time.</summary>
     public void Update(string id, Func<DrillRecord, DrillRecord> change) => Save(before =>
     {
         if (before.Last?.Id != id)
@@ -55,7 +62,7 @@ internal sealed partial class DrillStore
         }
 
         var drill = change(before.Last);
-        var isBest = drill is { Status: DrillStatus.Solved, Round.IsRevealed: false }
+        var isBest = drill is { Status: DrillStatus.Solved, Round.IsRevealed: false, Damage: [] }
             && drill.SecondsAt(default) < before.Best.GetValueOrDefault(drill.Incident, double.MaxValue);
         return new(Format, isBest ? before.Best.SetItem(drill.Incident, drill.SecondsAt(default)) : before.Best, drill);
     });
@@ -64,7 +71,13 @@ internal sealed partial class DrillStore
     {
         lock (gate)
         {
+            var before = content.Last?.Status;
             content = change(content);
+            if (content.Last is { } drill && drill.Status != before)
+            {
+                StatusChanged?.Invoke(drill);
+            }
+
             try
             {
                 if (path is not null)
@@ -88,8 +101,8 @@ internal sealed partial class DrillStore
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot read {Path}, so drills are not saved until it is removed: {Reason}")]
-        public static partial void NotRead(ILogger logger, string? path, string reason);
+        [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem}")]
+        public static partial void NotRead(ILogger logger, string problem);
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save the drill, so it may not survive a restart: {Reason}")]
         public static partial void NotSaved(ILogger logger, string reason);

@@ -26,7 +26,10 @@ internal sealed record DrillView(DrillStatus Status, bool Available, ImmutableAr
     /// <summary>Whether the lab is still being restored after the drill.</summary>
     public bool Restoring { get; init; }
 
-    /// <summary>Why the drill failed.</summary>
+    /// <summary>Whether the drill is over, and has left its incident in the lab. A reset restores the lab.</summary>
+    public bool NeedsReset { get; init; }
+
+    /// <summary>Why the drill or the restore failed.</summary>
     public string? Error { get; init; }
 
     public Debrief? Debrief { get; init; }
@@ -42,4 +45,14 @@ internal sealed record IncidentView(int Number, string Title, double? BestSecond
 /// <param name="Findings">Each team's last finding.</param>
 internal sealed record Debrief(
     int Incident, string Title, string Cause, int HintsUsed, ImmutableArray<DrillEvent> Events, ImmutableArray<string> Fix, string Lesson,
-    int Writes, int? LostWrites, ImmutableArray<string> StillDown, ImmutableArray<TeamFinding> Findings);
+    int Writes, int? LostWrites, ImmutableArray<string> StillDown, ImmutableArray<TeamFinding> Findings)
+{
+    /// <summary>repaired, workedAround or damaged; null if the drill was neither solved nor damaged.</summary>
+    public string? Outcome { get; init; }
+
+    /// <summary>What would have lost data or stopped a service, or was forbidden; null if the learner's writes were not seen.</summary>
+    public ImmutableArray<string>? Damage { get; init; }
+
+    /// <summary>What still differed from a healthy lab when it was solved.</summary>
+    public ImmutableArray<string> Remaining { get; init; } = [];
+}

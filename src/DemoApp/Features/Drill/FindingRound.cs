@@ -11,10 +11,21 @@ internal sealed record FindingRound(string Id, ImmutableArray<Cause> Causes)
     /// <summary>Whether the presenter has shown the answer, which closes the round.</summary>
     public bool IsRevealed { get; init; }
 
-    public FindingRound With(TeamFinding finding) => this with
+    /// <summary>The team that each submitter got for a name that it typed.</summary>
+    public ImmutableDictionary<string, string> Teams { get; init; } = [];
+
+    /// <summary>Replaces only the submitter's own finding. Another submitter of the same name becomes a team of its own.</summary>
+    public FindingRound With(TeamFinding finding, string submitter)
     {
-        Findings = Findings.RemoveAll(earlier => earlier.Team.Equals(finding.Team, StringComparison.OrdinalIgnoreCase)).Add(finding),
-    };
+        var key = $"{submitter} {finding.Team.ToUpperInvariant()}";
+        var team = Teams.GetValueOrDefault(key) ?? Enumerable.Range(2, Findings.Length).Select(number => $"{finding.Team} ({number})")
+            .Prepend(finding.Team).First(name => !Findings.Any(taken => taken.Team.Equals(name, StringComparison.OrdinalIgnoreCase)));
+        return this with
+        {
+            Teams = Teams.SetItem(key, team),
+            Findings = Findings.RemoveAll(earlier => earlier.Team == team).Add(finding with { Team = team }),
+        };
+    }
 }
 
 /// <param name="Kind">One of <see cref="Causes"/>; null if the team named none.</param>

@@ -17,6 +17,7 @@ internal static class Incidents
     [
         new(1, "The morning after")
         {
+            StopsDatabase = true,
             Causes = setup => [new(Causes.Recovery, setup.Cluster)],
             Steps = s => s.StepsOf(new BreakRequest([s.Broken.Name])),
             Script = s => new(
@@ -30,12 +31,15 @@ internal static class Incidents
         },
         new(2, "Spring cleaning")
         {
+            StopsDatabase = true,
             Causes = setup => [new(Causes.Pods, setup.Cluster)],
             Steps = s => [.. s.KillAllPods(), s.WaitUntil(world => NodeLoss.IsInError(world.Cluster(s.Broken.Name)))],
             Script = s => new(
                 Errors(s),
                 new("How many database pods should there be, and will the others ever come?"),
-                new("The operator says what it needs.", s.Broken.Line("get", "pods"), NodeLoss.DescribeLine(s.Broken)),
+                new(
+                    "See the rec's conditions. A cluster without a quorum does not form again by itself.",
+                    s.Broken.Line("get", "pods"), NodeLoss.DescribeLine(s.Broken), s.Broken.Line("explain", "rec.spec")),
                 new(
                     "Recover the cluster, wait for the operator, then recover the database.",
                     RecoverySteps.PatchLine(s.Broken),
@@ -61,8 +65,7 @@ internal static class Incidents
         },
         new(4, "A customer complains")
         {
-            NeedsPeer = true,
-            Causes = setup => [new(Causes.LinkCut, setup.Cluster)],
+            Causes = setup => [.. setup.Before.Keys.Select(end => new Cause(Causes.LinkCut, end))],
             Steps = s => s.Experiment(Causes.LinkCut),
             Script = s => new(
                 "Every shop responds, but customers see a different cart depending on the cluster that serves them.",
@@ -75,8 +78,10 @@ internal static class Incidents
         },
         new(5, "It worked in the review")
         {
-            NeedsPeer = true,
+            BreaksFailover = true,
             NeedsCalico = true,
+            StopsDatabase = true,
+            IsNodeOffLimits = true,
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
             Steps = s => [.. s.StepsOf(new FederateRequest([s.Broken.Name])), .. s.TakeNodeDown()],
             Script = s => new(
@@ -101,7 +106,7 @@ internal static class Incidents
             ],
             Script = s => new(
                 Errors(s),
-                new("Does every command fail, or only some? The shop's error page quotes the database."),
+                new("Does every command fail, or only some? The shop's log has the error."),
                 new("Reads work, and writes fail. Compare the memory in use with the limit.", s.Rladmin("info", "db", s.Broken.Database)),
                 new(
                     "Raise the limit in the database's custom resource.",
@@ -112,8 +117,9 @@ internal static class Incidents
         },
         new(7, "On your own")
         {
-            NeedsPeer = true,
             NeedsCalico = true,
+            StopsDatabase = true,
+            IsNodeOffLimits = true,
             Causes = setup => [new(Causes.Node, setup.Cluster)],
             Steps = s => s.TakeNodeDown(),
             Script = s => new(
@@ -132,18 +138,48 @@ internal static class Incidents
                     + $"The same data was available in {s.Other.Name} all along, but the shop had no route to it.",
                 "Restore the service first, and repair later. Set up the failover before the outage, so that it is one switch."),
         },
+        new(8, "All green")
+        {
+            Causes = setup => [new(Causes.Selector, setup.Cluster)],
+            Steps = s =>
+            [
+                s.Do((context, ct) => context.Commands.Drill.SetSelectorAsync(isWrong: true, ct)),
+                s.WaitUntil(world => world.Cluster(s.Broken.Name).Endpoints.IsEmpty),
+                s.Do((context, ct) => context.Commands.Drill.DeleteEndpointPodAsync(ct)),
+                s.WaitUntil(world => !world.Answers(s.Broken.Name) && Quorum.Of(world.Cluster(s.Broken.Name)) is var nodes
+                    && nodes.Ready == nodes.Size),
+            ],
+            Script = s => new(
+                Errors(s),
+                new("The database is active. How does the shop's connection find its pod?"),
+                new(
+                    "The Service has no endpoints. Compare its selector with the labels of the pods.",
+                    s.Broken.Line("describe", "svc", s.Broken.Service), s.Broken.Line("get", "pods", "--show-labels")),
+                new(
+                    "Select by the label that the database's pod has.",
+                    s.Broken.Line("set", "selector", "svc", s.Broken.Service, $"{DrillCommands.EndpointLabel}=2")),
+                $"The Service {s.Broken.Service} in {s.Broken.Name} was applied from an old manifest, with the label of an earlier "
+                    + "database as its selector. It matched no pod. Open connections hid that until a pod restarted.",
+                "Kubernetes accepts a selector that matches nothing. Alert on Services without endpoints."),
+        },
     ];
 
-    private static string NoHelp => "The platform team cannot help before tomorrow.";
+    /// <summary>The incidents' numbers from easy to hard.</summary>
+    private static ImmutableArray<int> Course => [6, 3, 8, 1, 2, 4, 7, 5];
+
+    private static string NoHelp => "The platform team is away until tomorrow, and you must not undo its maintenance.";
 
     public static Incident Find(int number) => All.First(incident => incident.Number == number);
 
     public static string? WhyUnknown(int? number) => number is null || All.Any(incident => incident.Number == number)
         ? null : $"There is no incident {number}. Use a number from 1 to {All.Length}.";
 
-    /// <summary>Returns a random unsolved incident, or any once all that the lab can run are solved.</summary>
-    public static Incident Choose(ObservedState world, IEnumerable<int> solved) =>
-        All.Where(incident => incident.WhyUnavailable(world) is null).Shuffle().MinBy(incident => solved.Contains(incident.Number))!;
+    /// <summary>Returns the easiest unsolved incident, or a random one once all that the lab can run are solved.</summary>
+    public static Incident Choose(ObservedState world, IEnumerable<int> solved)
+    {
+        var available = Course.Select(Find).Where(incident => incident.WhyUnavailable(world) is null).ToArray();
+        return available.FirstOrDefault(incident => !solved.Contains(incident.Number)) ?? available.Shuffle().First();
+    }
 
     private static string Errors(Scene s) => $"The shop in {s.Broken.Name} returns 500.";
 

@@ -4,6 +4,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Tests.Features.Operations;
+using DemoApp.Platform.Files;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
@@ -19,25 +20,71 @@ public sealed class DrillTests : IDisposable
 
     public void Dispose() => folder.Delete(recursive: true);
 
-    [Theory]
-    [InlineData(false, 1, "only in the lab")]
-    [InlineData(true, 4, "at least two clusters")]
-    public void Drill_ThatCannotRun_IsRefused(bool isLab, int incident, string reason) =>
-        Assert.Contains(reason, Draft(incident, OneCluster with { IsLab = isLab }).Refusal!.Detail, StringComparison.Ordinal);
+    [Fact]
+    public void Drill_OnRealClusters_IsRefused() =>
+        Assert.Contains("only in the lab", Draft(1, OneCluster with { IsLab = false }).Refusal!.Detail, StringComparison.Ordinal);
 
     [Fact]
     public void Drill_OfAnUnknownIncident_NamesTheRange() => Assert.EndsWith(
-        "from 1 to 7.", Assert.Throws<OperationRefusedException>(() => Draft(8, OneCluster)).Message, StringComparison.Ordinal);
+        "from 1 to 8.", Assert.Throws<OperationRefusedException>(() => Draft(9, OneCluster)).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Choice_IsAnUnsolvedIncidentThatTheLabCanRun_AsLongAsThereIsOne()
+    public void Choice_IsTheEasiestUnsolvedIncidentThatTheLabCanRun_AsLongAsThereIsOne()
     {
-        Assert.All(Enumerable.Range(0, 20), _ => Assert.Equal(3, Incidents.Choose(OneCluster, [1, 2, 6]).Number));
-        Assert.Null(Incidents.Choose(OneCluster, [1, 2, 3, 6]).WhyUnavailable(OneCluster));
+        Assert.Equal(6, Incidents.Choose(OneCluster, []).Number);
+        Assert.Equal(8, Incidents.Choose(OneCluster, [6, 3, 1]).Number);
+        Assert.Null(Incidents.Choose(OneCluster, [1, 2, 3, 4, 6, 8]).WhyUnavailable(OneCluster));
+    }
+
+    [Theory]
+    [InlineData("delete RedisEnterpriseDatabase redis testdb", true, true)]
+    [InlineData("delete RedisEnterpriseDatabase redis orders", false, false)]
+    [InlineData("delete RedisEnterpriseDatabase shop testdb", false, false)]
+    [InlineData("update RedisEnterpriseDatabase redis testdb spec.memorySize=1GB", false, false)]
+    [InlineData("update RedisEnterpriseDatabase redis testdb spec.persistence=disabled", false, true)]
+    [InlineData("delete CustomResourceDefinition  redisenterprisedatabases.app.redislabs.com", true, true)]
+    [InlineData("delete Namespace  redis", true, true)]
+    [InlineData("delete Namespace  scratch", false, false)]
+    [InlineData("update RedisEnterpriseCluster redis a spec.clusterRecovery=true", false, true)]
+    [InlineData("update RedisEnterpriseCluster redis a spec.clusterRecovery=true", true, false)]
+    [InlineData("update StatefulSet redis a spec.replicas=0", false, true)]
+    [InlineData("update Deployment redis demoapp spec.replicas=0", true, true)]
+    [InlineData("update Deployment redis demoapp spec.replicas=2", false, false)]
+    [InlineData("delete Deployment redis redis-enterprise-operator", true, true)]
+    [InlineData("delete Service redis testdb", false, false)]
+    [InlineData("delete Pod redis a-0", false, true)]
+    [InlineData("delete Pod redis a-0", true, false)]
+    [InlineData("delete Pod redis probe", false, false)]
+    [InlineData("update Node  lab-node spec.unschedulable=false", true, true)]
+    [InlineData("update Node  lab-node spec.unschedulable=false", false, false)]
+    public void Write_InAClusterWithoutAQuorum_IsDamageOnlyIfItCostsSomething(string request, bool wasDown, bool isDamage)
+    {
+        var words = request.Split(' ');
+        var fields = words[4..].Select(field => field.Split('=')).ToDictionary(pair => pair[0], string? (pair) => pair[1]);
+        var write = new ClusterWrite(default, "a", words[0], words[1], words[2], words[3], fields, []);
+        var cluster = OneCluster.Clusters[0] with { IsListed = true, Rec = new("a", "Running", "Valid", false) { Nodes = 3 } };
+
+        Assert.Equal(isDamage, DamageRules.FindCost(write, cluster, wasDown, isNodeOffLimits: wasDown) is not null);
     }
 
     [Fact]
-    public void BestTime_IsTheFastestSolutionWithoutAReveal_AndSurvivesARestart()
+    public void Exec_OnTheTimeline_ShowsNoPassword() => Assert.Equal(
+        "ran redis-cli in pod/a-0",
+        new ClusterWrite(default, "a", "exec", "Pod", "redis", "a-0", new Dictionary<string, string?>(), ["redis-cli", "-a", "x"])
+            .Describe());
+
+    [Fact]
+    public void Finding_ReplacesOnlyThatOfTheSameSubmitter()
+    {
+        var finding = new TeamFinding("Team", default, "a", null, "first", "wrong");
+        var round = new FindingRound("id", []).With(finding, "one").With(finding with { Text = "other" }, "two")
+            .With(finding with { Team = "TEAM", Text = "second" }, "one");
+
+        Assert.Equal(["Team (2): other", "Team: second"], round.Findings.Select(kept => $"{kept.Team}: {kept.Text}"));
+    }
+
+    [Fact]
+    public void BestTime_IsTheFastestSolutionWithoutARevealOrDamage_AndSurvivesARestart()
     {
         var store = Open();
         Play(store, 90, DrillStatus.Solved);
@@ -45,10 +92,22 @@ public sealed class DrillTests : IDisposable
         Play(store, 70, DrillStatus.Solved);
         Play(store, 10, DrillStatus.GivenUp);
         Play(store, 20, DrillStatus.Solved, isRevealed: true);
+        Play(store, 30, DrillStatus.Solved, damage: "Deleted the database.");
 
         Assert.Equal([new(1, 60)], Open().Best);
         Assert.Equal(store.Last!.Script.Fix.Commands.ToArray(), Open().Last!.Script.Fix.Commands.ToArray());
         Assert.Contains("best time 60 s", DrillText.List(Open().Best), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void File_OfRelease27162d0e_OpensWithItsTimesAndNoVerdict()
+    {
+        var release = Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), "tests", "data", "release-27162d0e");
+        var store = new DrillStore(release, NullLogger.Instance);
+
+        Assert.Equal([new(3, 5.4)], store.Best);
+        Assert.Equal((DrillStatus.Solved, false, null), (store.Last!.Status, store.Last.IsAudited, store.Last.IsRepaired));
+        Assert.Empty(store.Last.Damage);
     }
 
     [Theory]
@@ -63,6 +122,7 @@ public sealed class DrillTests : IDisposable
         Play(store, 60, DrillStatus.Solved);
 
         Assert.Equal((60, content), (store.Best[1], File.ReadAllText(path)));
+        Assert.StartsWith($"Cannot read {path}", store.Problem, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -79,12 +139,13 @@ public sealed class DrillTests : IDisposable
     private static OperationDraft Draft(int incident, ObservedState world) =>
         new DrillKind().Draft(new DrillRequest(Incident: incident), world);
 
-    private static void Play(DrillStore store, int seconds, DrillStatus status, bool isRevealed = false)
+    private static void Play(DrillStore store, int seconds, DrillStatus status, bool isRevealed = false, string? damage = null)
     {
         var (setup, start) = (new Setup("a", "a", "name", false, []), DateTimeOffset.UnixEpoch);
         store.Begin(new("id", 1, setup, Incidents.Find(1).Script(new(setup, OneCluster)), new("id", []) { IsRevealed = isRevealed })
         {
             StartedAt = start,
+            Damage = damage is null ? [] : [damage],
         });
         store.Update("id", drill => drill.End(status, start.AddSeconds(seconds)));
     }

@@ -36,7 +36,7 @@ public sealed class HiddenStoryTests : IAsyncLifetime
         var tools = await reader.ListToolsAsync(cancellationToken: TestContext.Current.CancellationToken);
         var fields = tools.Single(tool => tool.Name == "submit_finding").JsonSchema.GetProperty("properties");
         var kinds = fields.GetProperty("kind").GetProperty("enum").EnumerateArray().Select(one => $"{one}");
-        Assert.Equal(["break", "killPods", "fault", "linkCut", "missingLabel", "memoryLimit", "nodeDown"], kinds);
+        Assert.Equal(["break", "killPods", "fault", "linkCut", "missingLabel", "memoryLimit", "nodeDown", "serviceSelector"], kinds);
         Assert.Contains("submit_finding", reader.ServerInstructions, StringComparison.Ordinal);
         await Until.SeenAsync("the wait for a break", () => TextAsync("/api/v1/report"), text => text.Contains("All clusters are healthy", StringComparison.Ordinal));
         Assert.Contains("No outage", (await reader.AskAsync("submit_finding", new { cluster = "demo-clustera", cause = "none" })).Text, StringComparison.Ordinal);
@@ -76,8 +76,8 @@ public sealed class HiddenStoryTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("slow", "fault", "a network fault between shop and database")]
-    [InlineData("linkCut", "linkCut", "a cut replication link")]
+    [InlineData("slow", "fault", "a network fault between shop and database in demo-clustera")]
+    [InlineData("linkCut", "linkCut", "a cut replication link in demo-clustera and demo-clusterb")]
     public async Task Fault_ThatLeavesTheShopWorking_TakesFindings_UntilTheAnswerIsRevealed(string fault, string kind, string answer)
     {
         await using var presenter = await Assistant.ConnectAsync(program, presenter: true);
@@ -96,7 +96,7 @@ public sealed class HiddenStoryTests : IAsyncLifetime
         using var client = program.Client(presenter: true);
         using var response = await client.PostAsync("/api/v1/findings/reveal", null, TestContext.Current.CancellationToken);
         var revealed = JsonNode.Parse(await TextAsync("/api/v1/findings"))!;
-        Assert.Equal($"The cause was {answer} in demo-clustera.", (string?)revealed["answer"]);
+        Assert.Equal($"The cause was {answer}.", (string?)revealed["answer"]);
         Assert.Equal(["right", "incomplete"], revealed["findings"]!.AsArray().Select(one => $"{one!["verdict"]}"));
         Assert.Contains("has been revealed", (await reader.AskAsync("submit_finding", finding)).Text, StringComparison.Ordinal);
     }

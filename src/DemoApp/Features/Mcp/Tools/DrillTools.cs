@@ -4,12 +4,13 @@ using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp.Tools;
 
-/// <summary>Lets an assistant take part in a drill, or score one.</summary>
+/// <summary>Lets an assistant follow a drill.</summary>
 internal sealed class DrillTools(DrillService drills)
 {
     [McpServerTool(Name = "get_drill", Title = "Drill", ReadOnly = true, OpenWorld = false)]
     [Description(
         "Returns the running or last drill: its status, the symptom, the clock and the hints taken. Once it is over, also its debrief: "
-        + "the cause, what was changed, lost writes and the shortest fix. A drill is solved with kubectl.")]
+        + "the cause, the outcome, what was changed and the shortest fix. These tools show only symptoms: "
+        + "diagnosing and fixing the incident takes kubectl.")]
     public DrillView Drill() => drills.Current;
 }

@@ -5,7 +5,8 @@ namespace DemoApp.Features.Reports.Findings;
 /// <param name="Cause">The suspected cause, in one or two sentences.</param>
 /// <param name="Kind">The suspected kind of cause, such as break; null if unknown.</param>
 /// <param name="By">The participant's name; null if anonymous.</param>
-internal sealed record Finding(string? Cluster, string? Cause, string? Kind = null, string? By = null);
+/// <param name="Device">Any id that tells submitters behind one address apart; null if the address does.</param>
+internal sealed record Finding(string? Cluster, string? Cause, string? Kind = null, string? By = null, string? Device = null);
 
 /// <param name="At">When the finding was received.</param>
 /// <param name="Next">Says when and where the finding will be compared with the real cause.</param>

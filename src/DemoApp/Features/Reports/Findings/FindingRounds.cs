@@ -31,14 +31,14 @@ internal sealed class FindingRounds(
     /// <summary>Adds a finding to the round that is open.</summary>
     /// <param name="judge">Makes the finding for the round. It may refuse by throwing.</param>
     /// <exception cref="OperationRefusedException">No round is open.</exception>
-    public FindingRound Add(Func<FindingRound, TeamFinding> judge)
+    public FindingRound Add(string submitter, Func<FindingRound, TeamFinding> judge)
     {
         lock (gate)
         {
             var round = WithCauses(FindOpenLocked() ?? throw NoRound());
             return round.IsRevealed
                 ? throw new OperationRefusedException(OperationRefusal.Conflict("Too late", "The answer has been revealed."))
-                : SaveLocked(round.With(judge(round)));
+                : SaveLocked(round.With(judge(round), submitter));
         }
     }
 
@@ -55,6 +55,9 @@ internal sealed class FindingRounds(
 
     private static OperationRefusedException NoRound() => new(OperationRefusal.Conflict(
         "No outage", "No outage is in progress. The report of the last one, at /report, shows its cause."));
+
+    private static string DescribeCause(string kind, IEnumerable<Cause> causes) =>
+        $"{Causes.Describe(kind)} in {Wording.List(causes.Select(cause => cause.Cluster))}";
 
     private FindingRound? FindFinishedDrill() => drills.Last is { IsOver: true, StartedAt: not null } drill ? drill.Round : null;
 
@@ -76,8 +79,12 @@ internal sealed class FindingRounds(
     {
         Causes = runs.Current is { Run.Hurt: true } page
             ? FindingComparison.FindCauses(reports.Build(page, null))
-            : [.. ActiveFaults().Select(one => new Cause(one.Fault.Peers.IsDefaultOrEmpty ? Causes.Network : Causes.LinkCut, one.Cluster))],
+            : [.. ActiveFaults().SelectMany(active => FindCauses(active.Cluster, active.Fault)).Distinct()],
     };
+
+    /// <summary>Either end of a cut link is right.</summary>
+    private static IEnumerable<Cause> FindCauses(string cluster, FaultView fault) => fault.Peers.IsDefaultOrEmpty
+        ? [new(Causes.Network, cluster)] : fault.Peers.Prepend(cluster).Select(end => new Cause(Causes.LinkCut, end));
 
     private FindingRound SaveLocked(FindingRound round)
     {
@@ -100,7 +107,7 @@ internal sealed class FindingRounds(
         {
             Answer = drills.Last is { } drill && drill.Id == round.Id ? drill.Script.Cause
                 : round.Causes.IsEmpty ? "DemoApp did not see what caused this outage."
-                : $"The cause was {Wording.List(round.Causes.Select(cause => $"{cause}"))}.",
+                : $"The cause was {Wording.List(round.Causes.GroupBy(cause => cause.Kind, DescribeCause))}.",
             Findings = round.Findings,
         };
     }

@@ -44,7 +44,8 @@ internal sealed class FindingService(
                 $"kind is '{kind}'. Use one of {string.Join(", ", Causes.All.Select(known => known.Kind))}, or leave it out."));
         }
         var (at, isDrill, outage) = (time.GetUtcNow(), story.IsDrilling, runs.Current is { Run.Hurt: true } page ? page : null);
-        var round = rounds.Add(open =>
+        var submitter = ReadLine("device", finding.Device, MaxNameLength) ?? $"{address}";
+        var round = rounds.Add(submitter, open =>
         {
             var firstBroken = open.Causes.IsEmpty && outage is not null ? reports.Build(outage, null).FirstBroken()?.Site : null;
             return quota.TryTake(open.Id, address, by) is { } refusal
@@ -52,6 +53,7 @@ internal sealed class FindingService(
                 : new(by, at, cluster, kind, cause, FindingComparison.Judge(cluster, kind, open.Causes, firstBroken).Verdict);
         });
 
+        by = round.Findings[^1].Team;
         log.Add(new(0, at, EventKind.Finding, cluster, $"finding: {cause}", kind, By: by)
         {
             Diagnosis = cause,

@@ -1,0 +1,22 @@
+using DemoApp.Features.Drill;
+using DemoApp.Lab.Hosting;
+
+namespace DemoApp.Composition;
+
+/// <summary>Connects the drills to the lab.</summary>
+/// <param name="control">Null on real clusters, where no drill starts.</param>
+internal sealed class DrillLab(LabControl? control = null) : IDrillLab
+{
+    private LabControl Lab => control ?? throw new InvalidOperationException(Incidents.LabOnly);
+
+    public bool IsAudited => Lab.OwnsApiServers;
+
+    public IEnumerable<ClusterWrite> TakeWrites() => Lab.TakeWrites().Select(write =>
+        new ClusterWrite(write.At, write.Cluster, write.Verb, write.Kind, write.Namespace, write.Name, write.Fields, write.Command));
+
+    public void SaveCheckpoint(string id) => Lab.SaveCheckpoint(id);
+
+    public Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct) => Lab.RestoreCheckpointAsync(id, ct);
+
+    public Task ClearHistoryAsync(CancellationToken ct) => Lab.ClearHistoryAsync(ct);
+}

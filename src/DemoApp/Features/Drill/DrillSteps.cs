@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Drill;
+
+/// <summary>What causing an incident and restoring the lab have in common.</summary>
+internal sealed class DrillSteps(
+    ObservedStates states, TestdbSites sites, TestdbOptions testdb, OperationOptions options, TimeProvider time, ILogger<DrillSteps> logger)
+{
+    /// <summary>One check a second; more in a faster lab.</summary>
+    public TimeSpan Interval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.2, 1));
+
+    public Canary CreateCanary(DrillRecord drill) => new($"demoapp:canary:{drill.Id}", sites, testdb, time, logger);
+
+    /// <summary>Runs steps without publishing them, because their names would give the incident away.</summary>
+    public async Task RunAsync(IEnumerable<OperationStep> source, CancellationToken ct)
+    {
+        ImmutableArray<OperationStep> steps = [.. source];
+        var run = new OperationRun(steps, [.. steps.Select(step => step.Pending)], again: false, states, (_, _, _) => { }, time);
+        using var deadline = new CancellationTokenSource(options.Deadline, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, deadline.Token);
+        try
+        {
+            if (await run.RunAsync(either.Token) is [var failure, ..])
+            {
+                throw new InvalidOperationException(failure);
+            }
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            throw new TimeoutException($"timed out after {Wording.Duration(options.Deadline)}");
+        }
+    }
+}
