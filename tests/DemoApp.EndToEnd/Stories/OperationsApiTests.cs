@@ -15,7 +15,7 @@ public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared
     private const string BreakA = """{"kind":"break","clusters":["demo-clustera"]}""";
 
     [Fact]
-    public async Task Break_ByTheApi_IsGuardedFollowedAndDone()
+    public async Task Request_WithoutThePasscodeOrWithAMistake_StartsNothing()
     {
         var before = await Lab.OperationIdsAsync();
         Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync(Lab, Operations, BreakA, null)).Status);
@@ -36,22 +36,6 @@ public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared
 
         var plan = await PostAsync(Lab, $"{Operations}?validateOnly=true", BreakA, DemoProgram.Passcode);
         Assert.True(Read(plan.Body)["allowed"]!.GetValue<bool>());
-
-        await using var cordon = await Cordon.CreateAsync(Lab);
-        var begun = await PostAsync(Lab, Operations, BreakA, DemoProgram.Passcode);
-        Assert.Equal(HttpStatusCode.Accepted, begun.Status);
-        Assert.NotNull(begun.Location);
-        Assert.Equal(HttpStatusCode.Conflict, (await PostAsync(Lab, Operations, BreakA, DemoProgram.Passcode)).Status);
-        await cordon.LiftAsync();
-        var done = await Until.SeenAsync(
-            "the operation's end", () => Lab.Http.GetStringAsync(begun.Location, TestContext.Current.CancellationToken), body => Read(body)["status"]!.GetValue<string>() != "running");
-        Assert.Equal("succeeded", Read(done)["status"]!.GetValue<string>());
-        Assert.All(Read(done)["steps"]!.AsArray(), step => Assert.Contains(step!["status"]!.GetValue<string>(), (string[])["succeeded", "skipped"]));
-
-        // Its database is silent now: demo-clusterb is the last, whatever the rec of demo-clustera says.
-        var last = await PostAsync(Lab, Operations, """{"kind":"break","clusters":["demo-clusterb"]}""", DemoProgram.Passcode);
-        Assert.Equal(HttpStatusCode.Conflict, last.Status);
-        Assert.Contains("last healthy", last.Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,19 +69,7 @@ public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared
     }
 
     [Fact]
-    public async Task Feed_CutAndResumed_MissesNothing()
-    {
-        var first = await EventsAsync(Lab, null, events => events.Count >= 1);
-        Assert.Equal("snapshot", first[0].Body["kind"]!.GetValue<string>());
-
-        (await Lab.BreakByKubectlAsync()).Succeeded();
-        await Lab.RecRunsAgainAsync();
-        var missed = await EventsAsync(Lab, first[0].Id, events => events.Count >= 10);
-
-        var sequences = missed.Where(e => e.Body["kind"]!.GetValue<string>() != "heartbeat").Select(e => e.Body["sequence"]!.GetValue<long>()).ToArray();
-        var from = first[0].Body["sequence"]!.GetValue<long>();
-        Assert.Equal(Enumerable.Range(1, sequences.Length).Select(n => from + n), sequences);
-    }
+    public async Task Cluster_ThatDoesNotExist_Is404() => Assert.Equal(404, await Lab.StatusAsync("/api/v1/clusters/nowhere"));
 
     private static JsonNode Read(string body) => JsonNode.Parse(body)!;
 
@@ -107,34 +79,5 @@ public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared
         request.Headers.Authorization = passcode is null ? null : new AuthenticationHeaderValue("Bearer", passcode);
         using var answer = await program.Http.SendAsync(request, TestContext.Current.CancellationToken);
         return (answer.StatusCode, await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), answer.Content.Headers.ContentType?.MediaType, answer.Headers.Location);
-    }
-
-    private static async Task<List<(string Id, JsonNode Body)>> EventsAsync(DemoProgram program, string? after, Func<List<(string, JsonNode)>, bool> enough)
-    {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/v1/live/stream");
-        if (after is not null)
-        {
-            request.Headers.Add("Last-Event-ID", after);
-        }
-        using var answer = await program.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, TestContext.Current.CancellationToken);
-        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(TestContext.Current.CancellationToken));
-        var (events, data, id) = (new List<(string, JsonNode)>(), "", "");
-        while (!enough(events) && await lines.ReadLineAsync(TestContext.Current.CancellationToken) is { } line)
-        {
-            if (line.StartsWith("data:", StringComparison.Ordinal))
-            {
-                data = line[5..];
-            }
-            else if (line.StartsWith("id:", StringComparison.Ordinal))
-            {
-                id = line[3..].Trim();
-            }
-            else if (line.Length == 0 && data.Length > 0)
-            {
-                events.Add((id, Read(data)));
-                data = "";
-            }
-        }
-        return events;
     }
 }

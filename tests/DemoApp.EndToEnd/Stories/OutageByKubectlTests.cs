@@ -1,78 +1,104 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
+using Microsoft.Extensions.Caching.Distributed;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>The workshop's outage, driven and watched by kubectl, redis-cli and plain HTTP alone.</summary>
+/// <summary>The workshop's outage, as each of its observers sees it.</summary>
 [Collection(Labs.Clients)]
-public sealed partial class OutageByKubectlTests(SharedLab shared) : SharedLabTests(shared)
+public sealed partial class OutageByKubectlTests(RecordedOutage outage) : IClassFixture<RecordedOutage>
 {
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
     [Fact]
-    public async Task Outage_PatchedByKubectl_GoesThroughEveryStateAndEndsWithTheRepair()
+    public void Page_OfTheBrokenCluster_Shows500Then504_WhileTheOtherServes()
     {
-        using var recs = await Lab.KubectlWatchAsync("get", "rec", "-n", "redis", "-w");
-        using var pods = await Lab.KubectlWatchAsync("get", "pods", "-n", "redis", "-w");
-        using var endpoints = await Lab.KubectlWatchAsync("get", "endpoints", "testdb", "-n", "redis", "-w");
-        await using var here = new PageWatch(Lab, "/");
-        await using var there = new PageWatch(Lab, "/sites/demo-clusterb");
-        await using var redis = new RedisWatch(Lab, 0);
-        await Until.TrueAsync("all well before the break", () => here.Last == 200 && there.Last == 200 && redis.Last == "answered", () => $"{here} | {there} | {redis.Last}");
-        var before = Address(endpoints.Current[^1]);
+        Assert.Equal([200, 500, 504, 200], outage.Watched.OwnPage);
+        Assert.Equal([200], outage.Watched.OtherPage);
+    }
 
-        await using var cordon = await Cordon.CreateAsync(Lab);
-        var patch = await Lab.KubectlAsync("-n", "redis", "patch", "rec", "demo-clustera", "--type", "merge", "--patch", """{"spec":{"clusterRecovery":true}}""");
-        Assert.Contains("demo-clustera patched", patch.Succeeded().Output, StringComparison.Ordinal);
-        await Until.TrueAsync("500 and a refused PING", () => here.Last == 500 && redis.Last == "refused", () => $"{here} | {redis.Last}");
-        await cordon.LiftAsync();
-        await Lab.RecRunsAgainAsync();
-        await Until.TrueAsync("504 and a hanging PING", () => here.Last == 504 && redis.Last == "hung", () => $"{here} | {string.Join(' ', redis.Seen)}");
-        var status = await Lab.KubectlAsync("-n", "redis", "exec", "demo-clustera-0", "--", "rladmin", "status", "databases");
-        Assert.Contains("recovery (ready)", status.Succeeded().Output, StringComparison.Ordinal);
+    [Fact]
+    public void Ping_ByRedisCli_IsRefusedThenHangs() => Assert.Equal(["answered", "refused", "hung", "answered"], outage.Watched.Pings);
 
-        await Lab.RecoverDatabaseAsync();
-        await Until.TrueAsync("200 and a PONG again", () => here.Last == 200 && redis.Last == "answered", () => $"{here} | {string.Join(' ', redis.Seen)}");
+    [Fact]
+    public void Rec_WatchedByKubectl_GoesThroughItsStatesInOrder() => Assert.Matches(
+        "(?s) Running .* RecoveryReset .* RecoveringFirstPod .* Initializing .* Running ", string.Join('\n', outage.Watched.Recs));
 
-        Assert.Equal([200, 500, 504, 200], here.Statuses);
-        Assert.Equal([200], there.Statuses);
-        Assert.Equal(["answered", "refused", "hung", "answered"], redis.Seen);
-        InOrder(recs, "Running", "RecoveryReset", "RecoveringFirstPod", "Initializing", "Running");
-        OneByOne(pods);
-        var addresses = endpoints.Current.Skip(1).Select(Address).ToArray();
+    [Fact]
+    public void Pods_WatchedByKubectl_AllTerminate_AndBecomeReadyOneByOne()
+    {
+        var steps = outage.Watched.Pods.Select(line => PodLine().Match(line)).Where(match => match.Success)
+            .Select(match => (Pod: match.Groups[1].Value, Ready: match.Groups[2].Value, Status: match.Groups[3].Value)).ToArray();
+        var terminated = steps.Where(step => step.Status == "Terminating").Select(step => step.Pod).Distinct().Order();
+        var restarts = steps.Skip(Array.FindLastIndex(steps, step => step.Status == "Terminating") + 1)
+            .Select(step => $"{step.Pod} {step.Ready}").Distinct();
+
+        Assert.Equal(["0", "1", "2"], terminated);
+        Assert.Equal("0 0/2, 0 1/2, 0 2/2, 1 0/2, 1 1/2, 1 2/2, 2 0/2, 2 1/2, 2 2/2", string.Join(", ", restarts));
+    }
+
+    [Fact]
+    public void Endpoints_WatchedByKubectl_BecomeEmpty_AndGetANewAddress()
+    {
+        var addresses = outage.Watched.Endpoints.Skip(1).Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1]).ToList();
+
         Assert.Contains("<none>", addresses);
-        Assert.NotEqual(before, addresses[^1]);
+        Assert.NotEqual(addresses[0], addresses[^1]);
         Assert.Matches(@"^10\.244\.\d+\.\d+:11069$", addresses[^1]);
     }
 
-    private static string Address(string line) => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1];
+    [Fact]
+    public void Rladmin_OnceTheRecRunsAgain_OffersTheRecovery() =>
+        Assert.Contains("recovery (ready)", outage.WhileSilent.Rladmin.Succeeded().Output, StringComparison.Ordinal);
 
-    private static void InOrder(Lines watch, params string[] words)
+    [Fact]
+    public void Health_DuringABreak_SaysWhichDependencyFails()
     {
-        var at = 0;
-        foreach (var line in watch.Current)
-        {
-            if (at < words.Length && line.Split(' ').Contains(words[at]))
-            {
-                at++;
-            }
-        }
-        Assert.True(at == words.Length, $"{(at < words.Length ? words[at] : "")} did not come in its turn:\n{watch.Text}");
+        var health = outage.WhileSilent.Health;
+
+        Assert.Equal("warn", health.Status());
+        Assert.Equal(["fail", "pass"], health["checks"]!["testdb:status"]!.AsArray().Select(check => check!.Status()));
+        Assert.Equal(["pass", "pass"], health["checks"]!["kubernetes:connected"]!.AsArray().Select(check => check!.Status()));
     }
 
-    /// <summary>All three gone, then each from 0/2 over 1/2 to 2/2, the next only when the one before it is ready.</summary>
-    private static void OneByOne(Lines watch)
+    [Fact]
+    public void Controls_DuringABreak_Answer() => Assert.All(outage.WhileSilent.Controls, control => Assert.Equal(200, control.Value));
+
+    [Fact]
+    public void Feed_CutAndResumed_MissesNothing()
     {
-        var steps = watch.Current.Select(line => PodLine().Match(line)).Where(match => match.Success)
-            .Select(match => (Pod: match.Groups[1].Value, Ready: match.Groups[2].Value, Status: match.Groups[3].Value)).ToArray();
-        foreach (var pod in new[] { "0", "1", "2" })
-        {
-            Assert.Contains(steps, step => step.Pod == pod && step.Status == "Terminating");
-        }
-        var rebirth = steps.Skip(Array.FindLastIndex(steps, step => step.Status == "Terminating") + 1)
-            .Where(step => step.Ready != "0/2" || step.Status != "Terminating").Select(step => $"{step.Pod} {step.Ready}").Distinct().ToArray();
-        Assert.True(
-            rebirth.SequenceEqual(["0 0/2", "0 1/2", "0 2/2", "1 0/2", "1 1/2", "1 2/2", "2 0/2", "2 1/2", "2 2/2"]),
-            $"The pods came back as {string.Join(", ", rebirth)}:\n{watch.Text}");
+        var snapshot = JsonNode.Parse(outage.FeedBefore.Data)!;
+        var sequences = outage.WhileSilent.ResumedFeed.Select(item => JsonNode.Parse(item.Data)!)
+            .Where(message => $"{message["kind"]}" != "heartbeat").Select(message => (int)message["sequence"]!).ToList();
+
+        Assert.Equal("snapshot", $"{snapshot["kind"]}");
+        Assert.NotEmpty(sequences);
+        Assert.Equal(Enumerable.Range((int)snapshot["sequence"]! + 1, sequences.Count), sequences);
+    }
+
+    [Fact]
+    public async Task Keys_WrittenBeforeTheBreak_AreInTheSnapshotAndComeBack()
+    {
+        Assert.Contains(outage.WhileSilent.FilesWithValue, file => file.Contains("snapshot", StringComparison.OrdinalIgnoreCase));
+        Assert.Equal(outage.Value, (await outage.Lab.RedisAsync(0, "GET", "before-the-break")).Output.Trim());
+        Assert.Equal("7", (await outage.Lab.RedisAsync(0, "GET", "counted-before")).Output.Trim());
+    }
+
+    [Fact]
+    public async Task Cart_InADistributedCache_IsBackAfterTheRecovery_AndTheConsoleSaysWhen()
+    {
+        Assert.Null(outage.WhileSilent.Cart);
+
+        await Until.SeenAsync("the cart", outage.ReadCartAsync, cart => cart == "1 kettle");
+        await Until.SeenAsync(
+            "the cart service among the applications that are back",
+            async () => JsonNode.Parse(await outage.Lab.Http.GetStringAsync("/api/v1/applications", Ct))!.AsArray(),
+            all => all.Any(one => $"{one!["name"]}" == RecordedOutage.CacheClient && (double?)one["backAfterSeconds"] >= 0));
+
+        await outage.Cache.RemoveAsync("ada", Ct);
+        Assert.Null(await outage.Cache.GetStringAsync("ada", Ct));
     }
 
     [GeneratedRegex(@"^demo-clustera-(\d)\s+(\d/2)\s+(\S+)")]

@@ -20,6 +20,7 @@ public sealed class StoryByApiTests(SharedLab shared) : SharedLabTests(shared)
 
         await using var cordon = await Cordon.CreateAsync(Lab);
         var id = await Lab.BeginAsync(BreakA);
+        Assert.Equal(HttpStatusCode.Conflict, (await Lab.AskAsync(BreakA)).Status);
         var early = await Lab.AskAsync(RepairA);
         Assert.Equal(HttpStatusCode.Conflict, early.Status);
         Assert.Equal($"{OperationCalls.Address}/{id}", early.Body["operation"]!.GetValue<string>());
@@ -38,7 +39,14 @@ public sealed class StoryByApiTests(SharedLab shared) : SharedLabTests(shared)
         var used = await Lab.AskAsync("""{"kind":"unfederate"}""");
         Assert.Equal((HttpStatusCode.Conflict, "Still in use"), (used.Status, used.Body["title"]!.GetValue<string>()));
 
-        await Lab.EndedAsync(id);
+        var broken = await Lab.EndedAsync(id);
+        Assert.Equal("succeeded", broken.Status());
+        Assert.All(broken["steps"]!.AsArray(), step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]));
+
+        // The rec of demo-clustera runs again, but its database is silent.
+        var last = await Lab.AskAsync("""{"kind":"break","clusters":["demo-clusterb"]}""");
+        Assert.Equal((HttpStatusCode.Conflict, "Last healthy cluster"), (last.Status, $"{last.Body["title"]}"));
+
         var repaired = await Lab.DoAsync(RepairA);
         Assert.Equal(["succeeded", "succeeded"], repaired.Values);
 
