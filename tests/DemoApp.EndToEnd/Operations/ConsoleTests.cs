@@ -60,8 +60,7 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await Expect(presenter.Locator(".cluster").Last.Locator(".route-service")).ToHaveTextAsync("group");
         await Expect(presenter.Locator(".operations")).ToContainTextAsync("Route switched");
         Assert.Null(await button.GetAttributeAsync("aria-description"));
-        await Browsers.PressAsync(presenter, "Break demo-clustera");
-        await Expect(presenter.Locator(".operations")).ToContainTextAsync("The cluster is back");
+        await Expect(button).ToBeEnabledAsync();
     }
 
     [Fact]

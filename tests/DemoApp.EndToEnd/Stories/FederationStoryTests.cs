@@ -20,8 +20,8 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
         Assert.Contains("Use the route group instead", refused.Body["reasons"]![0]!.GetValue<string>(), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await program.AskAsync(Federate)).Status);
 
-        await program.BeginAsync(Requests.Break);
-        await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
+        await program.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
+        await program.StatusBecomesAsync("/", 504);
         await program.DoAsync("""{"kind":"route","service":"group"}""");
         await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
         await program.DoAsync("""{"kind":"reset"}""");

@@ -40,12 +40,13 @@ public sealed class BelowAPathTests(BelowAPathTests.LabBelowAPath shared)
         await console.Keyboard.PressAsync("Enter");
         await console.DatabaseIsAsync("Serving");
         await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
-        await Browsers.PressAsync(console, "Break demo-clustera");
+        await console.GetByLabel("Silent database").CheckAsync();
+        await Browsers.PressAsync(console, "Inject the fault into demo-clustera");
         await Until.SeenAsync("504", async () => (await shop.ReloadAsync())!.Status, status => status == 504);
         await Expect(shop.Locator("main")).ToContainTextAsync("504");
 
         var stage = await browsers.OpenAsync(new Uri(nginx.Address, "/demo/stage").ToString(), 1920, 1080);
-        await Expect(stage.Locator("#act")).ToHaveTextAsync("Watch");
+        await Expect(stage.Locator("#act")).ToHaveTextAsync("Network fault");
 
         // Nobody reloads: the fail page returns to the shop by itself.
         await Lab.DoAsync(Requests.Reset);
