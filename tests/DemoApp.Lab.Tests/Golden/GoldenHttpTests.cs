@@ -7,9 +7,11 @@ namespace DemoApp.Lab.Tests.Golden;
 /// purpose stands with its reason in tests/golden/differences.txt, and only there.
 /// </summary>
 [FullTier]
-public sealed class GoldenHttpTests
+public sealed class GoldenHttpTests(GoldenHttpTests.ReadOnlyWorld shared) : IClassFixture<GoldenHttpTests.ReadOnlyWorld>
 {
     private const string Admin = "Bearer <admin-token>";
+
+    private static readonly string[] PreparedObjects = ["/w1", "dp1"];
 
     public static TheoryData<string> Names => [.. GoldenCase.All.Values.Where(c => c.Authorization is Admin or "").Select(c => c.Name)];
 
@@ -18,20 +20,27 @@ public sealed class GoldenHttpTests
     public async Task Answer_ToARecordedRequest_IsTheGenuineOne(string name)
     {
         var golden = GoldenCase.All[name];
-        await using var world = await GoldenWorld.CreateAsync();
-        if (golden.Method is not ("GET" or "HEAD") || golden.Target.Contains("/w1", StringComparison.Ordinal) || golden.Target.Contains("dp1", StringComparison.Ordinal))
+        if (golden.Method is "GET" or "HEAD" && !PreparedObjects.Any(golden.Target.Contains))
         {
-            await world.PrepareAsync(name);
+            await CompareAsync(shared.World, golden);
+            return;
         }
+        await using var world = await GoldenWorld.CreateAsync();
+        await world.PrepareAsync(name);
+        await CompareAsync(world, golden);
+    }
+
+    private static async Task CompareAsync(GoldenWorld world, GoldenCase golden)
+    {
         using var request = await RequestAsync(world, golden);
         using var answer = await world.Http.SendAsync(request, TestContext.Current.CancellationToken);
         var text = await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
         var warnings = answer.Headers.TryGetValues("Warning", out var given) ? given : [];
         var differences = GoldenComparison.Differences(golden, (int)answer.StatusCode, answer.Content.Headers.ContentType?.MediaType ?? "", warnings, text).ToList();
 
-        if (KnownDifferences.All.TryGetValue(name, out var reason))
+        if (KnownDifferences.All.TryGetValue(golden.Name, out var reason))
         {
-            Assert.True(differences.Count > 0, $"{name} no longer differs; take it out of differences.txt ({reason})");
+            Assert.True(differences.Count > 0, $"{golden.Name} no longer differs; take it out of differences.txt ({reason})");
             return;
         }
         Assert.True(differences.Count == 0, $"{golden.Method} {golden.Target}\n{string.Join('\n', differences)}");
@@ -40,10 +49,7 @@ public sealed class GoldenHttpTests
     private static async Task<HttpRequestMessage> RequestAsync(GoldenWorld world, GoldenCase golden)
     {
         var request = new HttpRequestMessage(new HttpMethod(golden.Method), new Uri(world.Api.Address.GetLeftPart(UriPartial.Authority) + golden.Target));
-        if (golden.Authorization.Length == 0)
-        {
-            world.Http.DefaultRequestHeaders.Authorization = null;
-        }
+        world.Http.DefaultRequestHeaders.Authorization = golden.Authorization == Admin ? new("Bearer", world.Api.Token) : null;
         if (golden.Text("Accept") is { Length: > 0 } accept)
         {
             request.Headers.TryAddWithoutValidation("Accept", accept);
@@ -60,5 +66,15 @@ public sealed class GoldenHttpTests
             }
         }
         return request;
+    }
+
+    /// <summary>One server for all requests that only read the common state.</summary>
+    public sealed class ReadOnlyWorld : IAsyncLifetime
+    {
+        internal GoldenWorld World { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => World = await GoldenWorld.CreateAsync();
+
+        public ValueTask DisposeAsync() => World?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
@@ -18,6 +19,9 @@ namespace DemoApp.Tests.Kubernetes;
 /// <summary>Against a server that asks for a client's certificate, as an API server does, and says whose it got.</summary>
 public sealed class ApiConnectionTests : IAsyncLifetime
 {
+    // Generating an RSA key takes longer than a test, so each name keeps its key.
+    private static readonly ConcurrentDictionary<string, RSA> Keys = new();
+
     private readonly X509Certificate2 authority = Make("an authority", null);
     private SslStreamCertificateContext sent = null!;
     private WebApplication server = null!;
@@ -164,7 +168,7 @@ public sealed class ApiConnectionTests : IAsyncLifetime
 
     private static X509Certificate2 Make(string name, X509Certificate2? issuer, bool isAuthority = false, int minutesLeft = 30)
     {
-        using var key = RSA.Create(2048);
+        var key = Keys.GetOrAdd(name, _ => RSA.Create(2048));
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(issuer is null || isAuthority, false, 0, true));
         var now = DateTimeOffset.UtcNow;
