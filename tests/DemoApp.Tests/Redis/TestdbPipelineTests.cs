@@ -3,6 +3,8 @@ using DemoApp.Redis;
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Routes;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -130,6 +132,31 @@ public sealed class TestdbPipelineTests : IDisposable
 
         Assert.Equal(FailureKind.NoAnswer, outage.Kind);
         Assert.Equal((1, 0, 0), CountAttempts(shop));
+    }
+
+    [Fact]
+    public async Task Silence_WithTheDefaultDeadline_TimesOutAfterOneSecond()
+    {
+        var clock = new FakeTimeProvider();
+        var options = new TestdbOptions { Sites = [new("site-a", $"127.0.0.1:{redis.Port}", null, null)] };
+        var monitor = new TestdbMonitor(options, clock, NullLogger<TestdbMonitor>.Instance);
+        using var sites = new TestdbSites(options, monitor, clock, NullLoggerFactory.Instance);
+        await sites.StartAsync(Ct);
+        var (sent, reply) = (new TaskCompletionSource(), new TaskCompletionSource<bool>());
+        var call = sites.Home.CallAsync((_, _) =>
+        {
+            sent.TrySetResult();
+            return reply.Task;
+        }, Ct);
+        await sent.Task.WaitAsync(TimeSpan.FromSeconds(30), Ct);
+
+        clock.Advance(TimeSpan.FromMilliseconds(999));
+        Assert.False(call.IsCompleted);
+        clock.Advance(TimeSpan.FromMilliseconds(1));
+
+        var outage = await Assert.ThrowsAsync<OutageException>(() => call.WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        Assert.Equal(FailureKind.NoAnswer, outage.Kind);
+        await sites.StopAsync(Ct);
     }
 
     [Fact]

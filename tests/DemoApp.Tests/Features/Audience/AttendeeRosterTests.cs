@@ -12,14 +12,14 @@ public sealed class AttendeeRosterTests
     public void Roster_Full_ForgetsWhoWasAwayLongest()
     {
         var roster = Roster(most: 10);
-        var faithful = roster.Meet("faithful");
+        var (faithful, away) = (roster.Meet("faithful"), roster.Meet("away"));
         for (var other = 0; other < 100; other++)
         {
             roster.Meet($"other-{other}");
             Assert.Same(faithful, roster.Meet("faithful"));
             Assert.InRange(roster.All().Count, 1, 10);
         }
-        Assert.NotSame(faithful, Roster(10).Meet("faithful"));
+        Assert.NotSame(away, roster.Meet("away"));
     }
 
     [Fact]

@@ -23,12 +23,13 @@ public sealed class ClockJumpTests
         await sites.StartAsync(TestContext.Current.CancellationToken);
         await monitor.UntilAsync(() => monitor["site-a"].Status == TestdbStatus.Serving);
 
+        var started = TimeProvider.System.GetTimestamp();
         redis.Freeze();
         var call = sites.Home.CallAsync((database, _) => database.StringSetAsync("k", "v"), TestContext.Current.CancellationToken);
         clock.Offset = TimeSpan.FromSeconds(seconds);
-        var started = TimeProvider.System.GetTimestamp();
         Assert.Equal(FailureKind.NoAnswer, (await Assert.ThrowsAsync<OutageException>(() => call)).Kind);
-        Assert.True(TimeProvider.System.GetElapsedTime(started) < TimeSpan.FromSeconds(10));
+        // A deadline on the wall clock would end at once after a jump forward, and an hour late after a jump back.
+        Assert.InRange(TimeProvider.System.GetElapsedTime(started), 0.9 * options.Deadline, TimeSpan.FromMinutes(1));
 
         redis.Thaw();
         await monitor.UntilAsync(() => monitor["site-a"].Status == TestdbStatus.Serving);
