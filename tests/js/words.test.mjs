@@ -1,8 +1,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import {
-  SHAPES, breakLabel, clusterStaleness, clusterState, connectionLost, linkWords, pageState, refusedRoute, repairCommand,
-  stateWord,
+  SHAPES, breakLabel, clusterStaleness, clusterState, connectionLost, linkWords, pageState, refusedRoute, stateWord,
 } from "../../wwwroot/js/shared/words.js";
 import { duration, kubectlAge, latency } from "../../wwwroot/js/shared/format.js";
 import { spoken } from "../../wwwroot/js/shared/timeline.js";
@@ -47,10 +46,6 @@ test("Duration_ForPeople_SaysItsUnits", () => {
 test("Route_Refused_NamesWhatWasAskedForAndWhatStays", () => {
   assert.match(refusedRoute({ service: "testdb", refused: "nowhere" }), /asks for nowhere.*Still using testdb/);
   assert.equal(refusedRoute({ service: "testdb", refused: null }), null);
-});
-
-test("Repair_Line_NamesTheContextOnlyAwayFromHome", () => {
-  assert.equal(repairCommand(healthy), "kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all");
 });
 
 test("Staleness_OlderThanFiveSeconds_SaysItsAge", () => {

@@ -160,6 +160,7 @@ public sealed class AttendeePageTests(PagesLab lab) : PagesLabTests(lab)
     {
         Assert.Equal(HttpStatusCode.Unauthorized, (await PutAsync(2, null)).StatusCode);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await PutAsync(-1, DemoProgram.Passcode)).StatusCode);
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, (await PutAsync(3601, DemoProgram.Passcode)).StatusCode);
         var page = await Lab.OpenAsync();
         await Expect(page.Locator("#served")).ToHaveAttributeAsync("data-refresh", "1");
 

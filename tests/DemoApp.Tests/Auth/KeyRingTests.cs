@@ -25,8 +25,8 @@ public sealed class KeyRingTests
     [Fact]
     public void Key_TooShort_IsAnErrorThatDoesNotRevealIt()
     {
-        var error = Assert.Throws<OptionsValidationException>(() => Unprotect("short-one"));
-        Assert.Contains("DataProtection:Key has 9 characters", error.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<OptionsValidationException>(() => Unprotect("short-one".PadRight(31, 'x')));
+        Assert.Contains("DataProtection:Key has 31 characters. Use at least 32", error.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("short-one", error.Message, StringComparison.Ordinal);
     }
 

@@ -16,6 +16,12 @@ public sealed class PresenterKeysTests
     [InlineData(null)]
     public void Passcode_AlmostRight_IsWrong(string? given) => Assert.False(new PresenterKeys(new() { Passcode = Passcode }).IsPasscode(given));
 
+    [Theory]
+    [InlineData("1234567", 1)]
+    [InlineData("12345678", 0)]
+    public void Passcode_OfFewerThanEightCharacters_IsAnError(string passcode, int errors) =>
+        Assert.Equal(errors, new PresenterOptions { Passcode = passcode }.FindErrors([]).Count());
+
     [Fact]
     public void Keys_OfTwoStarts_AreNotTheSame()
     {

@@ -67,6 +67,19 @@ public sealed class LiveFeedTests
         Assert.Single(await TakeAsync(again, 1));
     }
 
+    [Theory]
+    [InlineData(1280, true)]
+    [InlineData(1281, false)]
+    public async Task Subscriber_ThatFallsBehind_ContinuesUpToTheLimit(int behind, bool continues)
+    {
+        await using var slow = Read(null);
+        await TakeAsync(slow, 1);
+
+        Say(behind);
+
+        Assert.Equal(continues, await slow.MoveNextAsync());
+    }
+
     [Fact]
     public void Snapshot_AskedForByMany_IsWrittenOnceUntilTheNextChangeOrBeat()
     {

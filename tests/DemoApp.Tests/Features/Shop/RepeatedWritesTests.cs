@@ -39,6 +39,8 @@ public sealed partial class RepeatedWritesTests
         Assert.Equal(4, await AddAsync(host, null));
         Assert.Equal(6, await AddAsync(host, null));
         Assert.Null(await AddAsync(host, "no:colon"));
+        Assert.Equal(8, await AddAsync(host, new string('k', 64)));
+        Assert.Null(await AddAsync(host, new string('k', 65)));
     }
 
     [Fact]

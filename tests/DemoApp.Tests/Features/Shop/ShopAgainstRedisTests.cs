@@ -1,7 +1,10 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
+using DemoApp.Features.Shop;
 using DemoApp.Redis;
+using DemoApp.Redis.Routes;
+using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
@@ -81,6 +84,22 @@ public sealed class ShopAgainstRedisTests
     }
 
     [Fact]
+    public async Task Order_AfterAThousandOthers_DeletesTheOldest()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        SortedSetEntry[] earlier = [.. Enumerable.Range(1, 1000).Select(n => new SortedSetEntry($"{n:X6}|site-a|2|28", n))];
+        await testdb.GetDatabase().SortedSetAddAsync(ShopKeys.Orders, earlier);
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+
+        var kept = await testdb.GetDatabase().SortedSetRangeByRankWithScoresAsync(ShopKeys.Orders);
+        Assert.Equal((1000, earlier[1]), (kept.Length, kept[0]));
+    }
+
+    [Fact]
     public async Task Redis_StoppedAndBack_IsA500UntilItServes()
     {
         using var redis = new RedisServer();
@@ -100,24 +119,25 @@ public sealed class ShopAgainstRedisTests
     }
 
     [Fact]
-    public async Task Redis_Silent_IsA504WithinTheDeadlineAndThenAtOnce()
+    public async Task Redis_Silent_IsA504AfterTheDeadlineAndThenWithoutAnAttempt()
     {
         using var redis = new RedisServer();
         await using var host = await ShopHost.ServingAsync(redis.Port);
-        redis.Freeze();
         var started = Stopwatch.GetTimestamp();
+        redis.Freeze();
         var (status, problem, response) = await host.GetAsync("/", "application/json");
         Assert.Equal(HttpStatusCode.GatewayTimeout, status);
-        Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.Zero, TimeSpan.FromSeconds(4));
+        // A busy machine can only make it later. TestdbPipelineTests checks the upper bound on a fake clock.
+        Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.FromSeconds(0.9), TimeSpan.MaxValue);
         Assert.Equal("application/problem+json", response.Content.Headers.ContentType!.MediaType);
         Assert.Equal("NoAnswer", JsonDocument.Parse(problem).RootElement.GetProperty("kind").GetString());
-        await host.UntilAsync(TestdbStatus.Silent);
-        started = Stopwatch.GetTimestamp();
+        await Until.TrueAsync(() => host.Site.IsBreakerOpen);
+        var attempts = host.Site.Attempts[AttemptKind.First];
         for (var request = 0; request < 20; request++)
         {
             Assert.Equal(HttpStatusCode.GatewayTimeout, (await host.GetAsync("/")).Status);
         }
-        Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.Zero, TimeSpan.FromSeconds(4));
+        Assert.Equal(attempts, host.Site.Attempts[AttemptKind.First]);
         redis.Thaw();
         await host.UntilAsync(TestdbStatus.Serving);
         Assert.Equal(HttpStatusCode.OK, (await host.GetAsync("/")).Status);

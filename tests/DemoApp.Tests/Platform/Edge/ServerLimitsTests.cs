@@ -16,4 +16,14 @@ public sealed class ServerLimitsTests
 
         Assert.True(options.Limits.KeepAliveTimeout > TimeSpan.FromSeconds(600));
     }
+
+    [Fact]
+    public void Connections_OfKestrel_AreLimitedTo20000_And12000WebSockets()
+    {
+        var options = new KestrelServerOptions();
+
+        ServerLimits.Apply(options, isBehindAProxy: false);
+
+        Assert.Equal((20_000, 12_000), (options.Limits.MaxConcurrentConnections, options.Limits.MaxConcurrentUpgradedConnections));
+    }
 }

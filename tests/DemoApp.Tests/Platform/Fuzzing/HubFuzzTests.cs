@@ -55,7 +55,20 @@ public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<Run
         }
         var ended = 0;
         await ReadAsync(socket, text => (ended += text.Split("\"type\":3").Length - 1) >= 46);
-        Assert.InRange(program.Services.GetRequiredService<LiveFeed>().Subscribers, 1, 5);
+        await NobodyFollowsButAsync(4);
+    }
+
+    [Theory]
+    [InlineData(4000, "\"snapshot\"")]
+    [InlineData(4200, "\"type\":7")]
+    public async Task Hub_SentAMessage_AnswersUpTo4KiB_AndClosesBeyond(int length, string expected)
+    {
+        using var socket = await OpenAsync();
+        await SendAsync(socket, Handshake);
+
+        await SendAsync(socket, """{"type":4,"invocationId":"1","target":"Feed","arguments":[null]}""".PadLeft(length) + End);
+
+        await ReadAsync(socket, text => text.Contains(expected, StringComparison.Ordinal));
     }
 
     [Fact]

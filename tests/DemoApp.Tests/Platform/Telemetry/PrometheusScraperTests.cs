@@ -54,6 +54,21 @@ public sealed class PrometheusScraperTests : IDisposable
     }
 
     [Fact]
+    public async Task Series_BeyondTwoThousand_AreMergedIntoOne()
+    {
+        var counter = meter.CreateCounter<long>("demoapp.seen");
+        for (var n = 0; n < 2005; n++)
+        {
+            counter.Add(1, Observed.Label("number", $"{n}"));
+        }
+
+        var series = (await ScrapeAsync()).Split('\n').Where(line => line.StartsWith("demoapp_seen", StringComparison.Ordinal)).ToList();
+
+        Assert.Equal(2001, series.Count);
+        Assert.Contains("demoapp_seen_total{otel_metric_overflow=\"true\"} 5", series);
+    }
+
+    [Fact]
     public async Task Instruments_OfAnotherHostInTheProcess_AreNotTold()
     {
         using var other = new ServiceCollection().AddMetrics().BuildServiceProvider();

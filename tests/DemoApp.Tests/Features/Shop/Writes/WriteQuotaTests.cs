@@ -16,7 +16,7 @@ public sealed class WriteQuotaTests
     private const string Cart = "/sites/site-a/cart";
 
     [Theory]
-    [InlineData(3, 4 * WriteQuota.WritesPerUnit)]
+    [InlineData(3, 1000)]
     [InlineData(9, 5000)]
     public void Attendee_UsesAUnitForEachBlockOfWrites_UntilTheirMarksStopGrowing(int units, int allowedOf5000)
     {
