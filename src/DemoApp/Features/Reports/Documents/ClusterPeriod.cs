@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Redis;
 
@@ -10,13 +9,17 @@ namespace DemoApp.Features.Reports.Documents;
 /// </summary>
 /// <param name="From">Seconds since 1970, as is <paramref name="To"/>.</param>
 /// <param name="ReadyPods">Null while the pods could not be seen.</param>
-internal sealed record ClusterPeriod(double From, double To, TestdbStatus Database, int? ReadyPods, bool HasQuorum, Lesson? Lesson)
+internal sealed record ClusterPeriod(double From, double To, TestdbStatus Database, int? ReadyPods, int Nodes)
 {
     private const int MinNodes = 3;
 
-    public double Seconds => To - From;
+    public bool HasQuorum => ReadyPods > Nodes / 2;
 
     public bool IsDatabaseDown => Database is TestdbStatus.Refused or TestdbStatus.Silent;
+
+    /// <summary>Adds up the time since the run began. The recorded seconds start earlier.</summary>
+    public static double Total(Report report, IEnumerable<ClusterPeriod> periods) =>
+        periods.Sum(period => Math.Max(0, period.To - Math.Max(period.From, TimeAxis.Seconds(report.BeganAt))));
 
     /// <summary>Lists the periods from the first recorded second to the last.</summary>
     public static List<ClusterPeriod> List(Report report, string site)
@@ -45,9 +48,7 @@ internal sealed record ClusterPeriod(double From, double To, TestdbStatus Databa
             var arePodsVisible = nodes > 0 && values.GetValueOrDefault(EventKind.Reach) != "no";
             var database = Enum.TryParse<TestdbStatus>(values.GetValueOrDefault(EventKind.Database), out var status) ? status : default;
             var to = Math.Max(from, at);
-            periods.Add(new(
-                from, to, database, arePodsVisible ? ready : null, ready > Math.Max(MinNodes, nodes) / 2,
-                arePodsVisible ? ClusterValues.HealthOf(values).Lesson : null));
+            periods.Add(new(from, to, database, arePodsVisible ? ready : null, Math.Max(MinNodes, nodes)));
             from = to;
         }
     }

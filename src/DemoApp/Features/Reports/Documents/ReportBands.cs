@@ -39,13 +39,25 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
         _ => ("refused", "500"),
     }));
 
-    private BandSegment[] Database(SiteColumns site) => Segments(Observed(site, period => period.Database switch
+    private BandSegment[] Database(SiteColumns site)
+    {
+        var eventsFrom = EventsFrom(site);
+        var earlier = Samples(i => StateOf(site.Database?[i])).Where(sample => sample.To <= eventsFrom);
+        return Segments(earlier.Concat(Observed(site, period => StateOf(period.Database))));
+    }
+
+    private static (string, string)? StateOf(TestdbStatus? status) => status switch
     {
         TestdbStatus.Serving => ("ok", "serving"),
         TestdbStatus.Refused => ("refused", "down"),
         TestdbStatus.Silent => ("silent", "silent"),
         _ => null,
-    }));
+    };
+
+    /// <summary>The seconds before the run can hold the end of the previous outage, which the run's events know nothing of.</summary>
+    private long EventsFrom(SiteColumns site) => report.Seconds.At
+        .Select((at, i) => (End: at + report.Seconds.Step, Status: site.Database?[i] ?? TestdbStatus.Serving))
+        .LastOrDefault(second => second.End <= report.BeganAt.ToUnixTimeSeconds() && second.Status != TestdbStatus.Serving).End;
 
     private BandSegment[] Pods(SiteColumns site) => Segments(Observed(site, period => period switch
     {
@@ -60,7 +72,8 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
     /// <summary>Returns the cluster's periods without the time in which DemoApp was not recording.</summary>
     private IEnumerable<Period> Observed(SiteColumns site, Func<ClusterPeriod, (string, string)?> stateOf)
     {
-        var recorded = Merge(Samples(_ => ("", "")));
+        var eventsFrom = EventsFrom(site);
+        var recorded = Merge(Samples(_ => ("", "")).Where(sample => sample.From >= eventsFrom));
         return from period in ClusterPeriod.List(report, site.Site)
                from stretch in recorded
                let part = new Period(Math.Max(period.From, stretch.From), Math.Min(period.To, stretch.To), stateOf(period))

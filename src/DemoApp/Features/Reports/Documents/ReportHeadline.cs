@@ -1,5 +1,4 @@
 using System.Globalization;
-using DemoApp.Features.Operations;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -36,28 +35,26 @@ internal static class ReportHeadline
             yield return new("Shop downtime", ReportWords.Duration(unserved), ReportWords.DowntimeSpan, unserved is not null);
         }
 
-        var periods = ClusterPeriod.List(report, site.Site);
         yield return Figure.Duration("Database downtime", DatabaseDowntime(report, site), "down or silent");
         // A network partition also silences a database beside ready pods, but those pods never left.
-        var sincePodsLost = periods.SkipWhile(period => period.Lesson != Lesson.NoPods).ToArray();
-        if (Total(sincePodsLost, Lesson.NoPods) is > 0 and var noPods)
+        var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
+        if (Total(period => period.ReadyPods == 0) is > 0 and var noPods)
         {
             yield return Figure.Duration("No pod ready", noPods, "no pod, no quorum, no database");
         }
-        if (Total(sincePodsLost, Lesson.PodsBack) is > 0 and var podsBack)
+        if (Total(period => period.ReadyPods == period.Nodes && period.IsDatabaseDown) is > 0 and var podsBack)
         {
-            yield return Figure.Duration("Pods back, database not", podsBack, "cluster Running, database silent");
+            yield return Figure.Duration("Pods back, database not", podsBack, "all pods ready, database still out");
         }
         yield return new(
             "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
             IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", report.Writes is not null);
 
-        static double Total(ClusterPeriod[] periods, Lesson lesson) =>
-            periods.Where(period => period.Lesson == lesson).Sum(period => period.Seconds);
+        double Total(Func<ClusterPeriod, bool> counts) => ClusterPeriod.Total(report, sincePodsLost.Where(counts));
     }
 
     private static double DatabaseDowntime(Report report, SiteReport site) =>
-        ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown).Sum(period => period.Seconds);
+        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));
 
     private static string Impact(Report report)
     {
