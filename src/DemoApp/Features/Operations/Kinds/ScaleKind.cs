@@ -19,6 +19,9 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
     /// <summary>More nodes teach nothing new about a quorum, and each one costs a machine for good.</summary>
     private const int MaxNodes = 9;
 
+    /// <summary>The lab's operator rejects a larger cluster.</summary>
+    private const int MaxLabNodes = 5;
+
     public override string Description => "changes the number of database nodes.";
 
     public override OperationSubject Subject => OperationSubject.Database;
@@ -47,7 +50,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         var unconfirmed = OperationRefusal.Unconfirmed(
             "Cannot be undone", $"Scaling {cluster.Name} up cannot be undone.", cluster.Name, request.Confirm, "scale it anyway");
         return new(
-            [cluster.Name], [.. Steps(cluster, nodes, NodesBefore(marks))], Plan(cluster, nodes, isFinal),
+            [cluster.Name], [.. Steps(cluster, nodes, NodesBefore(marks))], Plan(cluster, nodes, isFinal, world),
             Guard(cluster, nodes, world) ?? (isFinal ? unconfirmed : null))
         {
             Marks = marks,
@@ -129,19 +132,25 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
             : StepProgress.Goes($"{quorum.Ready} of {nodes} ready");
     }
 
-    private static ImmutableArray<PlanLine> Plan(ClusterSnapshot cluster, int nodes, bool isFinal)
+    private static ImmutableArray<PlanLine> Plan(ClusterSnapshot cluster, int nodes, bool isFinal, ObservedState world)
     {
         var now = cluster.Rec?.Nodes;
-        return now == nodes
-            ? [$"Nothing to do: {cluster.Name} already has {nodes} nodes."]
-            :
-            [
-                $"Scales {cluster.Name} {(now is null ? "" : $"from {now} ")}to {nodes} nodes. {cluster.Database} keeps serving.",
-                $"Afterwards, {nodes / 2} of {nodes} nodes may fail without a loss of quorum.",
-                .. PlanLine.If(isFinal, PlanLine.Warning(
-                    "this is final and cannot be undone, not even by a reset. Redis Enterprise for Kubernetes cannot remove nodes, and "
-                        + "each one needs its own Kubernetes node and volume.")),
-            ];
+        if (world.IsLab && nodes > MaxLabNodes)
+        {
+            return [PlanLine.Warning($"the lab's operator rejects more than {MaxLabNodes} nodes. The scale will fail, and change nothing.")];
+        }
+        if (now == nodes)
+        {
+            return [$"Nothing to do: {cluster.Name} already has {nodes} nodes."];
+        }
+        return
+        [
+            $"Scales {cluster.Name} {(now is null ? "" : $"from {now} ")}to {nodes} nodes. {cluster.Database} keeps serving.",
+            $"Afterwards, {nodes / 2} of {nodes} nodes may fail without a loss of quorum.",
+            .. PlanLine.If(isFinal, PlanLine.Warning(
+                "this is final and cannot be undone, not even by a reset. Redis Enterprise for Kubernetes cannot remove nodes, and "
+                    + "each one needs its own Kubernetes node and volume.")),
+        ];
     }
 }
 

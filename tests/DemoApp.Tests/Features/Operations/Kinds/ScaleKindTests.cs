@@ -29,6 +29,13 @@ public sealed class ScaleKindTests
     public void Draft_WithoutAnOddNumberFromThreeToNine_IsRefused(int nodes, int status) =>
         Assert.Equal(status, Assert.Throws<OperationRefusedException>(() => Draft(nodes, Of(Nodes(3)))).Refusal.Status);
 
+    [Theory]
+    [InlineData(7, true, true)]
+    [InlineData(5, true, false)]
+    [InlineData(7, false, false)]
+    public void Draft_ToASizeThatTheLabRejects_Warns(int nodes, bool isLab, bool warns) => Assert.Equal(
+        warns, Draft(nodes, Of(Nodes(3)) with { IsLab = isLab, CanRemoveNodes = true }).Plan.Any(line => line.IsWarning));
+
     [Fact]
     public void Draft_ToFewerNodes_IsRefusedWhereTheOperatorRemovesNone()
     {
