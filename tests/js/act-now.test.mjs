@@ -61,3 +61,11 @@ test("Act_DuringAFaultThatStopsNoShop_IsBreakUntilItEnds", () => {
     assert.deepEqual(told(slow), ["break"]);
   }
 });
+
+test("Act_OfABlipAfterAResetHealedAnOutage_IsNoRepair", () => {
+  const running = { rec: { state: "Running" } }, recovering = { rec: { state: "RecoveryReset" } };
+  const acts = told(
+    picture(site("Serving", running)), picture(site("Refused", recovering)), picture(site("Serving", running), resetting),
+    picture(site("Serving", running), reset), picture(site("Refused", running)), picture(site("Serving", running)));
+  assert.deepEqual(acts.slice(-2), ["break", "healthy"]);
+});

@@ -172,7 +172,7 @@ export function createActPanel(act, { onSignedOut }) {
     error.hidden = !text;
   }
 
-  return { element, show };
+  return { element, show, request: choices.request };
 }
 
 /** @param {boolean} isOutdated @param {boolean} refused */

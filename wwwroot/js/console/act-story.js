@@ -6,13 +6,13 @@ import { el, keyed, setText } from "../shared/dom.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { clickerWord, followStory, isTold } from "../shared/story.js";
 import { createActPanel } from "./act-panel.js";
-import { createExplanation } from "./explanations.js";
+import { createExplanation } from "./explanation-panel.js";
 import { brokeOutside } from "./outside-break.js";
 import { markOf } from "./results.js";
 import { createStoryBar } from "./story-bar.js";
 import { createWatchPanel } from "./watch-panel.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed, OperationRequest } from "./types.js" */
 
 const PLAY_ALL = "story";
 const PURPOSES = {
@@ -20,23 +20,27 @@ const PURPOSES = {
   break: "Cause a failure.",
   watch: "Follow the pods and the shop in the diagram.",
   federate: "Fail the shop over to another cluster's database.",
-  repair: "Bring the cluster's own database back.",
+  repair: "Recover the database, or end the fault.",
   reset: "Reset everything, from any state.",
   [PLAY_ALL]: "Run the six acts automatically.",
 };
 
-/** @param {{ onSignedOut: () => void, now: () => number | null }} options */
-export function createActs({ onSignedOut, now }) {
+/** @param {{ onSignedOut: () => void, now: () => number | null, explanations: import("./explanations.js").Explanation[] }} options */
+export function createActs({ onSignedOut, now, explanations }) {
   const storyBar = createStoryBar({ onSignedOut, now });
   const tabs = el("div.acts", { role: "tablist", "aria-label": "Acts of the story" });
-  const purpose = el("h2.act-purpose"), body = el("div"), explanation = createExplanation({ onSelect: select });
+  const purpose = el("h2.act-purpose"), body = el("div"), explanation = createExplanation({ explanations, onSelect: select });
   const panel = el("div.act-open", { role: "tabpanel", id: "act-room", tabindex: "-1" }, purpose, body, explanation.element);
-  /** @type {Map<string, { element: HTMLElement, show: (feed: Feed) => void }>} */
+  /** @type {Map<string, { element: HTMLElement, show: (feed: Feed) => void, request?: () => OperationRequest | null }>} */
   const panels = new Map();
   const currentAct = followActs(), currentStory = followStory();
   /** @type {Feed} */
   let feed;
+  /** @type {string | null} the act that the clusters are in */
+  let current = null;
   let selected = "", lastReset = "", played;
+
+  panel.addEventListener("change", showExplanation);
 
   // A clicker controls the story while it plays. Otherwise it only moves between the acts.
   document.addEventListener("keydown", (event) => {
@@ -76,15 +80,28 @@ export function createActs({ onSignedOut, now }) {
     followPlayAll(currentStory(feed));
     clearChoicesAfterReset();
     storyBar.show(played, feed.operations);
-    const current = currentAct(feed);
-    showTabs(current);
+    current = currentAct(feed);
+    showTabs();
     if (selected) showPanel();
-    // While the story plays, the panel is already at the next act, and the presenter is talking about this one.
-    explanation.show(isTold(played) ? current ?? selected : selected);
+    showExplanation();
   }
 
-  /** @param {string | null} current the act that the clusters are in */
-  function showTabs(current) {
+  function showExplanation() {
+    const home = feed.clusters.find((cluster) => cluster.home) ?? feed.clusters[0];
+    const outage = { kind: "break", clusters: isTold(played) ? played.clusters : [home?.name] };
+    // While the story plays, the panel is already at the next act, and the presenter is talking about this one.
+    if (isTold(played)) return explanation.show(current ?? selected, feed, outage);
+    const form = panels.get("break");
+    explanation.show(selected, feed, form?.request ? form.request() : outage);
+  }
+
+  function tick() {
+    storyBar.tick();
+    // The history that tells one failure from another arrives apart from the feed.
+    if (feed) showExplanation();
+  }
+
+  function showTabs() {
     const acts = [...story(feed, current), { id: PLAY_ALL, title: "Play all", now: false, reason: null }];
     const rows = keyed(tabs, acts.map((act) => act.id), (id) =>
       el("button.act-tab", { type: "button", role: "tab", id: `act-${id}`, "aria-controls": "act-room", onclick: () => select(id) },
@@ -125,5 +142,5 @@ export function createActs({ onSignedOut, now }) {
     for (const act of panels.keys()) if (act !== selected && act !== PLAY_ALL) panels.delete(act);
   }
 
-  return { tabs, storyBar: storyBar.element, panel, show, tick: storyBar.tick };
+  return { tabs, storyBar: storyBar.element, panel, show, tick };
 }

@@ -11,7 +11,8 @@ import { createRefreshRate } from "./refresh-rate.js";
  * @param {{ onSignedOut: () => void, now: () => number | null }} options `now` returns the server's time in milliseconds
  */
 export function createPresenter(hosts, { onSignedOut, now }) {
-  const acts = createActs({ onSignedOut, now }), rate = createRefreshRate({ onSignedOut });
+  const explanations = JSON.parse(hosts.panel.dataset.explanations ?? "[]");
+  const acts = createActs({ onSignedOut, now, explanations }), rate = createRefreshRate({ onSignedOut });
   hosts.bar.replaceChildren(acts.tabs, acts.storyBar);
   hosts.panel.replaceChildren(acts.panel);
   hosts.room.replaceChildren(createAudienceLine(), rate.element);

@@ -42,8 +42,12 @@ export function followActs() {
   return (after) => {
     // After a restart of the server, its first snapshot cannot be compared with the previous one.
     const isFirst = act === null || before.epoch !== after.epoch;
-    if (after.operations.some((operation) => operation.status === "running" && operation.kind === "reset")) act = "reset";
-    else act = isFirst ? first(after) : next(after);
+    if (after.operations.some((operation) => operation.status === "running" && operation.kind === "reset")) {
+      act = "reset";
+      broken.clear(); // The reset repairs them, so a later blip is not the end of their outage.
+    } else {
+      act = isFirst ? first(after) : next(after);
+    }
     before = after;
     return act;
   };

@@ -54,7 +54,7 @@ const REASONS = {
     return ill.length === 0 ? null : `${names(ill)} ${ill.length === 1 ? "is" : "are"} not serving. Repair or reset first.`;
   },
   break: (clusters) => (clusters.some(serves) ? null : "No healthy cluster is left to break."),
-  watch: (clusters) => (clusters.every(serves) && !clusters.some(hasFaults) ? "Nothing is broken at the moment." : null),
+  watch: (clusters) => (clusters.every(isIntact) ? "Nothing is broken at the moment." : null),
   federate: (clusters) => (clusters.every((cluster) => cluster.connected) ? null : `The API server in ${names(clusters.filter((cluster) => !cluster.connected))} is unreachable.`),
   repair: (clusters) => {
     if (repairable(clusters).length > 0 || clusters.some(hasFaults)) return null;
@@ -63,6 +63,10 @@ const REASONS = {
   },
   reset: () => null,
 };
+
+function isIntact(cluster) {
+  return serves(cluster) && !hasFaults(cluster) && cluster.health !== "Degraded" && cluster.health !== "Broken";
+}
 
 function names(clusters) {
   return listOf(clusters.map((cluster) => cluster.name));

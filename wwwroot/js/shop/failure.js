@@ -117,6 +117,7 @@ async function ask() {
 }
 
 note.textContent = 'Loading the pods.';
+document.getElementById('cause').textContent = 'Loading the cause.';
 if (since) {
   const began = Date.parse(since.dateTime);
   setInterval(() => { since.textContent = age(now() - began); }, 1000);

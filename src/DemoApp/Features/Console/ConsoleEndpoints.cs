@@ -1,4 +1,6 @@
+using System.Text.Json;
 using DemoApp.Features.Console.Pages;
+using DemoApp.Features.Operations;
 using DemoApp.Platform.Html;
 using DemoApp.Redis;
 
@@ -7,14 +9,18 @@ namespace DemoApp.Features.Console;
 /// <summary>Serves the presenter's console, a shell that the feed fills. Anyone may watch it.</summary>
 internal static class ConsoleEndpoints
 {
+    private static readonly string Explanations =
+        JsonSerializer.Serialize(OperationKinds.All.SelectMany(kind => kind.Explanations), JsonSerializerOptions.Web);
+
     public static void MapConsole(this IEndpointRouteBuilder app) =>
         app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint)));
+            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations)));
         }).ExcludeFromDescription();
 }
 
 /// <summary>The model of ConsolePage.cshtml.</summary>
 /// <param name="DatabaseAddress">The host and port of the home cluster's database, without credentials; null without a cluster.</param>
-public sealed record ConsolePageModel(string? DatabaseAddress);
+/// <param name="Explanations">What each failure teaches, as JSON.</param>
+public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations);

@@ -41,6 +41,9 @@ internal abstract record OperationKind(string Name)
     /// <summary>Names the kind as the cause of an outage in a finding. It is null if the kind cannot cause one.</summary>
     public virtual string? Cause => null;
 
+    /// <summary>Has one entry for each failure that the kind can cause.</summary>
+    public virtual IEnumerable<Explanation> Explanations => [];
+
     /// <summary>Completes "The time limit will …".</summary>
     public virtual string Remedy => Name;
 

@@ -24,6 +24,22 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 
     public override string Cause => "An unfinished cluster recovery";
 
+    public override IEnumerable<Explanation> Explanations =>
+    [
+        new(Name, "full outage")
+        {
+            Break = ActExplanation.Outage(
+                "Redis Enterprise needs most of its nodes. With no pod there is no quorum.", "The shop fails with 500."),
+            Watch = ActExplanation.Outage(
+                "Kubernetes recreates the pods, and soon every check is green, but the database stays silent. Waiting does not help: "
+                    + "the operator recovers the cluster, and leaves it to a person to choose where the data comes from.",
+                "Once the first pod accepts connections, 500 turns into 504."),
+            Federate = ActExplanation.FailOver,
+            Repair = new(
+                "A person runs rladmin recover. The database takes its data from disk or from the other clusters, and then answers again."),
+        },
+    ];
+
     public override bool CanUndo => true;
 
     public override OperationVerbs Verbs(string clusters) =>

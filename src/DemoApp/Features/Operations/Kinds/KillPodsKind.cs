@@ -25,6 +25,36 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
 
     public override string Cause => "Deleted database pods";
 
+    public override IEnumerable<Explanation> Explanations =>
+    [
+        new($"{Name}.minority", "the quorum holds")
+        {
+            Break = new("The remaining pods are a majority. If a deleted pod hosted the database, another takes over within moments."),
+            Watch = new("Kubernetes replaces what was deleted, and the database keeps serving. 3 nodes survive the loss of one, 5 of two."),
+            Federate = new("No failover to another cluster is needed: the nodes of this cluster stand in for each other."),
+            Repair = new("Nothing needs a repair. A new pod rejoins the cluster by itself."),
+        },
+        new($"{Name}.majority", "the quorum is lost")
+        {
+            Break = ActExplanation.Outage(
+                "The remaining pods are no majority, so the database stops.", "The shop fails until the quorum is back."),
+            Watch = ActExplanation.Outage(
+                "A minority cannot rule out that the other nodes decide differently, so it waits for them to return.",
+                "The shop fails meanwhile."),
+            Federate = ActExplanation.FailOver,
+            Repair = new("In the lab the database returns with the quorum. Redis Enterprise may need a cluster recovery and a repair."),
+        },
+        new($"{Name}.all", "all pods are lost")
+        {
+            Break = ActExplanation.Outage("With no pod there is no quorum, and no node to rejoin.", "The shop fails with 500."),
+            Watch = ActExplanation.Outage(
+                "Only the first pod returns, and it never becomes ready: it has no cluster to join. Waiting does not help.",
+                "The shop keeps failing with 500."),
+            Federate = ActExplanation.FailOver,
+            Repair = new("The database cannot be repaired before a cluster recovery. The reset in act 6 does both."),
+        },
+    ];
+
     protected override string Advice => "Check the cluster before you try again.";
 
     public override OperationVerbs Verbs(string clusters) =>

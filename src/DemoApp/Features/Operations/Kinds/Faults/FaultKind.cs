@@ -27,6 +27,8 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
 
     public override string Cause => "A network fault between shop and database";
 
+    public override IEnumerable<Explanation> Explanations => FaultTypes.All.Select(type => type.Explanation);
+
     public override bool CanUndo => true;
 
     public override OperationVerbs Verbs(string clusters) =>

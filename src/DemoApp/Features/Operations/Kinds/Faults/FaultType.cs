@@ -33,6 +33,8 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
     /// </summary>
     public required Func<string, string, string?, string> Caption { get; init; }
 
+    public required Explanation Explanation { get; init; }
+
     /// <summary>Labels the affected connection in the diagram. Its argument is the delay.</summary>
     public required Func<string?, string> Label { get; init; }
 

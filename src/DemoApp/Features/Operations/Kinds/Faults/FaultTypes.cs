@@ -17,10 +17,19 @@ internal static class FaultTypes
         {
             Spec = """{"action":"partition","direction":"both"}""",
             Matches = chaos => chaos is { IsAtDatabase: true, ExternalTargets: [], DropsAll: true },
-            Effect = cluster => $"{Wording.Database(cluster)} stops responding. Requests to it time out with 504.",
+            Effect = cluster => $"{Wording.Database(cluster)} stops responding, and requests to it time out.",
             Caption = (cluster, _, _) => $"A network partition is cutting off the database in {cluster}.",
             Label = _ => "partition",
             StopsTestdb = true,
+            Explanation = new("fault.silent", "silent database")
+            {
+                Break = ActExplanation.Outage("The network drops every packet, so no error arrives.", "The shop times out with 504."),
+                Watch = ActExplanation.Outage(
+                    "Every pod is ready and the database is well. Only a client's own timeout detects this failure.",
+                    "The shop times out with 504."),
+                Federate = ActExplanation.FailOver,
+                Repair = new("End the fault. The database has lost nothing, so rladmin has nothing to recover."),
+            },
         },
         new("slow", "testdb-slow", "Slow database", "Adds 100 ms to every response from the database.")
         {
@@ -29,8 +38,15 @@ internal static class FaultTypes
             Effect = cluster => $"Every response from {Wording.Database(cluster)} takes about 100 ms longer. The shop still works.",
             Caption = (cluster, _, delay) =>
                 $"The network delays every response of the database in {cluster}{(delay is null ? "" : $" by {delay}")}. "
-                + "The shop works, but slower.",
+                + "It serves, but slower.",
             Label = delay => delay is null ? "delay" : $"+{delay}",
+            Explanation = new("fault.slow", "slow database")
+            {
+                Break = new("Every response of this database comes later, but within the timeout. No request fails."),
+                Watch = new("No health check notices, but the latency under Charts does. Each round trip pays the delay again."),
+                Federate = new("A slow database still answers its probes, so it causes no failover."),
+                Repair = new("End the fault, and the latency is back to normal. The database needs no repair."),
+            },
         },
         new("linkCut", "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
         {
@@ -41,6 +57,13 @@ internal static class FaultTypes
             Caption = (cluster, peers, _) => $"Replication between {cluster} and {peers} is cut. The shops work, but their data diverges.",
             Label = _ => "link cut",
             TargetsPeers = true,
+            Explanation = new("fault.linkCut", "replication link cut")
+            {
+                Break = new("Each copy accepts writes on its own, so no request fails."),
+                Watch = new("The shops work, but their data diverges. No health check notices, but the lag under Charts does."),
+                Federate = new("A failover does not help: the other copy lacks the writes that were made here since the cut."),
+                Repair = new("End the fault. The copies exchange what they missed, and merge it by fixed rules."),
+            },
         },
         new("dead-connections", "testdb-dead-connections", "Dead connections", "Open connections hang and never close. New ones work.")
         {
@@ -53,6 +76,13 @@ internal static class FaultTypes
             Label = _ => "dead connections",
             LabOnlyReason = "Chaos Mesh selects packets by address, so it cannot tell open connections from new ones.",
             EndNote = "Dead connections stay dead until their clients replace them.",
+            Explanation = new("fault.dead-connections", "dead connections")
+            {
+                Break = new("Open connections hang without an error, as after a node has vanished. New connections work."),
+                Watch = new("The shop's probes time out, and it reconnects. A client without a timeout would hang; Apps shows yours."),
+                Federate = new("No failover is needed: the database is well, and a new connection reaches it."),
+                Repair = new("Ending the fault revives no connection. Each client has to replace its own."),
+            },
         },
     ];
 
