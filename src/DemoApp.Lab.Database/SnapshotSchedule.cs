@@ -28,7 +28,8 @@ internal sealed partial class SnapshotSchedule(SiteDatabaseOptions options, Site
     public async Task TakeIfDueAsync(LiveSite site, long index, long bytes, CancellationToken ct)
     {
         var used = site.Writer.Primary.Replica.Used;
-        var isDue = index != lastIndex && (time.GetElapsedTime(lastTakenAt) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes);
+        var isDue = index != lastIndex &&
+            (time.GetElapsedTime(lastTakenAt) >= options.SnapshotEvery || bytes >= options.SnapshotAfterBytes);
         if (!isDue && time.GetElapsedTime(lastSpaceCheckAt) >= SpaceCheckInterval)
         {
             lastSpaceCheckAt = time.GetTimestamp();

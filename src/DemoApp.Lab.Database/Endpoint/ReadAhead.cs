@@ -54,7 +54,7 @@ internal sealed class ReadAhead(Socket socket, ReceiveBuffer received, TimeProvi
         }
     }
 
-    /// <summary>Lets the client of a refused pipeline close first. Closing with unread requests would reset it and lose the error.</summary>
+    /// <summary>Lets the client of a refused pipeline close first. Otherwise a reset could lose the error.</summary>
     public async Task FinishAsync()
     {
         if (discarding is not null)

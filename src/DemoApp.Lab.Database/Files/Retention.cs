@@ -1,6 +1,6 @@
 namespace DemoApp.Lab.Database.Files;
 
-/// <summary>Deletes the files that a volume's newest snapshot has replaced. docs/limits.md states the space that this leaves in use.</summary>
+/// <summary>Deletes the files that a volume's newest snapshot has replaced. docs/limits.md states how much remains.</summary>
 internal static class Retention
 {
     /// <summary>

@@ -11,7 +11,7 @@ internal sealed class SiteSnapshots(Func<long> acknowledged, TimeProvider time) 
     private readonly SemaphoreSlim one = new(1);
 
     /// <param name="of">The site.</param>
-    /// <param name="more">A peer's state, or null. It goes to disk first, so that no restart loses what the peer is told has arrived.</param>
+    /// <param name="more">A peer's state, or null. It goes to disk first, so that no restart loses what was acknowledged.</param>
     /// <param name="ct">Ends the wait for another snapshot.</param>
     /// <exception cref="IOException">No volume has room for it.</exception>
     public async Task TakeAsync(LiveSite of, Snapshot? more, CancellationToken ct)

@@ -1,6 +1,6 @@
 namespace DemoApp.Lab.Database.Writing;
 
-/// <summary>Runs actions in the order of their arrival, and holds them back until the running batch is on disk. It is thread-safe.</summary>
+/// <summary>Runs actions in order, and holds them back until the running batch is on disk. It is thread-safe.</summary>
 internal sealed class AfterCommit
 {
     private readonly Lock gate = new();

@@ -22,7 +22,7 @@ internal static class Follower
     }
 
     /// <summary>
-    /// Copies the records behind the volume's last; false when the two are not of one history, or the logs do not hold all it missed.
+    /// Copies the records behind the volume's last; false if the two have different histories, or the logs lack something.
     /// </summary>
     private static bool CopyMissing(Volume from, Volume volume, LogPosition to)
     {

@@ -100,7 +100,7 @@ internal sealed class Incoming(Replica replica)
         return unknown.Length;
     }
 
-    /// <summary>Describes a peer's string as a patch of the one that is stored here. After concurrent patches, they differ little.</summary>
+    /// <summary>Describes a peer's string as a patch of the local one. After concurrent patches, they differ little.</summary>
     private Effect Rebase(Effect whole)
     {
         var change = whole.Cells[0];
