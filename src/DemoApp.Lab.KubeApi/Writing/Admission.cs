@@ -53,8 +53,10 @@ internal sealed class Admission(ApiCluster cluster)
     }
 
     /// <summary>Whether an update took off the last thing that a deleted object waited for.</summary>
+    /// <remarks>A pod also waits for its kubelet, which ends the grace period by setting it to 0.</remarks>
     public static bool LetsGo(ResourceType type, JsonObject after) =>
-        after.IsDeleting() && !after.HasFinalizers() && type.Kind is not ("Pod" or "Namespace");
+        after.IsDeleting() && !after.HasFinalizers() && type.Kind != "Namespace"
+        && $"{after["metadata"]!["deletionGracePeriodSeconds"]}" is "" or "0";
 
     /// <summary>The object to store after an update, unless that <see cref="LetsGo"/>.</summary>
     /// <exception cref="ApiError">409 for an old resourceVersion, 400 or 422 for mistakes.</exception>

@@ -35,6 +35,23 @@ public sealed class NamespacesTests : IAsyncLifetime
             text => text.Contains("BEGIN", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("--grace-period=0 --force", "")]
+    [InlineData("--grace-period=600", "pod/held")]
+    public async Task Pod_LosingItsLastFinalizer_GoesIfItsGracePeriodHasEnded(string grace, string left)
+    {
+        await api.SaysAsync("wait --for=create sa/default -n default --timeout=30s", "condition met");
+        await api.SaysAsync("create -n default -f -", "pod/held created", """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"held","finalizers":["example.com/f"]},
+             "spec":{"nodeName":"node","containers":[{"name":"c","image":"any"}]}}
+            """);
+        await api.SaysAsync($"delete pod held -n default --wait=false {grace}", "deleted");
+
+        await api.SaysAsync("patch pod held -n default --type=merge -p {\"metadata\":{\"finalizers\":null}}", "patched");
+
+        await api.ComesToSayAsync("get pod held -n default -o name --ignore-not-found", text => text.Trim() == left);
+    }
+
     [Fact]
     public async Task Namespace_DeletedWhileAnObjectWaits_SaysWhatItWaitsFor()
     {
