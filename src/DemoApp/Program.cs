@@ -41,7 +41,7 @@ static WebApplication Build(StartOptions start)
     var builder = WebApplication.CreateBuilder(start.ToHostOptions());
     builder.AddSettings(start);
     var mode = builder.Configuration.GetMode();
-    builder.Services.AddSingleton<TimeProvider>(new MonotonicClock(TimeProvider.System));
+    builder.Services.AddClock();
     builder.AddEdge();
     builder.Services.AddClusters(builder.Configuration);
     builder.Services.AddTestdb(builder.Configuration);

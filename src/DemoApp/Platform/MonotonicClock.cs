@@ -1,8 +1,8 @@
 namespace DemoApp.Platform;
 
 /// <summary>
-/// A wall clock that never runs backwards, so that time limits fire and durations stay positive when the system's clock is set back. It
-/// counts on with the monotonic clock, and follows only forward jumps, because the monotonic clock stands still while a laptop sleeps.
+/// The system clock, except that a step back takes effect only at <see cref="Synchronize"/>, so that durations measured between two dates
+/// stay right. It follows a step forward at once, because timestamps stand still while a laptop sleeps.
 /// </summary>
 internal sealed class MonotonicClock(TimeProvider system) : TimeProvider
 {
@@ -24,6 +24,16 @@ internal sealed class MonotonicClock(TimeProvider system) : TimeProvider
         }
 
         return new(Math.Max(wall, known + elapsed), TimeSpan.Zero);
+    }
+
+    /// <summary>Returns to the system clock if that is more than a second behind.</summary>
+    public void Synchronize()
+    {
+        var behind = GetUtcNow() - system.GetUtcNow();
+        if (behind > TimeSpan.FromSeconds(1))
+        {
+            Interlocked.Add(ref origin, -behind.Ticks);
+        }
     }
 
     public override long GetTimestamp() => system.GetTimestamp();

@@ -1,11 +1,14 @@
 namespace DemoApp.Platform;
 
 /// <summary>
-/// A clock whose timestamps and timeouts stand still while this process does not run: while it is stopped, starved of CPU, or its thread
-/// pool is blocked. On a busy laptop, an ordinary timeout would report an outage of a healthy server. The time of day is not affected.
+/// A clock whose timestamps and timeouts almost stand still while this process does not run: while it is stopped, starved of CPU, or its
+/// thread pool is blocked. On a busy laptop, an ordinary timeout would report an outage of a healthy server. It never runs slower than a
+/// tenth of real time, so a timeout of 1 s ends after 10 s at the latest. The time of day is not affected.
 /// </summary>
 internal sealed class RunningClock : TimeProvider, IDisposable
 {
+    private const int MaxSlowdown = 10;
+
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(50);
 
     /// <summary>A heartbeat is late after this time, which allows for the 16 ms steps of timers on Windows.</summary>
@@ -59,7 +62,7 @@ internal sealed class RunningClock : TimeProvider, IDisposable
     /// <param name="MaxStep">The most that counts until the next heartbeat.</param>
     private sealed record Reading(long Real, long Running, long MaxStep)
     {
-        public long At(long now) => Running + Math.Min(now - Real, MaxStep);
+        public long At(long now) => Running + Math.Max(Math.Min(now - Real, MaxStep), (now - Real) / MaxSlowdown);
     }
 
     /// <summary>A one-time timer that fires too early by this clock is set again for the rest. A periodic one is not delayed.</summary>

@@ -22,6 +22,19 @@ public sealed class MonotonicClockTests
         Assert.Equal(seconds, (clock.GetUtcNow() - start).TotalSeconds);
     }
 
+    [Fact]
+    public void Clock_ThatWasADayAhead_ReturnsToTheSystemClock()
+    {
+        var system = new SettableClock { Wall = DateTimeOffset.UnixEpoch.AddDays(1) };
+        var clock = new MonotonicClock(system);
+        clock.GetUtcNow();
+        system.Wall = DateTimeOffset.UnixEpoch;
+
+        clock.Synchronize();
+
+        Assert.Equal(DateTimeOffset.UnixEpoch, clock.GetUtcNow());
+    }
+
     private sealed class SettableClock : TimeProvider
     {
         public DateTimeOffset Wall { get; set; } = DateTimeOffset.UnixEpoch;

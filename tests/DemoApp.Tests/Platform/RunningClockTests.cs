@@ -10,8 +10,9 @@ public sealed class RunningClockTests
     [InlineData(50, 1000)]
     [InlineData(62.5, 1000)]
     [InlineData(100, 3800)]
-    [InlineData(1500, 57_000)]
-    public void Timeout_OfAStalledProcess_CountsOnlyTheTimeItRan(double everyMilliseconds, int expected)
+    [InlineData(1000, 10_000)]
+    [InlineData(10_000, 10_000)]
+    public void Timeout_OfAStalledProcess_CountsOnlyTheTimeItRan_ButAtLeastATenth(double everyMilliseconds, int expected)
     {
         var (time, context) = (new FakeTimeProvider(), SynchronizationContext.Current);
         using var clock = new RunningClock(time);

@@ -9,11 +9,19 @@ internal sealed class SecondLog
 
     private readonly Lock gate = new();
     private Queue<Second> seconds = new();
+    private long newest;
 
     public void Add(Second second)
     {
         lock (gate)
         {
+            if (second.At <= newest)
+            {
+                // The clock was set back, and readers expect the seconds in order.
+                seconds = new(seconds.Where(earlier => earlier.At < second.At));
+            }
+
+            newest = second.At;
             seconds.Enqueue(second);
             if (seconds.Count > Kept)
             {

@@ -53,7 +53,8 @@ internal sealed partial class ReportWriter(
             {
                 unwritten.Writer.TryWrite(later);
             }
-            if (runs.Current is { Run: { Hurt: true } run } && time.GetUtcNow() is var now && now >= next)
+            if (runs.Current is { Run: { Hurt: true } run }
+                && time.GetUtcNow() is var now && (now >= next || next - now > MaxSaveInterval))
             {
                 // A long run is saved less often, because its report is larger and its last seconds matter less.
                 var pause = (now - run.BeganAt) / 60;
