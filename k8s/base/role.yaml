@@ -22,7 +22,7 @@ rules:
 - apiGroups: [app.redislabs.com]
   resources: [redisenterprisedatabases, redisenterpriseactiveactivedatabases]
   verbs: [list, watch]
-# break and scale, and reset where the majority is lost. An overlay that knows the rec may add its name: resourceNames: [demo-clustera]
+# break and scale, and reset where the majority is lost. The overlays narrow this to their rec.
 - apiGroups: [app.redislabs.com]
   resources: [redisenterpriseclusters]
   verbs: [patch]
@@ -31,6 +31,7 @@ rules:
   resources: [pods]
   verbs: [delete]
 # repair: rladmin in the first pod. Exec by WebSocket is a get; newer API servers want create as well.
+# Every database pod holds the cluster's administrator password, so this right administers the cluster. The overlays narrow it to one pod.
 - apiGroups: [""]
   resources: [pods/exec]
   verbs: [get, create]

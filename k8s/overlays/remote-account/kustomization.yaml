@@ -18,3 +18,10 @@ patches:
     - {op: remove, path: /rules/-1}
     - {op: test, path: /rules/-1/resources, value: [configmaps]}
     - {op: remove, path: /rules/-1}
+# Only this rec may be patched, and only its first pod entered. Change both names to those of your rec.
+- target: {kind: Role, name: demoapp}
+  patch: |
+    - {op: test, path: /rules/4/resources, value: [redisenterpriseclusters]}
+    - {op: add, path: /rules/4/resourceNames, value: [demo-clusterb]}
+    - {op: test, path: /rules/6/resources, value: [pods/exec]}
+    - {op: add, path: /rules/6/resourceNames, value: [demo-clusterb-0]}

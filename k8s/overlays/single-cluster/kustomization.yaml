@@ -13,3 +13,10 @@ configMapGenerator:
       app.kubernetes.io/name: demoapp
 patches:
 - path: clusters-patch.yaml
+# Only this rec may be patched, and only its first pod entered. Change both names with Clusters__0__Rec.
+- target: {kind: Role, name: demoapp}
+  patch: |
+    - {op: test, path: /rules/4/resources, value: [redisenterpriseclusters]}
+    - {op: add, path: /rules/4/resourceNames, value: [demo-clustera]}
+    - {op: test, path: /rules/6/resources, value: [pods/exec]}
+    - {op: add, path: /rules/6/resourceNames, value: [demo-clustera-0]}

@@ -54,6 +54,26 @@ public sealed class KustomizeTests
     }
 
     [Theory]
+    [InlineData("single-cluster", "demo-clustera")]
+    [InlineData("two-clusters-faults", "demo-clustera")]
+    [InlineData("two-clusters-federated", "demo-clustera")]
+    [InlineData("remote-account-faults", "demo-clusterb")]
+    public async Task Role_OfAnOverlay_PatchesOneRec_AndEntersOnePodOrNone(string name, string rec)
+    {
+        using var withoutExec = new OwnOverlay($"overlays/{name}", "components/no-exec");
+
+        Assert.Equal([$"redisenterpriseclusters {rec}", $"pods/exec {rec}-0"], await ListAsync(Rendered.Folder($"overlays/{name}")));
+        Assert.Equal([$"redisenterpriseclusters {rec}"], await ListAsync(withoutExec.Folder));
+
+        static async Task<IEnumerable<string>> ListAsync(string folder) =>
+            from role in (await Rendered.ByKustomizeAsync(folder)).OfKind("Role")
+            from rule in role["rules"]!.AsArray()
+            let resource = Rendered.Text(rule["resources"]![0])
+            where resource == "pods/exec" || (resource, Rendered.Text(rule["verbs"]![0])) is ("redisenterpriseclusters", "patch")
+            select $"{resource} {string.Join(',', rule["resourceNames"]?.AsArray().Select(Rendered.Text) ?? [])}";
+    }
+
+    [Theory]
     [InlineData("", "redis")]
     [InlineData("namespace: shop", "shop")]
     public async Task Components_WithOrWithoutANamespaceInTheOverlay_AreInThatOfTheBase(string line, string expected)
