@@ -138,6 +138,10 @@ internal sealed record PodSnapshot(string Name, string Ready, string Status, str
 
     public bool IsNode { get; init; }
 
+    public bool IsDeleting { get; init; }
+
+    public ImmutableArray<string> Finalizers { get; init; } = [];
+
     public ImmutableArray<IPAddress> Addresses { get; init; } = [];
 
     /// <summary>When the pod became unready, according to its status; null if it is ready or its status does not say.</summary>

@@ -14,6 +14,12 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
     /// <summary>Whether the REAADB reports <c>replicationStatus: up</c>. It is false if there is no REAADB or no status.</summary>
     public bool IsReplicating { get; init; }
 
+    /// <summary>Whether the REAADB reports <c>replicationStatus: down</c>.</summary>
+    public bool IsReplicationDown { get; init; }
+
+    /// <summary>Whether the REDB has the status <c>pending</c>.</summary>
+    public bool IsPending { get; init; }
+
     /// <param name="rec">The name of the cluster whose databases are read.</param>
     /// <param name="databases">The REDBs.</param>
     /// <param name="activeActive">The REAADBs, which may exist without a matching REDB.</param>
@@ -31,6 +37,8 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
                 all.ValueKind == JsonValueKind.Object || KubernetesRow.Find(one, "spec", "activeActive") is { ValueKind: JsonValueKind.Object })
             {
                 HasReplica = Setting("replication") is { ValueKind: JsonValueKind.True },
+                IsPending = KubernetesRow.Text(one, "status", "status") == "pending",
+                IsReplicationDown = KubernetesRow.Text(all, "status", "replicationStatus") == "down",
                 IsReplicating = KubernetesRow.Text(all, "status", "replicationStatus") == "up",
             };
 

@@ -63,6 +63,12 @@ internal static class SnapshotBuilder
     {
         Uid = KubernetesRow.Text(row.Object, "metadata", "uid"),
         IsNode = IsNode(row),
+        IsDeleting = KubernetesRow.Text(row.Object, "metadata", "deletionTimestamp") is not null,
+        Finalizers =
+        [
+            .. KubernetesRow.Items(row.Object, "metadata", "finalizers").Take(PlainText.Most)
+                .Select(finalizer => PlainText.Of(KubernetesRow.Text(finalizer) ?? "")),
+        ],
         UnreadySince = UnreadySince(row),
         Addresses =
         [

@@ -20,7 +20,7 @@ public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica lim
     [
         ("verbs: [patch]\n", Break, "patch redisenterpriseclusters/demo-clustera in namespace redis of demo-clustera (verb missing: patch)"),
         ("# killPods", Kill, "delete pods/demo-clustera-0 in namespace redis of demo-clustera (verb missing: delete)"),
-        ("pods/exec", Reset, "get pods/exec of demo-clustera-0 in namespace redis of demo-clustera (verb missing: get)"),
+        ("pods/exec", """{"kind":"story"}""", "get pods/exec of demo-clustera-0 in namespace redis of demo-clustera (verb missing: get)"),
         ("[testdb]", Federate, "get services/testdb in namespace redis of demo-clustera (verb missing: get)"),
         ("[testdb-federated]", Reset, "delete services/testdb-federated in namespace redis of demo-clustera (verb missing: delete)"),
         ("verbs: [create]\n", Federate, "create services in namespace redis of demo-clustera (verb missing: create)"),
@@ -47,6 +47,22 @@ public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica lim
         Assert.DoesNotContain(await Replica.OperationsAsync(), one => one!["startedAt"]!.GetValue<DateTimeOffset>() >= start);
 
         static string Text(JsonNode problem, string key) => problem["missing"]![key]!.GetValue<string>();
+    }
+
+    [Fact]
+    public async Task Role_WithoutExec_GivesTheRepairToAPerson_AndStillResets()
+    {
+        await limited.Access.GrantWithoutAsync("pods/exec");
+        await Replica.DoAsync(Break);
+
+        var refused = await Until.SeenAsync(
+            "the missing right", () => Replica.AskAsync(Requests.Repair), answer => answer.Status != HttpStatusCode.Conflict);
+
+        Assert.Equal(HttpStatusCode.Forbidden, refused.Status);
+        Assert.Matches("can run: kubectl .* exec demo-clustera-0 -- rladmin recover", $"{refused.Body["detail"]}");
+        (await Lab.KubectlAsync("-n", "redis", "exec", "demo-clustera-0", "--", "rladmin", "recover", "all")).Succeeded();
+        await Replica.HealthyAsync();
+        await Replica.DoAsync(Reset);
     }
 
     [Fact]

@@ -8,7 +8,7 @@ namespace DemoApp.EndToEnd.Operations;
 public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
-    public async Task Operation_PastItsDeadline_HasFailedAtItsStep_AndItsButtonSaysWhatToTry()
+    public async Task Operation_PastItsDeadline_HasFailedAtItsStep_AndItsButtonSaysWhatItWaitedFor()
     {
         await using var replica = await Lab.ReplicaAsync(null, "--Operations:Deadline=00:00:05");
         await using var browsers = await Browsers.StartAsync();
@@ -18,13 +18,12 @@ public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
         await Browsers.PressAsync(presenter, "Break demo-clustera");
 
         var result = presenter.Locator(".act-choose .result");
-        await Expect(result).ToContainTextAsync("Failed: timed out after 5 seconds");
-        await Expect(result).ToContainTextAsync("Try again");
+        await Expect(result).ToContainTextAsync("Failed: timed out after 5 s, waiting for");
         var ended = (await replica.OperationsAsync())[0]!;
         Assert.Equal("failed", ended.Status());
         var steps = ended["steps"]!.AsArray().Select(step => (Status: step!.Status(), Detail: $"{step!["detail"]}")).ToArray();
         Assert.Equal("succeeded", steps[0].Status);
-        Assert.Equal(("failed", "timed out after 5 seconds"), Assert.Single(steps, step => step.Status == "failed"));
+        Assert.Contains("the pod demo-clustera-", Assert.Single(steps, step => step.Status == "failed").Detail, StringComparison.Ordinal);
         Assert.Equal("skipped", steps[^1].Status);
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Rights;
@@ -8,16 +9,18 @@ using static DemoApp.EndToEnd.Operations.RecordedReplica;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>
-/// Over random sequences of operations, foreign objects and refusals by the API servers, an operation writes only what its plan listed,
-/// and a reset that succeeded leaves nothing of DemoApp's and everything of others. DEMOAPP_SEEDS names other seeds, such as "4,5,6".
+/// Over random sequences of operations, foreign objects, refusals by the API servers and interruptions, an operation writes only what its
+/// plan listed, after a cancel or a stop only to take back, and a reset that succeeded leaves nothing of DemoApp's and everything of
+/// others. Seeds from 1 on run for a minute; DEMOAPP_SEEDS names others, such as "4,5,6".
 /// </summary>
 [Long]
 public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IClassFixture<PlanPropertyTests.RecordedLab>
 {
-    private const int Rounds = 3;
-    private const int MovesPerRound = 8;
+    private const int Moves = 3;
     private const string Ours = "app.kubernetes.io/managed-by=demoapp";
 
+    private static readonly TimeSpan Budget = TimeSpan.FromMinutes(1);
+    private static readonly string[] Settings = ["--Operations:Deadline=55s", "--Operations:Lease=3s"];
     private static readonly string[] Clusters = [Home, Remote];
 
     private static readonly HttpStatusCode[] Refusals =
@@ -56,35 +59,51 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         ("service/testdb-federated", "{apiVersion: v1, kind: Service, metadata: {name: testdb-federated}, spec: {ports: [{port: 80}]}}"),
     ];
 
-    public static TheoryData<int> Seeds { get; } =
-        [.. (Environment.GetEnvironmentVariable("DEMOAPP_SEEDS") ?? "1,2").Split(',').Select(seed => int.Parse(seed, null))];
+    private enum Interruption
+    {
+        Stop,
+        Cancel,
+        DamagedRecord,
+        Restart,
+    }
 
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public async Task Operations_InAnyOrder_WriteOnlyWhatTheirPlansList_AndAResetLeavesNothingOfOurs(int seed)
+    [Fact]
+    public async Task Operations_InAnyOrder_WriteOnlyWhatTheirPlansList_AndNothingNewAfterAStop()
+    {
+        var (chosen, clock) = (Environment.GetEnvironmentVariable("DEMOAPP_SEEDS"), Stopwatch.StartNew());
+
+        // The first seeds have one interruption each, so they run also on a slow machine.
+        var seeds = chosen?.Split(',').Select(seed => int.Parse(seed, null))
+            ?? Enumerable.Range(1, 1000).TakeWhile(seed => seed <= Enum.GetValues<Interruption>().Length || clock.Elapsed < Budget);
+        foreach (var seed in seeds)
+        {
+            Log($"seed {seed}, after {clock.Elapsed.TotalSeconds:0} s");
+            await RunSeedAsync(seed);
+        }
+    }
+
+    private async Task RunSeedAsync(int seed)
     {
         var random = new Random(seed);
         var (lab, replica) = (shared.Program, shared.Replica);
         var foreign = new HashSet<(string Cluster, string Name)>();
-        for (var round = 0; round < Rounds; round++)
+        for (var move = 0; move < Moves; move++)
         {
-            for (var move = 0; move < MovesPerRound; move++)
+            if (random.Next(5) == 0)
             {
-                var cluster = Pick(Clusters);
-                if (random.Next(5) == 0)
-                {
-                    await CreateAsync(cluster, Pick(Foreign));
-                }
-                else
-                {
-                    var request = Pick(Operations).Replace("CLUSTER", cluster, StringComparison.Ordinal);
-                    await RunAsync(request, random.Next(3) == 0 ? (random.Next(1, 4), Pick(Refusals)) : default);
-                }
+                await CreateAsync(Pick(Clusters), Pick(Foreign));
             }
-
-            await RunAsync(Requests.Reset, (random.Next(1, 4), Pick(Refusals)));
-            Assert.True(await RunAsync(Requests.Reset, default), "A reset that nothing refuses must succeed.");
+            else
+            {
+                await RunAsync(PickOperation(), random.Next(3) == 0 ? (random.Next(1, 4), Pick(Refusals)) : default);
+            }
         }
+
+        var interruption = (Interruption)(seed % Enum.GetValues<Interruption>().Length);
+        await Until.SeenAsync(
+            "an operation that may start", () => InterruptAsync(replica, PickOperation(), interruption, random.Next(1, 4)), ran => ran);
+        await RunAsync(Requests.Reset, (random.Next(1, 4), Pick(Refusals)));
+        Assert.True(await RunAsync(Requests.Reset, default), "A reset that nothing refuses must succeed.");
 
         // The next seed must find the lab as it would alone.
         foreach (var (cluster, name) in foreign)
@@ -93,6 +112,8 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         }
 
         T Pick<T>(T[] choices) => choices[random.Next(choices.Length)];
+
+        string PickOperation() => Pick(Operations).Replace("CLUSTER", Pick(Clusters), StringComparison.Ordinal);
 
         async Task CreateAsync(string cluster, (string Name, string Manifest) one)
         {
@@ -116,6 +137,72 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
             }
             return succeeded;
         }
+    }
+
+    /// <summary>Interrupts while the API servers hold the nth write and all later ones, or in a waiting step if there are fewer.</summary>
+    /// <returns>False if the operation was refused.</returns>
+    private static async Task<bool> InterruptAsync(RecordedReplica replica, string request, Interruption interruption, int nth)
+    {
+        var (ct, count, released) = (TestContext.Current.CancellationToken, 0, new TaskCompletionSource());
+        foreach (var recorder in replica.Recorders.Values)
+        {
+            recorder.Refuse = write =>
+            {
+                if (!IsBookkeeping(write) && Interlocked.Increment(ref count) >= nth)
+                {
+                    released.Task.Wait(Until.Patience, ct);
+                }
+                return null;
+            };
+        }
+
+        var started = await replica.Program.AskAsync(request);
+        if (started.Status != HttpStatusCode.Accepted)
+        {
+            return false;
+        }
+
+        var id = started.Body.Id();
+        await Task.Delay(300, ct);
+        await (interruption switch
+        {
+            Interruption.Stop => replica.Program.AskAsync("{}", "/stop"),
+            Interruption.Cancel => replica.Program.AskAsync("", $"/{id}/cancel"),
+            Interruption.DamagedRecord => replica.Lab.KubectlAsync(
+                "-n", "redis", "patch", "configmap", $"demoapp-operation-{id}", "--type=merge", "-p", """{"data":{"origin":"[1]"}}"""),
+            _ => (Task)replica.Program.KillAsync(),
+        });
+
+        // Requests that were sent before the interruption may still be on their way.
+        await Task.Delay(300, ct);
+        foreach (var recorder in replica.Recorders.Values)
+        {
+            recorder.Writes.Clear();
+        }
+        released.SetResult();
+        if (interruption == Interruption.Restart)
+        {
+            await replica.RestartAsync(Settings);
+        }
+
+        var ended = await replica.Program.EndedAsync(id);
+        Log($"{request}, {interruption} at write {nth}: {ended["result"]}");
+        if (interruption is Interruption.Stop or Interruption.Cancel)
+        {
+            await Task.Delay(1000, ct);
+            var rollback = $"{ended["kind"]}" switch
+            {
+                "fault" => "delete networkchaos",
+                "scale" => "patch redisenterpriseclusters",
+                _ => "no write",
+            };
+            Assert.All(
+                replica.Recorders.Values.SelectMany(recorder => recorder.Writes).Where(write => !IsBookkeeping(write)),
+                write => Assert.Equal(rollback, $"{write.Verb} {write.Resource}"));
+            await replica.Program.AskAsync("", "/stop", HttpMethod.Delete);
+        }
+
+        return true;
     }
 
     /// <param name="refusal">Which of the operation's writes is refused, counted from 1, and how.</param>
@@ -198,7 +285,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         public override async ValueTask InitializeAsync()
         {
             await base.InitializeAsync();
-            Replica = await RecordedReplica.StartAsync(Program, "--Operations:Deadline=55s");
+            Replica = await RecordedReplica.StartAsync(Program, Settings);
         }
 
         public override async ValueTask DisposeAsync()

@@ -22,7 +22,35 @@ public sealed class PromiseTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
-    public async Task Fault_ResumedAfterAKill_SaysThatItWasInjected()
+    public async Task Fault_NotInjectedYet_IsTakenBackByAStop_AlsoOneThatComesWhileDemoAppIsDown()
+    {
+        await using var cluster = await UnattendedCluster.StartAsync(Lab, "--Operations:Lease=2s");
+        var first = await cluster.Program.BeginAsync(Slow);
+        await cluster.ShowsAsync("testdb-slow", "pending");
+        await cluster.Program.AskAsync("{}", "/stop");
+        await AssertTakenBackAsync(first);
+
+        await cluster.Program.AskAsync("", "/stop", HttpMethod.Delete);
+        await Until.SeenAsync("no fault", cluster.Program.ClusterAsync, seen => seen["faults"]!.AsArray().Count == 0);
+        var second = await cluster.Program.BeginAsync(Slow);
+        await cluster.ShowsAsync("testdb-slow", "pending");
+        await cluster.Program.KillAsync();
+        await cluster.CreateAsync(
+            """{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"demoapp-stop","labels":{"demoapp/record":"stop"}}}""");
+        await cluster.RestartAsync();
+        await AssertTakenBackAsync(second);
+
+        async Task AssertTakenBackAsync(string id)
+        {
+            var ended = await cluster.Program.OperationAsync(
+                id, "taken back", fault => $"{fault["result"]}".Contains("was deleted again", StringComparison.Ordinal));
+            Assert.Equal(("cancelled", true), (ended.Status(), (bool)ended["cancellation"]!["emergencyStop"]!));
+            Assert.Equal("", await cluster.KubectlAsync("get", "networkchaos", "-o", "name"));
+        }
+    }
+
+    [Fact]
+    public async Task Fault_ResumedAfterAKill_SaysThatItWasInjected_AndThatNoEffectWasSeen()
     {
         await using var cluster = await UnattendedCluster.StartAsync(Lab, "--Operations:Lease=2s");
         var id = await cluster.Program.BeginAsync(Slow);
@@ -32,7 +60,7 @@ public sealed class PromiseTests(SharedLab shared) : SharedLabTests(shared)
         await cluster.SetPhaseAsync("testdb-slow", "rec-0", "Injected");
         await cluster.RestartAsync();
 
-        Assert.StartsWith("Fault started in", $"{(await cluster.Program.EndedAsync(id))["result"]}", StringComparison.Ordinal);
+        Assert.Matches("^Fault injected in .* No effect was observed", $"{(await cluster.Program.EndedAsync(id))["result"]}");
     }
 
     [Fact]

@@ -21,6 +21,14 @@ public sealed class RecordTests(SharedLab shared) : SharedLabTests(shared)
         kind: ConfigMap
         metadata: { name: demoapp-operation-garbage, labels: { demoapp/record: operation } }
         data: { origin: "{", operation: '{"id":"garbage","steps":null}' }
+        ---
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: { name: demoapp-operation-mistyped, labels: { demoapp/record: operation } }
+        data:
+          origin: '{"request":{"kind":"scale","cluster":"demo-clustera","nodes":"five"},"marks":{},"routes":{}}'
+          operation: '{"id":"mistyped","kind":"scale","status":"succeeded","clusters":["demo-clustera"],"startedAt":"2026-01-01T00:00:00Z",
+            "finishedAt":"2026-01-01T00:00:00Z","by":"presenter","steps":[],"kubectl":""}'
         """;
 
     [Fact]
@@ -39,6 +47,9 @@ public sealed class RecordTests(SharedLab shared) : SharedLabTests(shared)
         Assert.StartsWith(
             "interrupted by a restart: There is no cluster 'gone'", ended["steps"]![0]!["detail"]!.GetValue<string>(), StringComparison.Ordinal);
         Assert.Equal(["0123456789ab"], (await Lab.OperationIdsAsync()).Except(before));
+        Assert.Single(
+            Lab.Output.Split('\n'),
+            line => line.Contains("demoapp-operation-mistyped; correct or delete it. nodes must be", StringComparison.Ordinal));
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await Lab.AskAsync("", "/0123456789ab/undo")).Status);
         (await Lab.KubectlAsync("-n", "redis", "delete", "-f", file, "--ignore-not-found")).Succeeded();
     }

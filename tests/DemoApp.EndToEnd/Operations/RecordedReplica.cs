@@ -11,6 +11,8 @@ internal sealed class RecordedReplica(DemoProgram lab, LimitedAccess access, Dic
 
     public DemoProgram Program { get; private set; } = null!;
 
+    public DemoProgram Lab => lab;
+
     public IReadOnlyDictionary<string, ApiRecorder> Recorders => recorders;
 
     public static async Task<RecordedReplica> StartAsync(DemoProgram lab, params string[] settings)

@@ -40,6 +40,7 @@ export function operationNotes(operation, operations = []) {
 
 /** Says what a time limit will do, or is doing; null if there is none or it was not needed. */
 export function limitNote(limit) {
+  if (limit?.cancelled) return "time limit cancelled";
   if (limit?.retrying) return `time limit reached, retrying: ${limit.retrying}`;
   if (limit?.status === "waiting") return `time limit: will ${limit.action} at ${timeOfDay(limit.at)}`;
   return limit?.status === "started" ? "time limit reached" : null;

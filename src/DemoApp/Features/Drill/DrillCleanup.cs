@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 
@@ -9,47 +8,50 @@ namespace DemoApp.Features.Drill;
 /// emergency stop it changes nothing, until somebody resets.
 /// </summary>
 internal sealed class DrillCleanup(DrillStore store, DrillJudge judge, DrillRestore restore, OperationLog log, TimeProvider time)
-    : BackgroundService
+    : IOperationController
 {
-    private readonly Channel<bool> changes =
-        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public async Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
     {
-        log.Changed += _ => changes.Writer.TryWrite(true);
-        log.StopChanged += () => changes.Writer.TryWrite(true);
-        do
+        if (view.IsRunning || store.Last is not { } last || last.Id != view.Id)
         {
-            if (store.Last is { IsOver: false } open && log.Find(open.Id) is { IsRunning: false } operation)
-            {
-                var status = operation.Status == OperationStatus.Cancelled ? DrillStatus.GivenUp : DrillStatus.Failed;
-                store.Update(open.Id, now => now.End(status, operation.FinishedAt ?? time.GetUtcNow()));
-                judge.Record(open.Id);
-            }
-            while (restore.FindRequest() is { } request && store.Last is { } drill)
-            {
-                await RestoreAsync(drill, request, stoppingToken);
-                store.Update(drill.Id, now => now with { HandledRequest = request });
-            }
+            return;
         }
-        while (await changes.Reader.ReadAsync(stoppingToken));
+
+        if (!last.IsOver)
+        {
+            var status = view.Status == OperationStatus.Cancelled ? DrillStatus.GivenUp : DrillStatus.Failed;
+            store.Update(view.Id, now => now.End(status, view.FinishedAt ?? time.GetUtcNow()));
+            judge.Record(view.Id);
+        }
+
+        while (restore.FindRequest() is { } request && store.Last is { } drill && drill.Id == view.Id)
+        {
+            await RestoreAsync(drill, request, ct);
+            store.Update(drill.Id, now => now with { HandledRequest = request });
+        }
     }
 
     private async Task RestoreAsync(DrillRecord drill, DateTimeOffset request, CancellationToken ct)
     {
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var restoring = restore.RunAsync(drill, keepsObjects: HasOtherOperation(drill.EndedAt ?? request), abort.Token);
-        while (!restoring.IsCompleted && !IsStopped(request) && !HasOtherOperation(request))
+        log.Changed += OnChanged;
+        log.StopChanged += AbortIfOvertaken;
+        AbortIfOvertaken();
+        Task restoring = restore.RunAsync(drill, keepsObjects: HasOtherOperation(drill.EndedAt ?? request), abort.Token);
+        await restoring.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        log.Changed -= OnChanged;
+        log.StopChanged -= AbortIfOvertaken;
+        ct.ThrowIfCancellationRequested();
+
+        void OnChanged(OperationView view) => AbortIfOvertaken();
+
+        void AbortIfOvertaken()
         {
-            if (await Task.WhenAny(restoring, changes.Reader.WaitToReadAsync(abort.Token).AsTask()) != restoring)
+            if (IsStopped(request) || HasOtherOperation(request))
             {
-                changes.Reader.TryRead(out _);
+                _ = abort.CancelAsync();
             }
         }
-
-        await abort.CancelAsync();
-        await ((Task)restoring).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        ct.ThrowIfCancellationRequested();
     }
 
     private bool IsStopped(DateTimeOffset since) => log.Stop?.Since >= since

@@ -25,7 +25,7 @@ internal static class DrillEndpoints
         services.AddSingleton<DrillRestore>();
         services.AddSingleton<DrillRunner>();
         services.AddSingleton<DrillService>();
-        services.AddHostedService<DrillCleanup>();
+        services.AddSingleton<IOperationController, DrillCleanup>();
     }
 
     public static void MapDrill(this IEndpointRouteBuilder app)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
@@ -27,7 +28,11 @@ internal sealed record FaultView(
     public bool Blocks => Active && Type?.Blocks(LatencyMs) == true;
 
     /// <summary>Whether it stops replication to <see cref="Peers"/>.</summary>
-    public bool CutsLink => Active && Type?.TargetsPeers == true;
+    public bool CutsLink => Active && Type?.TargetsPeers == true && !ReplicationUp;
+
+    /// <summary>Whether it should cut the link, but the database still reports its replication as up.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ReplicationUp { get; init; }
 
     /// <summary>Names it in the diagram.</summary>
     public string Label => Type?.Label(Delay) ?? "fault";
@@ -59,6 +64,8 @@ internal sealed record FaultView(
             [.. chaos.ExternalTargets.Take(PlainText.Most).Select(address => PeerName(address, all))], chaos.Direction, chaos.CreatedAt)
         {
             Phase = PhaseOf(chaos),
+            ReplicationUp = chaos.IsInjected && FaultTypes.Classify(chaos) is { TargetsPeers: true }
+                && DataSource.Database(cluster) is { IsReplicating: true },
         }.WithCaption(cluster.Name)),
     ];
 
@@ -68,6 +75,7 @@ internal sealed record FaultView(
         {
             FaultPhase.Pending => $"The network fault {Name} was created in {cluster}, but is not injected yet.",
             FaultPhase.Ended => $"The network fault {Name} in {cluster} is not active, but its object still exists.",
+            _ when ReplicationUp => $"The fault {Name} is injected in {cluster}, but the database still reports its replication as up.",
             _ => Type?.Caption(cluster, Peers is { IsDefault: false } and [var only] ? only : "its peers", Delay)
                 ?? $"A network fault is active in {cluster}. The database is still serving.",
         },

@@ -91,8 +91,14 @@ internal sealed partial class EmergencyStop(
     }
 
     /// <summary>One that could not be written is written once it can be.</summary>
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new Upkeep(log, time).RunAsync(() => log.Stop is { Kept: false }, WriteAsync, Again, stoppingToken);
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Again, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            await WriteAsync(stoppingToken);
+        }
+    }
 
     private async Task WriteAsync(CancellationToken ct)
     {

@@ -16,7 +16,11 @@ internal sealed class OperationAccess(ClusterWatchers clusters)
         var answers = await Task.WhenAll(
             wanted.Select(async one => (one.Lane, Answer: await AskAsync(one.Lane, one.need, caller, fresh, ct))));
         var byNeed = answers.ToDictionary(one => (one.Lane, one.Answer.Need), one => one.Answer);
-        return new(Of(draft.Steps)) { Starts = Of(draft.Starts) };
+        var byHand =
+            from step in draft.Steps
+            where step.Needs.Any(need => need.Subresource == "exec" && byNeed[(step.Lane, need)].Allowed == false)
+            select $"Someone with that right can run: {step.Command}";
+        return new(Of(draft.Steps)) { Starts = Of(draft.Starts), ByHand = [.. byHand] };
 
         ImmutableArray<AccessAnswer?> Of(ImmutableArray<OperationStep> steps) =>
             [.. steps.Select(step => Worst(step.Needs.Select(need => byNeed[(step.Lane, need)])))];
@@ -41,13 +45,16 @@ internal sealed record AccessReview(ImmutableArray<AccessAnswer?> Steps)
     /// <summary>The same of the steps that it will start.</summary>
     public ImmutableArray<AccessAnswer?> Starts { get; init; } = [];
 
+    /// <summary>The commands for a person, where DemoApp was deliberately not given the right to exec.</summary>
+    public ImmutableArray<string> ByHand { get; init; } = [];
+
+    public IEnumerable<string> Reasons => Denied.Select(Sentence).Concat(ByHand);
+
     public ImmutableArray<AccessAnswer> Denied =>
         [.. Steps.Concat(Starts).OfType<AccessAnswer>().Where(answer => answer.Allowed == false).DistinctBy(answer => answer.Sentence)];
 
     /// <summary>Null: nothing is known to be forbidden.</summary>
-    public OperationRefusal? Refusal => Denied is [var first, ..] denied
-        ? OperationRefusal.Forbidden(string.Join(" ", denied.Select(Sentence)), first)
-        : null;
+    public OperationRefusal? Refusal => Denied is [var first, ..] ? OperationRefusal.Forbidden(string.Join(" ", Reasons), first) : null;
 
-    public static string Sentence(AccessAnswer answer) => $"{char.ToUpperInvariant(answer.Sentence[0])}{answer.Sentence[1..]}.";
+    private static string Sentence(AccessAnswer answer) => $"{char.ToUpperInvariant(answer.Sentence[0])}{answer.Sentence[1..]}.";
 }

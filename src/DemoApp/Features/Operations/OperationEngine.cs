@@ -31,7 +31,9 @@ internal sealed class OperationEngine(
     public async Task<OperationView> StartAsync(
         OperationRequest request, OperationCaller caller, string? key, CancellationToken ct, string? undoes = null)
     {
-        var kind = request.Kind;
+        await worlds.Looked.WaitAsync(ct);
+        await book.ReadAsync(ct);
+        var (kind, knownStop) = (request.Kind, log.Stop);
         var id = IdempotencyKeys.IdOf(key, kind.Subject == OperationSubject.Story);
         var inventory = await InspectAsync(kind, ct);
 
@@ -39,7 +41,6 @@ internal sealed class OperationEngine(
         await one.WaitAsync(ct);
         try
         {
-            await book.ReadAsync(ct);
             if (Begun(id, request) is { } begun)
             {
                 return begun;
@@ -72,8 +73,9 @@ internal sealed class OperationEngine(
                 return Begun(id, request) ?? throw new OperationRefusedException(OperationGuards.Busy(log.Find(heldFor!), heldFor!));
             }
             var view = draft.Begin(id, kind, caller.Name, undoes, time.GetUtcNow());
+            view = view with { OrderedAt = log.OrderAfterAll(view.StartedAt) };
             var origin = new OperationOrigin(kind.Redact(request), draft.Marks, OperationOrigin.RoutesOf(worlds.Current));
-            return await BeginAsync(view, origin, draft, claim, turn is not null)
+            return await BeginAsync(view, origin, draft, claim, turn is not null, knownStop)
                 ?? Begun(id, request) ?? throw new OperationRefusedException(OperationGuards.Busy(null, id));
         }
         finally
@@ -117,7 +119,8 @@ internal sealed class OperationEngine(
     /// <returns>As it is; while another replica tells it, that one is asked. Null when there is none.</returns>
     /// <exception cref="OperationRefusedException">It is no story that runs, or its replica cannot be told.</exception>
     public async Task<OperationView?> TellAsync(string id, StoryCommand word, CancellationToken ct) =>
-        await TellAsync(id, view => StoryCommands.Obey(view, word, time.GetUtcNow()), () => OperationRecord.OfAsk(StoryCommands.Text(word)), ct);
+        await TellAsync(
+            id, view => StoryCommands.Obey(view, word, time.GetUtcNow()), () => OperationRecord.OfAsk(StoryCommands.Text(word)), ct);
 
     /// <summary>Notes that the projector's page is open, for a rehearsal.</summary>
     /// <inheritdoc cref="TellAsync(string, StoryCommand, CancellationToken)"/>
@@ -143,7 +146,8 @@ internal sealed class OperationEngine(
         }
         if (view is not { IsRunning: true, Story: not null })
         {
-            throw new OperationRefusedException(OperationRefusal.Conflict("No story runs", $"Operation {id} is not a story that is running."));
+            throw new OperationRefusedException(
+                OperationRefusal.Conflict("No story runs", $"Operation {id} is not a story that is running."));
         }
         if (book.IsMine(id))
         {
@@ -205,10 +209,11 @@ internal sealed class OperationEngine(
     }
 
     /// <summary>From here on the caller's leaving stops nothing.</summary>
+    /// <param name="knownStop">The emergency stop when the request arrived.</param>
     /// <returns>Null: another replica began one with the same id.</returns>
     /// <exception cref="OperationRefusedException">Another break was accepted at the same moment; nothing was done.</exception>
     private async Task<OperationView?> BeginAsync(
-        OperationView view, OperationOrigin origin, OperationDraft draft, OperationClaim claim, bool inTurn)
+        OperationView view, OperationOrigin origin, OperationDraft draft, OperationClaim claim, bool inTurn, OperationStop? knownStop)
     {
         var opened = await keeper.OpenAsync(view, origin, CancellationToken.None);
         if (opened == OperationOpening.Taken)
@@ -217,18 +222,23 @@ internal sealed class OperationEngine(
             return null;
         }
         view = view with { Kept = opened == OperationOpening.Kept };
-        runner.Announce(view.Id);
+        runner.Register(view.Id);
         log.Begin(view);
-        if (inTurn && !await turns.WasOwnAsync(view.Id, CancellationToken.None))
+        var hasLostLock = inTurn && !await turns.WasOwnAsync(view.Id, CancellationToken.None);
+        if (hasLostLock)
         {
-            runner.Finish(view.Id, OperationStatus.Cancelled, "another break was accepted at the same time");
-            runner.Withdraw(view.Id);
-            await keeper.CloseAsync(view.Id, CancellationToken.None);
-            await claim.DisposeAsync();
-            throw new OperationRefusedException(OperationRefusal.Conflict(
-                "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."));
+            runner.Cancel(view.Id, new("another break, which was accepted at the same time"));
         }
+        else if (log.Stop is { } stop && stop.Since != knownStop?.Since)
+        {
+            // The stop was pressed after the guards had looked.
+            runner.Cancel(view.Id, stop.ToCancellation());
+        }
+
         runner.Start(view, draft.Steps, claim);
-        return view;
+        return hasLostLock
+            ? throw new OperationRefusedException(OperationRefusal.Conflict(
+                "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."))
+            : view;
     }
 }

@@ -33,10 +33,8 @@ internal sealed class OperationGuards(OperationLog log)
     }
 
     /// <summary>How long the acts took when the story was told last.</summary>
-    private ImmutableArray<StoryTime> StoryTimes => log.Current.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
-
-    /// <summary>Whether an emergency stop ends an operation: one that was pressed later, or one that forbids its kind.</summary>
-    public static bool IsStoppedBy(OperationStop stop, OperationView view) => stop.Since >= view.StartedAt || !view.Kind.Heals;
+    private ImmutableArray<StoryTime> StoryTimes =>
+        log.Current.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
 
     /// <param name="busy">Null: nothing is known of it but its id.</param>
     public static OperationRefusal Busy(OperationView? busy, string id)

@@ -90,7 +90,9 @@ internal abstract record OperationKind(string Name)
     /// <param name="time">Its duration, such as "3 s".</param>
     public virtual string Result(OperationView view, string time) => view.Status switch
     {
-        OperationStatus.Cancelled => $"Cancelled after {time}. The cluster finishes what it has started.",
+        OperationStatus.Cancelled =>
+            $"Cancelled after {time}. {view.Cancellation?.Rollback ?? "The cluster finishes what it has started"}.",
+        not OperationStatus.Succeeded when StepFacts.Blocked.In(view).Any() => $"Failed: {view.FailureReason}",
         not OperationStatus.Succeeded => $"Failed: {view.FailureReason}. {Advice}",
         _ when StepFacts.LeftUnchanged.In(view).Distinct().ToArray() is [_, ..] left =>
             $"{PartialSuccess(time)} Left unchanged: {string.Join("; ", left)}.",

@@ -4,9 +4,8 @@ using System.Runtime.InteropServices;
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// Every operation as far as it is kept, whichever replica runs it: a story that runs, then the newest first; and the emergency stop. Reading never
-/// waits. Changes
-/// are told in their order, so handlers must be quick and must not throw.
+/// Holds the operations of all replicas (a running story, then the newest first) and the emergency stop. Reading never waits. Events
+/// are raised in order and under a lock, so handlers must be quick and must not throw.
 /// </summary>
 internal sealed class OperationLog
 {
@@ -30,6 +29,11 @@ internal sealed class OperationLog
     public event Action? StopChanged;
 
     public OperationView? Find(string id) => Array.Find(current, known => known.Id == id);
+
+    /// <summary>Returns the <see cref="OperationView.OrderedAt"/> of an operation that starts now.</summary>
+    public DateTimeOffset? OrderAfterAll(DateTimeOffset now) =>
+        current.Max(known => (DateTimeOffset?)known.Order) is { } last && last >= now && last < DateTimeOffset.MaxValue
+            ? last.AddTicks(1) : null;
 
     /// <summary>Puts an operation in front that this program begins.</summary>
     public void Begin(OperationView view)
@@ -107,7 +111,7 @@ internal sealed class OperationLog
         var index = Array.FindIndex(current, known => known.Id == view.Id);
         current = index >= 0
             ? [.. current[..index], view, .. current[(index + 1)..]]
-            : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.StartedAt)
+            : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.Order)
                 .Where((known, place) => place < Kept || known.TimeLimit is { IsOpen: true })];
         Changed?.Invoke(view);
     }

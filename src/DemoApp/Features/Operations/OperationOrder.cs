@@ -29,6 +29,6 @@ internal static class OperationOrder
     }
 
     private static bool Follows(OperationView later, OperationView view) =>
-        later.StartedAt > view.StartedAt && later.Story is null && later.Clusters.Any(view.Clusters.Contains)
+        later.Order > view.Order && later.Story is null && later.Clusters.Any(view.Clusters.Contains)
         && (later.Subject == view.Subject || later.Subject == OperationSubject.Everything || view.Subject == OperationSubject.Everything);
 }

@@ -18,8 +18,7 @@ internal sealed record OperationPlan(
 {
     public static OperationPlan Create(OperationRequest request, OperationDraft draft, AccessReview access)
     {
-        string[] reasons =
-            [.. draft.Refusal is { } refusal ? [refusal.Detail] : (string[])[], .. access.Denied.Select(AccessReview.Sentence)];
+        string[] reasons = draft.Refusal is { } refusal ? [refusal.Detail, .. access.Reasons] : [.. access.Reasons];
         var confirmable = access.Denied.IsEmpty ? draft.Refusal : null;
         var steps =
             from step in draft.Steps.Zip(access.Steps)

@@ -19,6 +19,12 @@ internal sealed class OperationRun(
 {
     private static readonly TimeSpan SuspectTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>A step names its obstacle only after this time, because pods are Terminating or Pending in every recovery.</summary>
+    private static readonly TimeSpan ObstacleDelay = TimeSpan.FromSeconds(15);
+
+    /// <summary>The index of the step that each lane is waiting in.</summary>
+    private readonly ConcurrentDictionary<string, int> waiting = new(StringComparer.Ordinal);
+
     /// <summary>For each lane that has stopped, the lane whose failure caused that.</summary>
     private readonly ConcurrentDictionary<string, string> stoppedLanes = new(StringComparer.Ordinal);
 
@@ -46,24 +52,33 @@ internal sealed class OperationRun(
         }
     }
 
-    /// <summary>Rolls back the steps that have begun, the last one first.</summary>
-    /// <returns>The sentences to append to the failure's reason, each with a leading full stop; empty if nothing was restored.</returns>
-    public async Task<string> RollBackAsync(CancellationToken ct)
+    /// <summary>Rolls back the steps that have begun, the last one first. After a restart, the record may not show all of them.</summary>
+    /// <returns>What was restored, without the last full stop; null if nothing was.</returns>
+    public async Task<string?> RollBackAsync()
     {
-        var outcome = "";
-        foreach (var (index, step) in steps.Index().Where(one => hasBegun[one.Index] && one.Item.Rollback is not null).Reverse())
+        List<string?> outcomes = [];
+        foreach (var (index, step) in steps.Index().Where(one => (again || hasBegun[one.Index]) && one.Item.Rollback is not null).Reverse())
         {
             try
             {
-                outcome += await step.Rollback!(CreateContext(step, index), ct) is { } restored ? $". {restored}" : "";
+                outcomes.Add(await step.Rollback!(CreateContext(step, index), CancellationToken.None));
             }
             catch (ApiAnswerException e)
             {
-                outcome += $". The rollback failed too: {e.Message}";
+                outcomes.Add($"The rollback failed: {e.Message.TrimEnd('.')}");
             }
         }
 
-        return outcome;
+        return string.Join(". ", outcomes.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+
+    /// <summary>Fails the steps that were still waiting at the deadline, each with what it waited for.</summary>
+    public void FailWaitingSteps(string reason)
+    {
+        foreach (var index in waiting.Values)
+        {
+            report(index, StepStatus.Failed, TimedOut(steps[index], worlds.Current, reason, $"{reason}, waiting for: {steps[index].Name}"));
+        }
     }
 
     private async Task RunLaneAsync(
@@ -78,11 +93,13 @@ internal sealed class OperationRun(
         foreach (var (index, step) in lane.Where(one => !before[one.Index].IsOver))
         {
             using var span = OperationTrace.Step(step);
-            hasBegun[index] = true;
+            hasBegun[index] |= step.Act is null;
             var progress = await ActAsync(step, index, ct);
             if (!progress.HasFailed && step.Check is not null)
             {
+                waiting[lane.Key] = index;
                 (progress, world) = await WaitAsync(step, index, progress.UnderWay, world, states, ct);
+                waiting.TryRemove(lane.Key, out _);
             }
 
             if (progress.BlockedBy is { } other)
@@ -114,6 +131,8 @@ internal sealed class OperationRun(
             return StepProgress.Skipped();
         }
 
+        ct.ThrowIfCancellationRequested();
+        hasBegun[index] = true;
         report(index, StepStatus.Running, StepProgress.Waits());
         try
         {
@@ -149,6 +168,11 @@ internal sealed class OperationRun(
                 return (StepProgress.Failed(progress.Detail!), world);
             }
 
+            if (time.GetElapsedTime(started) >= ObstacleDelay && step.Obstacle?.Invoke(world) is { } obstacle)
+            {
+                progress = progress with { Detail = obstacle };
+            }
+
             report(index, StepStatus.Running, progress.IsSuspect ? StepProgress.Waits() : progress);
             try
             {
@@ -157,10 +181,16 @@ internal sealed class OperationRun(
             }
             catch (TimeoutException e)
             {
-                return (step.Timeout!.Continues ? StepProgress.Left(e.Message) : StepProgress.Failed(e.Message), world);
+                var reason = $"timed out after {Wording.Duration(step.Timeout!.Limit)}";
+                return (step.Timeout.Outcome?.Invoke(progress) ?? TimedOut(step, world, reason, e.Message), world);
             }
         }
     }
+
+    /// <param name="fallback">The whole reason, if no obstacle is seen.</param>
+    private static StepProgress TimedOut(OperationStep step, ObservedState world, string reason, string fallback) =>
+        step.Obstacle?.Invoke(world) is { } obstacle
+            ? StepProgress.Failed($"{reason}, {obstacle}") with { Facts = StepFacts.Blocked.Of(true) } : StepProgress.Failed(fallback);
 
     private StepContext CreateContext(OperationStep step, int index) => worlds.CreateContext(step.Lane) with
     {

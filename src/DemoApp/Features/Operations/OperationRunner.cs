@@ -1,221 +1,198 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// Runs operations that were claimed, each to its end or its deadline. When the program stops they are left as they stand: who claims
-/// them next, another replica or this program after its restart, goes on from there.
+/// Runs claimed operations to their end or their deadline, and rolls back those that fail or are cancelled. When the program stops, they
+/// stay as they are, and whoever claims them next resumes them.
 /// </summary>
 internal sealed partial class OperationRunner(
-    OperationLog log, ObservedStates worlds, OperationRegistry book, OperationKeeper keeper,
-    OperationOptions options, IServiceProvider services, TimeProvider time,
-    ILogger<OperationRunner> logger) : IHostedService, IDisposable
+    OperationLog log, ObservedStates states, OperationRegistry registry, OperationKeeper keeper, OperationOptions options,
+    IServiceProvider services, TimeProvider time, ILogger<OperationRunner> logger) : IHostedService, IDisposable
 {
-    private static readonly TimeSpan Parting = TimeSpan.FromSeconds(5);
-    private readonly Lock gate = new();
-    private readonly Dictionary<string, Ongoing> running = new(StringComparer.Ordinal);
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(5);
+    private readonly ConcurrentDictionary<string, Execution> running = new(StringComparer.Ordinal);
     private readonly CancellationTokenSource stopping = new();
 
-    /// <summary>Announces an operation that everyone will see before it starts: from now on it can be cancelled.</summary>
-    public void Announce(string id)
-    {
-        lock (gate)
-        {
-            running[id] = new();
-        }
-    }
+    /// <summary>Makes an operation cancellable before anyone sees it. <see cref="Start"/> must follow.</summary>
+    public void Register(string id) => running[id] = new();
 
-    /// <summary>An operation that was announced does not start after all.</summary>
-    public void Withdraw(string id)
-    {
-        lock (gate)
-        {
-            running.Remove(id);
-        }
-    }
-
-    /// <param name="again">Whether it goes on after a restart.</param>
+    /// <param name="again">Whether it resumes after a restart.</param>
     public void Start(OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again = false)
     {
-        lock (gate)
+        var execution = running[view.Id];
+        execution.StartedAt = again ? null : time.GetTimestamp();
+        execution.Task = RunAsync(view, steps, claim, again, execution);
+    }
+
+    /// <summary>Runs no further step, and rolls back what is not in effect yet. A cluster finishes what it has started.</summary>
+    /// <returns>The cancelled operation; null if it does not run here.</returns>
+    public OperationView? Cancel(string id, Cancellation cancellation)
+    {
+        if (!running.TryGetValue(id, out var execution))
         {
-            if (!running.TryGetValue(view.Id, out var ongoing))
-            {
-                running[view.Id] = ongoing = new();
-            }
-            ongoing.Run = RunAsync(view, steps, claim, again, ongoing);
+            return null;
+        }
+
+        // The token goes first, so that no step begins once the operation is shown as cancelled.
+        execution.Cancellation ??= cancellation;
+        _ = execution.Abort.CancelAsync();
+        return FinishCancelled(id, execution.Cancellation);
+    }
+
+    public void CancelAll(Cancellation cancellation)
+    {
+        foreach (var id in running.Keys)
+        {
+            Cancel(id, cancellation);
         }
     }
 
-    /// <summary>Does no further step. What a cluster has begun goes on: a recovery cannot be called back.</summary>
-    /// <returns>As it is then; null: it does not run here.</returns>
-    public OperationView? Cancel(string id, Cancellation why)
-    {
-        Ongoing? ongoing;
-        lock (gate)
+    /// <param name="why">Becomes the detail of the unfinished steps.</param>
+    public OperationView? Finish(string id, OperationStatus status, string why, Cancellation? cancellation = null) =>
+        log.Change(id, view => view with
         {
-            if (!running.TryGetValue(id, out ongoing))
-            {
-                return null;
-            }
-            ongoing.Cancelled ??= why;
-        }
-        var view = FinishCancelled(id, why);
-        _ = ongoing.Ends.CancelAsync();
-        return view;
-    }
-
-    public void CancelAll(Cancellation why)
-    {
-        string[] ids;
-        lock (gate)
-        {
-            ids = [.. running.Keys];
-        }
-        foreach (var id in ids)
-        {
-            Cancel(id, why);
-        }
-    }
-
-    /// <summary>Ends an operation; what of its steps was not over is told with the reason.</summary>
-    public OperationView? Finish(string id, OperationStatus status, string why, Cancellation? cancellation = null) => log.Change(id, view => view with
-    {
-        Cancellation = cancellation,
-        Status = status,
-        FinishedAt = time.GetUtcNow(),
-        Steps = [.. view.Steps.Select(step => Ended(step, status, why))],
-    });
+            Status = status,
+            Cancellation = cancellation,
+            FinishedAt = time.GetUtcNow(),
+            Seconds = running.GetValueOrDefault(id)?.StartedAt is { } started ? time.GetElapsedTime(started).TotalSeconds : null,
+            Steps = [.. view.Steps.Select(step => End(step, status, why))],
+        });
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        book.StopAsked += OnStopAsked;
+        registry.StopRequested += OnStopRequested;
         return Task.CompletedTask;
     }
 
-    /// <summary>Lets the leases go: who is there goes on at once.</summary>
+    /// <summary>Releases the leases, so that another replica takes over at once.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        book.StopAsked -= OnStopAsked;
+        registry.StopRequested -= OnStopRequested;
         await stopping.CancelAsync();
-        Task[] runs;
-        lock (gate)
-        {
-            runs = [.. running.Values.Select(run => run.Run)];
-        }
-        await Task.WhenAll(runs).WaitAsync(Parting, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(running.Values.Select(execution => execution.Task)).WaitAsync(ShutdownTimeout, time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public void Dispose() => stopping.Dispose();
 
-    private void OnStopAsked(string id, string by) => Cancel(id, new(by));
+    private void OnStopRequested(string id, string? by)
+    {
+        if (by is null && running.TryGetValue(id, out var execution))
+        {
+            execution.HasEndedElsewhere = true;
+        }
+
+        Cancel(id, new(by ?? "another replica"));
+    }
 
     private async Task RunAsync(
-        OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again, Ongoing ongoing)
+        OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again, Execution execution)
     {
-        var id = view.Id;
         await Task.Yield();
-        // A stop that was pressed while the operation was being accepted, after the guards had looked.
-        if (log.Stop is { } stop && OperationGuards.IsStoppedBy(stop, view))
-        {
-            Cancel(id, stop.ToCancellation());
-        }
         using var span = OperationTrace.Begin(view, again);
         using var scope = logger.BeginScope(OperationTrace.Scope(view));
         try
         {
-            await FollowAsync(view, steps, claim, again, ongoing);
-            OperationTrace.Ended(span, log.Find(id));
-            // Its last word is kept before its leases are let go, or another replica would go on with what has ended.
-            await PartAsync(id, isLost: claim.Lost.IsCancellationRequested);
+            await ExecuteAsync(view, steps, again, execution, claim.Lost);
         }
-        finally
+        catch (Exception e)
         {
-            await claim.DisposeAsync();
-            lock (gate)
-            {
-                running.Remove(id);
-            }
+            Log.Crashed(logger, view.Id, e);
+            Finish(view.Id, OperationStatus.Failed, e.Message);
         }
+
+        // The end is stored before the leases are released, or another replica would resume what has ended.
+        OperationTrace.Ended(span, log.Find(view.Id));
+        if (!claim.Lost.IsCancellationRequested)
+        {
+            using var timeout = new CancellationTokenSource(ShutdownTimeout, time);
+            await keeper.CloseAsync(view.Id, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        running.TryRemove(view.Id, out _);
+        registry.Leave(view.Id);
+        await claim.DisposeAsync();
     }
 
-    private async Task FollowAsync(
-        OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again, Ongoing ongoing)
+    private async Task ExecuteAsync(
+        OperationView view, ImmutableArray<OperationStep> steps, bool again, Execution execution, CancellationToken leaseLost)
     {
         var id = view.Id;
-        if (ongoing.Cancelled is { } why)
-        {
-            // Cancelled before it was listed, perhaps.
-            FinishCancelled(id, why);
-            return;
-        }
-        // A story takes as long as its presenter likes; what it starts does not.
-        var left = view.StartedAt + options.Deadline - time.GetUtcNow();
-        var isUnlimited = view.Story is not null || !view.Kind.HasDeadline;
-        using var deadline = new CancellationTokenSource(
-            isUnlimited ? Timeout.InfiniteTimeSpan : left > TimeSpan.Zero ? left : TimeSpan.Zero, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping.Token, claim.Lost, ongoing.Ends.Token);
-        var run = new OperationRun(
-            steps, view.Steps, again, worlds, (index, status, progress) => Report(id, index, status, progress), time);
+        using var deadline = new CancellationTokenSource(TimeLeft(view, again), time);
+        using var others = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping.Token, leaseLost);
+
+        // Steps get this token itself, because a linked one would learn of a cancellation a moment later.
+        using var link = others.Token.Register(execution.Abort.Cancel);
+        var ct = execution.Abort.Token;
+        var run = new OperationRun(steps, view.Steps, again, states, (index, status, step) => Report(id, index, status, step), time);
         try
         {
             if (view.Story is not null)
             {
-                await services.GetRequiredService<StoryRunner>().RunAsync(id, either.Token);
+                await services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
+            }
+            else if (await run.RunAsync(ct) is [_, ..] failures)
+            {
+                Log.Failed(logger, id, string.Join("; ", failures));
+                await FailAsync(id, run, "skipped: an earlier step failed");
                 return;
             }
-
-            var failures = await run.RunAsync(either.Token);
-            foreach (var failure in failures)
+            else
             {
-                Log.Failed(logger, id, failure);
+                Finish(id, OperationStatus.Succeeded, "");
             }
-
-            if (!failures.IsEmpty && await run.RollBackAsync(either.Token) is { Length: > 0 } restored)
-            {
-                var (index, step) = log.Find(id)!.Steps.Index().First(one => one.Item.Status == StepStatus.Failed);
-                Report(id, index, StepStatus.Failed, StepProgress.Failed(step.Detail + restored));
-            }
-
-            Finish(id, failures.IsEmpty ? OperationStatus.Succeeded : OperationStatus.Failed, "skipped: an earlier step failed");
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
             if (deadline.IsCancellationRequested)
             {
-                var restored = await run.RollBackAsync(CancellationToken.None);
-                Finish(id, OperationStatus.Failed, $"timed out after {Words(options.Deadline)}{restored}");
+                var reason = $"timed out after {Wording.Duration(options.Deadline)}";
+                run.FailWaitingSteps(reason);
+                await FailAsync(id, run, reason);
+                return;
             }
         }
-        catch (Exception e)
+
+        // Finishing again covers a cancellation that came before the operation was listed.
+        if (execution is { Cancellation: { } cancellation, HasEndedElsewhere: false }
+            && FinishCancelled(id, cancellation) is { Status: OperationStatus.Cancelled } && await run.RollBackAsync() is { } rollback)
         {
-            // A mistake of ours ends this operation, not the program.
-            Log.Broke(logger, id, e);
-            Finish(id, OperationStatus.Failed, e.Message);
+            log.Note(id, cancelled => cancelled with { Cancellation = cancellation with { Rollback = rollback } });
         }
     }
 
-    /// <param name="isLost">Whether another runs it: then what is told here is old.</param>
-    private async Task PartAsync(string id, bool isLost)
+    private async Task FailAsync(string id, OperationRun run, string why)
     {
-        if (isLost)
+        if (await run.RollBackAsync() is { } rollback)
         {
-            book.Leave(id);
-            return;
+            var steps = log.Find(id)!.Steps;
+            if (steps.FirstOrDefault(step => step.Status == StepStatus.Failed) is { } failed)
+            {
+                Report(id, steps.IndexOf(failed), StepStatus.Failed, StepProgress.Failed($"{failed.Detail}. {rollback}"));
+            }
+            else
+            {
+                why = $"{why}. {rollback}";
+            }
         }
-        using var limit = new CancellationTokenSource(Parting, time);
-        try
+
+        Finish(id, OperationStatus.Failed, why);
+    }
+
+    /// <summary>After a restart only the start date is known, and the clock may have been set since.</summary>
+    private TimeSpan TimeLeft(OperationView view, bool again)
+    {
+        if (!view.Kind.HasDeadline)
         {
-            await keeper.CloseAsync(id, limit.Token);
+            return Timeout.InfiniteTimeSpan;
         }
-        catch (OperationCanceledException)
-        {
-            book.Leave(id);
-        }
+
+        var used = again ? time.GetUtcNow() - view.StartedAt : TimeSpan.Zero;
+        return options.Deadline - TimeSpan.FromTicks(Math.Clamp(used.Ticks, 0, options.Deadline.Ticks));
     }
 
     private void Report(string id, int index, StepStatus status, StepProgress progress) => log.Change(id, view => view with
@@ -228,28 +205,30 @@ internal sealed partial class OperationRunner(
         }),
     });
 
-    private OperationView? FinishCancelled(string id, Cancellation why) =>
-        Finish(id, OperationStatus.Cancelled, $"{why}; the cluster finishes what it has started", why);
+    private OperationView? FinishCancelled(string id, Cancellation cancellation) =>
+        Finish(id, OperationStatus.Cancelled, $"{cancellation}", cancellation);
 
-    private static OperationStepView Ended(OperationStepView step, OperationStatus status, string why) => step.Status switch
+    private static OperationStepView End(OperationStepView step, OperationStatus status, string why) => step.Status switch
     {
         StepStatus.Running when status == OperationStatus.Failed => step with { Status = StepStatus.Failed, Detail = why },
         StepStatus.Running or StepStatus.Pending => step with { Status = StepStatus.Skipped, Detail = why },
         _ => step,
     };
 
-    private static string Words(TimeSpan time) =>
-        time.TotalMinutes >= 1 ? $"{time.TotalMinutes:0.#} minutes" : $"{time.TotalSeconds:0.#} seconds";
-
     /// <summary>An operation that this program runs, or is about to.</summary>
-    private sealed class Ongoing
+    private sealed class Execution
     {
-        public CancellationTokenSource Ends { get; } = new();
+        public CancellationTokenSource Abort { get; } = new();
 
-        public Task Run { get; set; } = Task.CompletedTask;
+        public Task Task { get; set; } = Task.CompletedTask;
 
-        /// <summary>Why it was cancelled; null: it was not.</summary>
-        public volatile Cancellation? Cancelled;
+        /// <summary>A monotonic timestamp; null if the operation started before a restart.</summary>
+        public long? StartedAt { get; set; }
+
+        public Cancellation? Cancellation { get; set; }
+
+        /// <summary>Whether another replica has finished it, so that a rollback would undo that replica's work.</summary>
+        public bool HasEndedElsewhere { get; set; }
     }
 
     private static partial class Log
@@ -258,6 +237,6 @@ internal sealed partial class OperationRunner(
         public static partial void Failed(ILogger logger, string id, string why);
 
         [LoggerMessage(Level = LogLevel.Error, Message = "Operation {Id} failed unexpectedly")]
-        public static partial void Broke(ILogger logger, string id, Exception why);
+        public static partial void Crashed(ILogger logger, string id, Exception why);
     }
 }

@@ -37,9 +37,11 @@ internal static class OperationServices
         services.AddShared<OperationKeeper>();
         services.AddShared<OperationRunner>();
         services.AddShared<EmergencyStop>();
-        services.AddHostedService<OperationTakeover>();
-        services.AddHostedService<TimeLimits>();
-        services.AddHostedService<EffectWatch>();
+        services.AddSingleton<IOperationController, EffectController>();
+        services.AddSingleton<IOperationController, TakeoverController>();
+        services.AddSingleton<IOperationController, TimeLimitController>();
+        services.AddSingleton<Func<ObservedState>>(s => () => s.GetRequiredService<ObservedStates>().Current);
+        services.AddHostedService<OperationReconciler>();
         return services;
     }
 

@@ -20,7 +20,10 @@ internal sealed record OperationStep(string Lane, string Id, string Name, string
     /// </summary>
     public Func<ObservedState, bool, StepProgress>? Check { get; init; }
 
-    /// <summary>Runs if the operation fails after this step has begun. It returns a sentence about what it restored, or null.</summary>
+    /// <summary>Says what keeps <see cref="Check"/> from succeeding, as "waiting for …", and the remedy; or null.</summary>
+    public Func<ObservedState, string?>? Obstacle { get; init; }
+
+    /// <summary>Runs if the operation fails or is cancelled after this step has begun. It returns what it restored, or null.</summary>
     public Func<StepContext, CancellationToken, Task<string?>>? Rollback { get; init; }
 
     /// <summary>The timeout for the first sign of progress. Without one, only the operation's deadline applies.</summary>

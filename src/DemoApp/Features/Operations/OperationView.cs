@@ -38,8 +38,20 @@ internal sealed record OperationView(
     /// <summary>The outcome in one sentence; null while it runs.</summary>
     public string? Result => !IsRunning && Seconds is { } seconds ? Kind.Result(this, Wording.Elapsed(seconds)) : null;
 
-    /// <summary>Its duration; null while it runs. The clocks of two replicas may differ, so it is never less than 0.</summary>
-    public double? Seconds => FinishedAt is { } end ? Math.Round(Math.Max(0, (end - StartedAt).TotalSeconds), 1) : null;
+    /// <summary>Its duration; null while it runs. It is measured monotonically, unless a restart leaves only the dates.</summary>
+    public double? Seconds
+    {
+        get => FinishedAt is { } end ? Math.Round(Math.Max(0, field ?? (end - StartedAt).TotalSeconds), 1) : null;
+        init;
+    }
+
+    /// <summary>Replaces <see cref="StartedAt"/> in the order of operations if the clock was set back; otherwise it is null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? OrderedAt { get; init; }
+
+    /// <summary>Is greater for the operation that started later.</summary>
+    [JsonIgnore]
+    public DateTimeOffset Order => OrderedAt ?? StartedAt;
 
     /// <summary>The kind that would take it back now; null while it runs, and if nothing is left to take back.</summary>
     public OperationKind? Undo { get; init; }
@@ -120,6 +132,10 @@ internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, Time
     /// <summary>Why the last attempt failed or could not start; null unless another attempt follows.</summary>
     public string? Retrying { get; init; }
 
+    /// <summary>Whether someone cancelled an attempt, which closes the limit although the failure may go on.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Cancelled { get; init; }
+
     [JsonIgnore]
     public bool IsOpen => Status == TimeLimitStatus.Waiting || InProgress;
 
@@ -138,5 +154,9 @@ internal sealed record OperationStop(DateTimeOffset Since, string By, string? Re
 /// <param name="EmergencyStop">Whether the emergency stop cancelled the operation. It stays true after the stop is lifted.</param>
 internal sealed record Cancellation(string By, bool EmergencyStop = false)
 {
+    /// <summary>What was taken back, or could not be, because it was not in effect yet.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Rollback { get; init; }
+
     public override string ToString() => EmergencyStop ? $"emergency stop by {By}" : $"cancelled by {By}";
 }

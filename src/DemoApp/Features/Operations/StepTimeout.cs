@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using DemoApp.Platform;
 
 namespace DemoApp.Features.Operations;
 
@@ -6,8 +7,8 @@ namespace DemoApp.Features.Operations;
 /// <param name="Why">Says what is missing, and what to do.</param>
 internal sealed record StepTimeout(TimeSpan Limit, string Why)
 {
-    /// <summary>Whether the operation goes on after the timeout, and names <see cref="Why"/> as left unchanged.</summary>
-    public bool Continues { get; init; }
+    /// <summary>Turns the step's last progress into its result. Without it, the step fails.</summary>
+    public Func<StepProgress, StepProgress>? Outcome { get; init; }
 
     /// <summary>Returns the next observation. One that is already queued counts, even after the limit.</summary>
     /// <param name="waited">How much of the limit has passed.</param>
@@ -18,11 +19,10 @@ internal sealed record StepTimeout(TimeSpan Limit, string Why)
         {
             return next;
         }
-        using var limit = new CancellationTokenSource(waited < Limit ? Limit - waited : TimeSpan.Zero, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
+        using var limit = new LinkedTimeout(waited < Limit ? Limit - waited : TimeSpan.Zero, time, ct);
         try
         {
-            return await seen.ReadAsync(either.Token);
+            return await seen.ReadAsync(limit.Token);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {

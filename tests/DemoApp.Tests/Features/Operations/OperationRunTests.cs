@@ -55,7 +55,7 @@ public sealed class OperationRunTests
             Undoable("a", "first"), new OperationStep("a", "fails", "fails") { Act = (_, _) => throw new InvalidOperationException("refused") },
             Undoable("a", "never began"), Undoable("b", "other lane"));
 
-        Assert.Equal(". other lane. first", restored);
+        Assert.Equal("other lane. first", restored);
 
         static OperationStep Undoable(string lane, string name) =>
             Succeeds(lane, name) with { Rollback = (_, _) => Task.FromResult<string?>(name) };
@@ -68,7 +68,7 @@ public sealed class OperationRunTests
         new(lane, "wait", $"{lane} waits") { Check = (_, _) => StepProgress.Goes("waiting") with { BlockedBy = other } };
 
     /// <returns>The last report of each step that began, and the outcome of a rollback.</returns>
-    private static async Task<(string[] Reports, string Restored)> RunAsync(params ImmutableArray<OperationStep> steps)
+    private static async Task<(string[] Reports, string? Restored)> RunAsync(params ImmutableArray<OperationStep> steps)
     {
         var (time, loggers) = (TimeProvider.System, NullLoggerFactory.Instance);
         var options = new TestdbOptions { Sites = [new("a", "127.0.0.1:1", null, null)] };
@@ -97,6 +97,6 @@ public sealed class OperationRunTests
             monitor.Observe(new("a", "testdb", ""), new(TestdbStatus.Serving, TimeSpan.Zero, null));
         }
         Assert.Equal(reports.Values.Count(report => report.Contains(": failed", StringComparison.Ordinal)), (await running).Length);
-        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], await run.RollBackAsync(timeout.Token));
+        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], await run.RollBackAsync());
     }
 }

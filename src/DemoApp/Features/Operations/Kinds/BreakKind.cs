@@ -98,12 +98,17 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
                 await context.Commands.RecoverAsync(ct);
                 return StepProgress.Accepted;
             },
+
+            // The operator may have begun without having said so yet, so only a person can decide to clear the flag.
+            Rollback = (context, _) => Task.FromResult(context.World.Cluster(name).Rec is { IsUp: true, ClusterRecovery: true }
+                ? $"spec.clusterRecovery is still set in {name}, so its operator can start the recovery at any time" : null),
         };
         foreach (var (phase, state) in States.Index())
         {
             yield return new(name, $"rec-{state}", $"{name}: rec {state}")
             {
                 Timeout = phase == 0 ? RecoverySteps.OperatorReaction(cluster) : null,
+                Obstacle = Obstacles.Pods(name),
                 Check = (world, underWay) => Check(world, name, phase, underWay, before),
             };
         }

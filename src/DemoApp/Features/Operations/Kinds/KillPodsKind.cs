@@ -131,6 +131,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         {
             yield return new(name, "database-stops", $"{name}: {cluster.Database} stops")
             {
+                Obstacle = Obstacles.Pods(name),
                 Timeout = new(PodTimeout, $"{cluster.Database} is still serving {advice}"),
                 Check = (world, _) => world.Serves(name) ? StepProgress.Waits("still serving") : StepProgress.Seen,
             };
@@ -139,6 +140,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
 
         yield return new(name, "pods-back", $"{name}: {(killed.Count == 1 ? "the pod is" : "the pods are")} back")
         {
+            Obstacle = Obstacles.Pods(name),
             Timeout = new(PodTimeout, $"not all pods are back {advice}"),
             Check = (world, _) =>
             {

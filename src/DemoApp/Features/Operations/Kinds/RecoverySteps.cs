@@ -40,6 +40,7 @@ internal static class RecoverySteps
             IsIdle = cluster.Rec is { IsUp: true, ClusterRecovery: false } && !isLost,
             Timeout = new(
                 OperatorTimeout, $"the operator in {name} is not bringing the cluster back. See {NodeLoss.DescribeLine(cluster)}"),
+            Obstacle = Obstacles.Pods(name),
             Check = (now, _) => CheckRec(now.Cluster(name), now),
         };
 
@@ -47,7 +48,8 @@ internal static class RecoverySteps
         yield return new(name, "pods-ready", $"{name}: all pods are ready")
         {
             IsIdle = Quorum.Of(cluster).Pods.All(pod => pod.IsReady),
-            Timeout = new(NodeLoss.Grace, unready) { Continues = true },
+            Obstacle = Obstacles.Pods(name),
+            Timeout = new(NodeLoss.Grace, unready) { Outcome = _ => StepProgress.Left(unready) },
             Check = (now, _) => Quorum.Of(now.Cluster(name)).Pods.Where(pod => !pod.IsReady).ToArray() switch
             {
                 [] => StepProgress.Seen,

@@ -64,6 +64,7 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
             ResponseTimeout,
             $"{Wording.Database(cluster)} is still not serving after {Wording.Duration(ResponseTimeout)}. Check its memory, the network, "
                 + $"and {cluster.Line("exec", DatabaseRecovery.Pod(cluster), "--", "rladmin", "status")}"),
+        Obstacle = world => Obstacles.PendingDatabase(world.Cluster(cluster.Name)),
         Check = (world, _) => world.Health(cluster.Name) switch
         {
             { Status: TestdbStatus.Serving } => StepProgress.Seen,

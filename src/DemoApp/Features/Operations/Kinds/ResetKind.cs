@@ -59,16 +59,19 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         ClusterSnapshot cluster, IFederationProvider provider, ImmutableDictionary<string, string> marks, ObservedState world)
     {
         var isRerouting = world.Running.Any(operation => operation.Subject == OperationSubject.Route);
+        var recover = RepairKind.Recover(cluster, world) with
+        {
+            IsIdle = !NeedsRepair(cluster, world),
+            IsConditional = !world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world),
+        };
         return
         [
             FaultCleanup.Step(cluster, marks),
             .. RecoverySteps.Of(cluster, world),
             WaitForSource(cluster, world),
-            RepairKind.Recover(cluster, world) with
-            {
-                IsIdle = !NeedsRepair(cluster, world),
-                IsConditional = !world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world),
-            },
+
+            // Some installations withhold exec, and a reset that recovers no database must work there.
+            recover.Role == StepRole.Idle ? recover with { Needs = [] } : recover,
             MemoryCleanup.Step(cluster, world),
             RepairKind.WaitForResponse(cluster) with { IsIdle = world.IsHealthy(cluster) },
             .. RouteKind.Steps(cluster, ClusterConfig.Own)

@@ -94,24 +94,28 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
             name, "patch-nodes", $"{name}: patch spec.nodes", cluster.Line("patch", "rec", rec, "--type", "merge", "--patch", patch))
         {
             Needs = AccessNeeds.PatchRec(rec),
-            Act = async (context, ct) =>
+            Act = async (context, _) =>
             {
                 if (context.World.Cluster(name).Rec?.Nodes == nodes)
                 {
                     return StepProgress.Skipped($"already {nodes}");
                 }
-                await context.Commands.ScaleAsync(nodes, ct);
+
+                // An aborted request could still arrive after the rollback.
+                await context.Commands.ScaleAsync(nodes, CancellationToken.None);
                 return StepProgress.Accepted;
             },
         };
         yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
         {
             Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation),
+            Obstacle = Obstacles.Pods(name),
             Rollback = async (context, ct) =>
             {
                 // Once the operator has added pods, the old size would ask it to remove nodes.
                 var now = context.World.Cluster(name);
-                if (now.Rec?.Nodes != nodes || Quorum.Of(now).Pods.Length > (before ?? MinNodes))
+                var isWatchBehind = !context.Again && now.Rec?.Generation == cluster.Rec?.Generation;
+                if (before == nodes || (now.Rec?.Nodes != nodes && !isWatchBehind) || Quorum.Of(now).Pods.Length > (before ?? MinNodes))
                 {
                     return null;
                 }

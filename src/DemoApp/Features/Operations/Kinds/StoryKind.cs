@@ -14,6 +14,8 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
 
     public override bool CanUndo => true;
 
+    public override bool HasDeadline => false;
+
     public override OperationVerbs Verbs(string clusters) =>
         new($"Play all ({clusters})", $"Play all ({clusters})", $"Play all ({clusters}) finished");
 

@@ -12,16 +12,23 @@ internal static class TimeLimitPolicy
         OperationView view, ObservedState world, ImmutableArray<OperationView> all, bool isDue)
     {
         var limit = view.TimeLimit!;
+        var attempts = all.Where(other => limit.Operations.Contains(other.Id)).ToArray();
+
+        // Whoever cancels an attempt has taken over.
+        if (attempts.Any(attempt => attempt.Status == OperationStatus.Cancelled))
+        {
+            return (limit with { InProgress = false, Retrying = null, Cancelled = true }, []);
+        }
+
         if (!view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster) && !IsAboutToBreak(cluster, world)))
         {
             return (limit, []);
         }
 
         // Whoever repeats the operation in a cluster chooses anew how it ends there.
-        var repeated = all.Where(other => (other.Kind, other.Fault) == (view.Kind, view.Fault) && other.StartedAt > view.StartedAt);
+        var repeated = all.Where(other => (other.Kind, other.Fault) == (view.Kind, view.Fault) && other.Order > view.Order);
         ImmutableArray<string> clusters = [.. view.Clusters.Except(repeated.SelectMany(other => other.Clusters))];
         OperationRequest[] remedies = clusters.IsEmpty ? [] : [.. view.Kind.Remedies(view with { Clusters = clusters }, world)];
-        var attempts = all.Where(other => limit.Operations.Contains(other.Id)).ToArray();
 
         // Until the operation has ended, a cluster that serves may simply not be broken yet.
         var isHealed = remedies.Length == 0 && (view.Status == OperationStatus.Succeeded || (isDue && !view.IsRunning));

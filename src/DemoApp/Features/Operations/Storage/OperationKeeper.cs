@@ -11,7 +11,8 @@ namespace DemoApp.Features.Operations.Storage;
 /// cannot be reached an operation goes on, says that it is not kept, and is written once it can be.
 /// </summary>
 internal sealed partial class OperationKeeper(
-    OperationLog log, OperationRegistry book, ClusterWatchers clusters, TimeProvider time, ILogger<OperationKeeper> logger) : BackgroundService
+    OperationLog log, OperationRegistry book, ClusterWatchers clusters, TimeProvider time, ILogger<OperationKeeper> logger)
+    : BackgroundService
 {
     private const int Kept = 50;
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
@@ -46,11 +47,10 @@ internal sealed partial class OperationKeeper(
         }
     }
 
-    /// <summary>Writes how it ended, as far as that can be done now. It is nobody's from then on.</summary>
+    /// <summary>Writes how it ended, as far as that can be done now.</summary>
     public async Task CloseAsync(string id, CancellationToken ct)
     {
         await WriteAsync(id, ct);
-        book.Leave(id);
         await PruneAsync(ct);
     }
 
@@ -171,7 +171,7 @@ internal sealed partial class OperationKeeper(
             var old = Records.Current
                 .Where(record => OperationRecord.Is(record.Name))
                 .Select(record => OperationRecord.Read(record, out _)).OfType<OperationRecord>()
-                .OrderByDescending(record => record.View.StartedAt).Skip(Kept)
+                .OrderByDescending(record => record.View.Order).Skip(Kept)
                 .Where(record => record.View is { IsRunning: false, TimeLimit: null or { IsOpen: false } });
             foreach (var record in old)
             {

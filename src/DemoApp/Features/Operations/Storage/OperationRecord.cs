@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
@@ -67,10 +68,15 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
         try
         {
             error = null;
-            return Parse(record);
+            var parsed = Parse(record);
+
+            // Serializing evaluates the computed properties here, and not first in the feed.
+            _ = Of(parsed.View);
+            return parsed;
         }
-        catch (Exception e) when (e is JsonException or OperationRefusedException)
+        catch (Exception e)
         {
+            // Anyone with kubectl can edit a record, so any exception means that it is damaged.
             error = e.Message;
             return null;
         }
@@ -107,7 +113,8 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 
     private static bool IsComplete(OperationView view) =>
         view is { Id: not null, Kind: not null, By: not null, Kubectl: not null, Clusters.IsDefault: false, Steps.IsDefault: false }
-        && view.Story is null or { IsSound: true } && !view.Clusters.Contains(null!) && view.Steps.All(step => step is { Name: not null });
+        && (view.Story is null || (view is { Story.IsSound: true, Kind: StoryKind } && view.Steps.Length == StoryActs.All.Length))
+        && !view.Clusters.Contains(null!) && view.Steps.All(step => step is { Name: not null });
 
     private static T? Read<T>(ClusterRecord record, string key) where T : class =>
         record.Data.TryGetValue(key, out var text) && text.Length <= Longest ? JsonSerializer.Deserialize<T>(text, Options) : null;

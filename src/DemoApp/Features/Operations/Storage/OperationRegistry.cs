@@ -19,10 +19,8 @@ internal sealed partial class OperationRegistry(
     private readonly ConcurrentDictionary<string, bool> unreadable = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// Raised when another replica cancels or ends an operation that runs here.
-    /// </summary>
-    public event Action<string, string>? StopAsked;
+    /// <summary>Raised with an operation that runs here and who cancelled it elsewhere; null if another replica ended it.</summary>
+    public event Action<string, string?>? StopRequested;
 
     /// <summary>
     /// Completes once the clusters and the stored records were read after the start. It also completes if the home cluster is unreachable,
@@ -53,6 +51,8 @@ internal sealed partial class OperationRegistry(
     }
 
     public OperationOrigin? OriginOf(string id) => origins.GetValueOrDefault(id);
+
+    public bool IsUnreadable(string id) => unreadable.ContainsKey(OperationRecord.NameOf(id));
 
     public bool IsMine(string id) => owned.ContainsKey(id);
 
@@ -163,7 +163,11 @@ internal sealed partial class OperationRegistry(
     private OperationRecord? Read(ClusterRecord stored)
     {
         var record = OperationRecord.Read(stored, out var error);
-        if (error is not null && unreadable.TryAdd(stored.Name, true))
+        if (error is null)
+        {
+            unreadable.TryRemove(stored.Name, out _);
+        }
+        else if (unreadable.TryAdd(stored.Name, true))
         {
             Log.Unreadable(logger, stored.Name, PlainText.Of(error));
         }
@@ -191,7 +195,7 @@ internal sealed partial class OperationRegistry(
         {
             if (record.Cancel is not null || !record.View.IsRunning)
             {
-                StopAsked?.Invoke(id, record.Cancel ?? "another replica");
+                StopRequested?.Invoke(id, record.View.IsRunning ? record.Cancel : null);
             }
             if (record.View.Story is not null)
             {

@@ -64,7 +64,7 @@ internal sealed partial class StoryRunner(
         var key = $"{id}: round {story.Round}, {story.Next}, attempt {story.Attempt}";
         try
         {
-            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Story = id }, key, ct);
+            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Story = id, IsAutomatic = true }, key, ct);
             if (log.Change(id, known => known with { Story = known.Story! with { Operation = begun.Id } }) is not { IsRunning: true })
             {
                 // The story was stopped meanwhile, so its new operation is cancelled too.

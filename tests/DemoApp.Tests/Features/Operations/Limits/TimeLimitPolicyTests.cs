@@ -58,6 +58,18 @@ public sealed class TimeLimitPolicyTests
     }
 
     [Fact]
+    public void Break_AfterTheClockWasSetBack_IsStillTheNewerOne()
+    {
+        var (log, tomorrow) = (new OperationLog(), Break("succeeded") with { Id = "0", StartedAt = Start.AddDays(1) });
+        log.Begin(tomorrow);
+        var today = Break("succeeded") with { OrderedAt = log.OrderAfterAll(Start) };
+        log.Begin(today);
+
+        Assert.Equal([today, tomorrow], log.Current);
+        Assert.Equal("heal", Verdict(today, Down, Due, tomorrow));
+    }
+
+    [Fact]
     public void Break_OfAClusterNotSeenYet_WaitsForIt()
     {
         Assert.Equal("wait", Verdict(Break("succeeded"), Down with { Testdb = [Health("a", TestdbStatus.Unknown)] }, Due));
@@ -88,9 +100,9 @@ public sealed class TimeLimitPolicyTests
     [Theory]
     [InlineData("running", 0, true, null)]
     [InlineData("failed", 1, true, "the disk is full")]
-    [InlineData("cancelled", 1, true, "the disk is full")]
+    [InlineData("cancelled", 0, false, null)]
     [InlineData("succeeded", 0, false, null)]
-    public void Limit_WhoseAttemptDidNotSucceed_RetriesAndSaysWhy(string status, int starts, bool isOpen, string? retrying)
+    public void Limit_RetriesAFailedAttempt_ButNotACancelledOne(string status, int starts, bool isOpen, string? retrying)
     {
         var view = Started();
         var attempt = new OperationView(
@@ -100,7 +112,7 @@ public sealed class TimeLimitPolicyTests
         var (limit, start) = TimeLimitPolicy.Next(view, Down, [attempt, view], isDue: true);
 
         Assert.Equal((starts, isOpen, retrying), (start.Length, limit.IsOpen, limit.Retrying));
-        Assert.Equal(TimeLimitStatus.Started, limit.Status);
+        Assert.Equal((TimeLimitStatus.Started, status == "cancelled"), (limit.Status, limit.Cancelled));
     }
 
     [Fact]

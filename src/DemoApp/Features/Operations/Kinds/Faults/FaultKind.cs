@@ -65,9 +65,19 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
     public override IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world) =>
         view.Clusters.Any(cluster => world.Cluster(cluster).Chaos.Find(ObjectName(view)) is not null) ? [End(view)] : [];
 
-    protected override string Success(OperationView view, string time) => view.PacketsDropped != false ? $"Fault started in {time}."
-        : $"Fault started in {time}. The connections only stopped answering, so TCP-level timeouts could not take effect. "
-            + "To drop packets, the lab needs Linux, and on newer kernels root or CAP_NET_ADMIN.";
+    protected override string Success(OperationView view, string time)
+    {
+        var effects = FaultEffects.Effect.In(view).ToArray();
+        var verb = effects.All(effect => effect.IsObserved) ? "started" : "injected";
+        var result = string.Join(' ', [$"Fault {verb} in {time}.", .. effects.Select(effect => effect.Text)]);
+        return view.PacketsDropped switch
+        {
+            null => result,
+            true => $"{result} The lab drops the packets of the connections that were open.",
+            false => $"{result} The connections only stopped answering, so TCP-level timeouts could not take effect. "
+                + "To drop packets, the lab needs Linux, and on newer kernels root or CAP_NET_ADMIN.",
+        };
+    }
 
     /// <summary>Returns the request that deletes exactly the objects that the operation created.</summary>
     private static EndFaultRequest End(OperationView view) => new([.. view.Clusters], ObjectName(view));
@@ -112,8 +122,10 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
         {
             // A fault must not start unless it can also be ended.
             Needs = [ChaosCommands.Create, ChaosCommands.Delete(id)],
-            Act = async (context, ct) =>
-                await context.Commands.Chaos.CreateAsync(manifest, ct) ? StepProgress.Accepted : StepProgress.Skipped("already exists"),
+
+            // An aborted request could still arrive after the rollback.
+            Act = async (context, _) => await context.Commands.Chaos.CreateAsync(manifest, CancellationToken.None)
+                ? StepProgress.Accepted : StepProgress.Skipped("already exists"),
 
             // An object that stayed would still be injected later, when nobody expects it.
             Rollback = async (context, ct) =>
@@ -137,17 +149,9 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
                 _ => StepProgress.Waits("waiting for Chaos Mesh"),
             },
         };
-        if (type.StopsTestdb)
+        if (type.Verify is { } verify)
         {
-            yield return new(name, "fault-effect", $"{name}: {cluster.Database} stops responding")
-            {
-                Timeout = new(
-                    Timeout, $"the fault was injected, but {cluster.Database} still responded. It only affects DemoApp's pods in {name}"),
-                Check = (state, _) => !state.Serves(name) ? StepProgress.Seen
-                    : state.Cluster(name).Chaos.Find(type.Name) is { HasEnded: true }
-                        ? StepProgress.Failed($"the fault ended before {cluster.Database} stopped responding")
-                    : StepProgress.Waits("still responding"),
-            };
+            yield return verify(cluster, type.Name);
         }
     }
 }

@@ -20,6 +20,7 @@ internal static class FaultTypes
             Effect = cluster => $"{Wording.Database(cluster)} stops responding, and requests to it time out.",
             Caption = (cluster, _, _) => $"A network partition is cutting off the database in {cluster}.",
             Label = _ => "partition",
+            Verify = FaultEffects.Silence,
             StopsTestdb = true,
             Explanation = new("fault.silent", "silent database")
             {
@@ -47,6 +48,7 @@ internal static class FaultTypes
                 Federate = new("A slow database still answers its probes, so it causes no failover."),
                 Repair = new("End the fault, and the latency is back to normal. The database needs no repair."),
             },
+            Verify = FaultEffects.Delay,
         },
         new("linkCut", "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
         {
@@ -56,6 +58,7 @@ internal static class FaultTypes
                 + "On real clusters, replication stops in both directions.",
             Caption = (cluster, peers, _) => $"Replication between {cluster} and {peers} is cut. The shops work, but their data diverges.",
             Label = _ => "link cut",
+            Verify = FaultEffects.LinkDown,
             TargetsPeers = true,
             Explanation = new("fault.linkCut", "replication link cut")
             {

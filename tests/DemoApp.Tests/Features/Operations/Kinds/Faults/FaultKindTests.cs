@@ -74,7 +74,47 @@ public sealed class FaultKindTests
     }
 
     [Theory]
-    [InlineData(true, "Fault started in 1 s.")]
+    [InlineData("linkCut", "down", "Fault started in 1 s. testdb in a reports its replication as down.")]
+    [InlineData("linkCut", "up", "Fault injected in 1 s. No effect was observed: testdb in a still reports its replication as up.")]
+    [InlineData("linkCut", "", "Fault injected in 1 s. No effect was observed: no REAADB in a reports the status of the replication.")]
+    [InlineData("slow", "104", "Fault started in 1 s. testdb in a responds in 104 ms.")]
+    [InlineData("slow", "2", "Fault injected in 1 s. No effect was observed: testdb in a still responds without the delay.")]
+    public void Fault_ReportsTheEffectThatWasObserved_OrThatNoneWas(string fault, string seen, string result)
+    {
+        var draft = Draft(Fault(fault), Healthy);
+        var database = new DatabaseSnapshot("testdb", true, true) { IsReplicating = seen == "up", IsReplicationDown = seen == "down" };
+        var chaos = new NetworkChaos(FaultTypes.Find(fault)!.Name, "", IsInjected: true);
+        var latency = TimeSpan.FromMilliseconds(int.TryParse(seen, out var milliseconds) ? milliseconds : 1);
+        var world = Of(With("a", chaos) with { Databases = [database] }) with
+        {
+            Testdb = [Health("a", TestdbStatus.Serving) with { Latency = latency }],
+        };
+
+        var progress = draft.Steps[^1].Check!(world, false);
+        progress = progress.Over ? progress : draft.Steps[^1].Timeout!.Outcome!(progress);
+
+        var view = draft.Begin("1", new FaultKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        var steps = view.Steps.SetItem(2, view.Steps[2] with { Facts = progress.Facts });
+        view = view with { Status = OperationStatus.Succeeded, FinishedAt = view.StartedAt.AddSeconds(1), Steps = steps };
+        Assert.StartsWith(result, view.Result, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "but the database still reports its replication as up.")]
+    [InlineData(false, "their data diverges.")]
+    public void LinkCut_OnTheStage_DivergesOnlyIfReplicationIsNotUp(bool isUp, string caption)
+    {
+        var cut = new NetworkChaos("link-cut", "partition", true) { IsAtDatabase = true, DropsAll = true, ExternalTargets = ["b"] };
+        var cluster = With("a", cut) with { Databases = [new("testdb", true, true) { IsReplicating = isUp }] };
+
+        var shown = Assert.Single(DemoApp.Features.Live.FaultView.List(cluster, [cluster, With("b")]));
+
+        Assert.EndsWith(caption, shown.Caption, StringComparison.Ordinal);
+        Assert.Equal(!isUp, shown.CutsLink);
+    }
+
+    [Theory]
+    [InlineData(true, "Fault started in 1 s. The lab drops the packets of the connections that were open.")]
     [InlineData(false, "Fault started in 1 s. The connections only stopped answering, so TCP-level timeouts could not take effect.")]
     public void DeadConnections_SayWhetherPacketsAreDropped(bool dropped, string result)
     {

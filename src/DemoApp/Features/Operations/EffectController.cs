@@ -1,0 +1,49 @@
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Operations.Stories;
+
+namespace DemoApp.Features.Operations;
+
+/// <summary>Notes on each finished operation whether its result is outdated, and which kind would undo it.</summary>
+internal sealed class EffectController(OperationLog log, OperationRegistry registry, OperationGuards guards) : IOperationController
+{
+    public Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
+    {
+        if (view.IsRunning)
+        {
+            return Task.CompletedTask;
+        }
+
+        // An old operation may name a cluster that is no longer configured.
+        var origin = view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster))
+            ? registry.OriginOf(view.Id) : null;
+        var isLatest = OperationOrder.IsLatest(view, log.Current);
+        var outdated = OperationOrder.IsOutdated(view, log.Current, () => origin is null || view.Kind.IsInEffect(view, origin, world));
+        var undo = isLatest && origin is not null && view.Kind.IsInEffect(view, origin, world) ? FindUndo(view, origin, world) : null;
+        var left = isLatest && view.Story is not null ? StateDrift.Of(world) : [];
+        log.Note(view.Id, known => known with
+        {
+            Undo = undo,
+            Outdated = outdated,
+            Story = known.Story is { } story && !story.Left.SequenceEqual(left) ? story with { Left = left } : known.Story,
+        });
+        return Task.CompletedTask;
+    }
+
+    private OperationKind? FindUndo(OperationView view, OperationOrigin origin, ObservedState world)
+    {
+        try
+        {
+            if (!view.Kind.CanUndo || view is { Status: OperationStatus.Succeeded, ChangedNothing: true })
+            {
+                return null;
+            }
+
+            var request = view.Kind.Undo(view, origin, world);
+            return guards.Draft(request, world).Refusal is null ? request.Kind : null;
+        }
+        catch (OperationRefusedException)
+        {
+            return null;
+        }
+    }
+}

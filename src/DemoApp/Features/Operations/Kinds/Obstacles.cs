@@ -1,0 +1,37 @@
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Kinds;
+
+/// <summary>Finds what keeps a step waiting, and says what a person can do about it. See <see cref="OperationStep.Obstacle"/>.</summary>
+internal static class Obstacles
+{
+    public static Func<ObservedState, string?> Pods(string cluster) => world => FindPod(world.Cluster(cluster));
+
+    /// <summary>A database that is pending has never served, so rladmin has nothing to recover.</summary>
+    public static string? PendingDatabase(ClusterSnapshot cluster) => DataSource.Database(cluster) is { IsPending: true }
+        ? $"waiting for the REDB {cluster.Database}, which is pending: the operator has not applied it, and rladmin recover does not help. "
+            + $"Fix what its events report: {cluster.Line("describe", "redb", cluster.Database)}"
+        : null;
+
+    private static string? FindPod(ClusterSnapshot cluster)
+    {
+        var pods = Quorum.Of(cluster).Pods;
+        if (pods.FirstOrDefault(pod => pod is { IsDeleting: true, Finalizers: [_, ..] }) is { } held)
+        {
+            return $"waiting for the pod {held.Name}, which the finalizer {Wording.List(held.Finalizers)} keeps in Terminating. "
+                + "If its controller does not remove that, do it by hand: "
+                + cluster.Line("patch", "pod", held.Name, "--type", "merge", "--patch", """{"metadata":{"finalizers":null}}""");
+        }
+
+        if (pods.FirstOrDefault(pod => pod.IsDeleting) is { } deleted)
+        {
+            return $"waiting for the pod {deleted.Name}, which is Terminating. If it stays so for minutes, delete it by hand: "
+                + cluster.Line("delete", "pod", deleted.Name, "--force", "--grace-period=0");
+        }
+
+        return pods.FirstOrDefault(pod => pod.Status == "Pending") is { } pending
+            ? $"waiting for the pod {pending.Name}, which is Pending. Fix what its events report: "
+                + cluster.Line("describe", "pod", pending.Name)
+            : null;
+    }
+}
