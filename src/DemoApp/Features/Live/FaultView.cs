@@ -27,8 +27,8 @@ internal sealed record FaultView(
     /// <summary>Whether it keeps the database's responses from reaching the shop. A repair cannot help then.</summary>
     public bool Blocks => Active && Type?.Blocks(LatencyMs) == true;
 
-    /// <summary>Whether it stops replication to <see cref="Peers"/>.</summary>
-    public bool CutsLink => Active && Type?.TargetsPeers == true && !ReplicationUp;
+    /// <summary>Whether it is meant to stop replication to <see cref="Peers"/>.</summary>
+    public bool CutsLink => Active && Type?.TargetsPeers == true;
 
     /// <summary>Whether it should cut the link, but the database still reports its replication as up.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -32,6 +32,8 @@ internal static class FaultEvents
         var ended = before.Where(fault => after.All(other => other.Name != fault.Name)).Select(fault => $"fault {fault.Name} ended");
         var started = after.Where(fault => before.All(other => other.Name != fault.Name))
             .Select(fault => $"fault {fault.Name} started ({fault.Kind})");
-        return string.Join("; ", ended.Concat(started).DefaultIfEmpty("a fault changed"));
+        var effects = after.Where(fault => before.Any(other => other.Name == fault.Name && other.ReplicationUp != fault.ReplicationUp))
+            .Select(fault => $"replication is {(fault.ReplicationUp ? "up despite" : "down during")} fault {fault.Name}");
+        return string.Join("; ", ended.Concat(started).Concat(effects).DefaultIfEmpty("a fault changed"));
     }
 }

@@ -110,7 +110,7 @@ public sealed class FaultKindTests
         var shown = Assert.Single(DemoApp.Features.Live.FaultView.List(cluster, [cluster, With("b")]));
 
         Assert.EndsWith(caption, shown.Caption, StringComparison.Ordinal);
-        Assert.Equal(!isUp, shown.CutsLink);
+        Assert.Equal(isUp, shown.ReplicationUp);
     }
 
     [Theory]
