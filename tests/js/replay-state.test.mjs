@@ -46,22 +46,29 @@ test("Replay_OfAState_KnowsHowLongItHasHeld", () => {
 });
 
 /** Returns the stops of a break by kubectl: the pods are gone after 2 s, return one by one, and are all back after 30 s. */
-function stopsOfBreak(...later) {
+function stopsOfBreak(later = [], operations = []) {
   const ready = (count) => Array.from({ length: count }, (_, i) => `a-${i} 2/2 Running`).join("\n");
   const events = [
     event(1, 0, "Rec", "RecoveryReset"), event(2, 0.1, "Database", "Refused"), { ...event(3, 2, "Pods", "none"), lesson: "NoPods" },
     event(4, 10, "Pods", ready(1)), event(5, 10, "Database", "Silent"), event(6, 29, "Pods", ready(3)),
     { ...event(7, 30, "Rec", "Running"), lesson: "PodsBack" }, ...later,
   ];
-  const run = { ...report, events, operations: [] }, past = historyOfRun(run), moments = momentsOf(run, past);
+  const run = { ...report, events, operations }, past = historyOfRun(run), moments = momentsOf(run, past);
   return stopsOf(run, past).map((offset) => ({ offset, text: captionAt(run, past, moments, offset).text }));
 }
 
 test("Replay_Stops_AreInsideBothLessons_AndNotAtAnErrorBesideReadyPods", () => {
-  const stops = stopsOfBreak(event(8, 30.5, "Database", "Serving"));
+  const stops = stopsOfBreak([event(8, 30.5, "Database", "Serving")]);
   assert.deepEqual(stops.map(({ offset }) => offset), [-15, 8, 16, 30.49, 60]);
   assert.match(stops[1].text, /Without a quorum there is no database/);
   assert.match(stops[3].text, /The pods in a are back, but the database is not/);
+});
+
+test("Replay_StopAtTheSecondLesson_IsBeforeAQuickRepair", () => {
+  const repair = { kind: "repair", clusters: ["a"], status: "succeeded", startedAt: time(32), finishedAt: time(35) };
+  const stop = stopsOfBreak([event(8, 35, "Database", "Serving")], [repair])[3];
+  assert.equal(stop.offset, 31.99);
+  assert.match(stop.text, /The pods in a are back/);
 });
 
 test("Replay_Stops_NeverRepeatACaption", () => {

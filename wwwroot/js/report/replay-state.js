@@ -61,8 +61,12 @@ export function stopsOf(report, history) {
     && moments[i - 1].states.join() === moments[i].states.join();
   const isStop = (i) => beginsLesson(i) || (endOf(i) - moments[i].offset >= SHORTEST && !leadsUp(i) && !onlyEndsLesson(i));
   // A stop is some seconds into its moment, so that the bands and the requests show that moment and not the one before.
-  const inner = moments.flatMap(({ offset }, i) =>
-    (i > 0 && isStop(i) ? [Math.max(offset, Math.min(offset + SEEN_S + 1, endOf(i) - MARGIN))] : []));
+  // It is before the next operation, whose caption would replace the lesson's.
+  const operations = (report.operations ?? []).map(({ startedAt }) => offsetOf(report, Date.parse(startedAt)));
+  const inner = moments.flatMap(({ offset }, i) => {
+    const end = Math.min(endOf(i), ...operations.filter((start) => start > offset));
+    return i > 0 && isStop(i) ? [Math.max(offset, Math.min(offset + SEEN_S + 1, end - MARGIN))] : [];
+  });
 
   // Of two stops in a row that tell the same, the later one stays.
   const stops = [...inner, span.to], texts = stops.map((offset) => captionAt(report, history, moments, offset).text);
