@@ -31,6 +31,9 @@ internal sealed record ApplicationStatus(
     /// <summary>Its last failover away from this site, or null.</summary>
     public ApplicationFailover? Failover { get; init; }
 
+    /// <summary>Whether one of its connections was ever seen waiting in a blocking read.</summary>
+    public bool UsesBlockingReads { get; init; }
+
     /// <summary>The time of the last poll.</summary>
     public DateTimeOffset At { get; private init; }
 
@@ -105,6 +108,7 @@ internal sealed record ApplicationStatus(
         {
             Library = lines.Select(line => line.Library).FirstOrDefault(library => library is not null) ?? Library ?? info?.Library,
             Connections = lines.Length,
+            UsesBlockingReads = UsesBlockingReads || lines.Any(line => line.IsBlocked),
             GoneSince = null,
             Commands = commands,
             At = now,

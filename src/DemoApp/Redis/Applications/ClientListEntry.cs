@@ -15,6 +15,9 @@ internal sealed record ClientListEntry(string Application, string? Library, Time
     /// <summary>Filters out health checks, including ours, which connect briefly and set no name.</summary>
     private static readonly TimeSpan MinUnnamedAge = TimeSpan.FromSeconds(2);
 
+    /// <summary>Whether it waits in a blocking read, such as BLPOP.</summary>
+    public bool IsBlocked { get; private init; }
+
     public static ImmutableArray<ClientListEntry> ReadAll(string list) =>
         [.. list.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read)];
 
@@ -26,7 +29,10 @@ internal sealed record ClientListEntry(string Application, string? Library, Time
         return new(
             Text("name") ?? library ?? (age >= MinUnnamedAge ? host : ""),
             library is null ? null : $"{library} {version}".TrimEnd(), age,
-            Number("tot-cmds"));
+            Number("tot-cmds"))
+        {
+            IsBlocked = Text("flags")?.Contains('b', StringComparison.Ordinal) is true,
+        };
 
         string? Text(string name) =>
             fields[name].FirstOrDefault() is { Length: > 0 } text ? text[..Math.Min(MaxLength, text.Length)] : null;

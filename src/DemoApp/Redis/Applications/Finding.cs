@@ -32,7 +32,9 @@ internal static class Finding
             return $"It was using {site} during this outage.";
         }
         var library = ClientLibrary.Find(one.Library);
-        string[] sentences = [.. DescribeWait(outage, library), .. DescribeReturn(outage, library)];
+        var timeoutAdvice = one.UsesBlockingReads ? ClientAdvice.ForBlockingReads : ClientAdvice.ForLongWait(library);
+        var reconnectAdvice = one.UsesBlockingReads ? ClientAdvice.ForLateRead : ClientAdvice.ForLateReturn(library);
+        string[] sentences = [.. DescribeWait(outage, library, timeoutAdvice), .. DescribeReturn(outage, reconnectAdvice)];
         return sentences.Length > 0 ? string.Join(' ', sentences.Distinct()) : DescribeSuccess(outage, library);
     }
 
@@ -49,9 +51,8 @@ internal static class Finding
         };
     }
 
-    private static string[] DescribeWait(ApplicationOutage outage, ClientLibrary library)
+    private static string[] DescribeWait(ApplicationOutage outage, ClientLibrary library, string advice)
     {
-        var advice = ClientAdvice.ForLongWait(library);
         return outage switch
         {
             { LongestWait: { } wait } when wait >= Noticeable && library.Multiplexes =>
@@ -67,13 +68,13 @@ internal static class Finding
         };
     }
 
-    private static string[] DescribeReturn(ApplicationOutage outage, ClientLibrary library) => outage switch
+    private static string[] DescribeReturn(ApplicationOutage outage, string advice) => outage switch
     {
         { BackAfter: null, CommandsBefore: < MinCommandRate } => ["It was idle before the outage, and may reconnect when it is next used."],
-        { BackAfter: null } => ["It has not reconnected yet.", ClientAdvice.ForLateReturn(library)],
+        { BackAfter: null } => ["It has not reconnected yet.", advice],
         { CommandsBefore: < MinCommandRate } => [],
         { BackAfter: { } back } when back >= Noticeable =>
-            [$"It reconnected {Format(back)} after testdb returned.", ClientAdvice.ForLateReturn(library)],
+            [$"It reconnected {Format(back)} after testdb returned.", advice],
         _ => [],
     };
 

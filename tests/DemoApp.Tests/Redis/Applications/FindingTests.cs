@@ -28,6 +28,18 @@ public sealed class FindingTests
     public void Application_ThatHadNothingToDo_IsNotBlamedForBeingLate() =>
         Assert.Null(Finding.Of(Sight("node-redis 5.12.1", null, null, 40, commands: 0)));
 
+    [Fact]
+    public void Application_ThatBlocks_IsNotAdvisedATimeoutBelowItsRead()
+    {
+        var clients = ClientListEntry.ReadAll("name=worker flags=b lib-name=go-redis\nname=worker flags=N");
+        var worker = Assert.Single(ApplicationStatus.Seen("a", [], clients, null, null, Start));
+
+        var finding = Finding.Of(worker with { Outage = Sight(null, 5, true, 4, commands: 5).Outage });
+
+        Assert.Contains("a timeout above their own", finding, StringComparison.Ordinal);
+        Assert.DoesNotContain("ReadTimeout", finding, StringComparison.Ordinal);
+    }
+
     private static ApplicationStatus Sight(string? library, double? wait, bool? gaveUp, double? back, double commands)
     {
         var site = new SiteOutage(Start, TimeSpan.FromSeconds(9), TimeSpan.FromSeconds(9), default, Start.AddSeconds(20));
