@@ -1,17 +1,21 @@
+using System.Net;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
 
-/// <summary>Starts the application and plays each scenario. It restarts the application where one has left it changed.</summary>
+/// <summary>Learns what the application does, and plays each scenario. It restarts an application that has not recovered.</summary>
 internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 {
+    private AppTestOptions Options => lab.Options;
+
     /// <summary>Adds the results to the report, or why the rest could not be run.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
         await using var application = new Application(lab);
         try
         {
+            await StartAsync(application, ct);
             await RunScenariosAsync(application, ct);
         }
         catch (AppTestException e) when (!ct.IsCancellationRequested)
@@ -20,35 +24,60 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         }
     }
 
+    private async Task StartAsync(Application application, CancellationToken ct)
+    {
+        if (!IPAddress.IsLoopback(Options.Listen))
+        {
+            var who = Options.Redis?.Password is null ? "anybody" : "anybody with its password";
+            output.WriteLine($"Warning: {who} who can reach {Options.Listen}:{lab.First.Port} can run any command on {lab.Server.Name}.");
+        }
+        if (Options.Attaches)
+        {
+            output.WriteLine($"Waiting for the application to use Redis at {Options.Listen}:{lab.First.Port}");
+            return;
+        }
+        output.WriteLine($"Starting {string.Join(' ', Options.Command)}");
+        await application.StartAsync(ct);
+    }
+
     private async Task RunScenariosAsync(Application application, CancellationToken ct)
     {
-        var (learner, runner, scenarios) = (new Learner(lab, application), new ScenarioRunner(lab, application), lab.Options.Scenarios);
-        output.WriteLine($"Starting {string.Join(' ', lab.Options.Command)}");
-        await application.StartAsync(ct);
+        var (learner, runner) = (new Learner(lab, application), new ScenarioRunner(lab, application));
         var baseline = report.Baseline = await learner.LearnAsync(null, ct);
-        report.Remarks.AddRange(learner.DescribeErrors());
+        report.Remarks.AddRange(learner.DescribeProbes());
         TextReport.WriteBaseline(report, output);
 
-        foreach (var (index, scenario) in scenarios.Index())
+        Observation? last = null;
+        foreach (var (index, scenario) in Options.Scenarios.Index())
         {
-            if (scenario != Scenario.ColdStart && report.Results is [.., { Seen: { } last }] && await NeedsRestartAsync(last))
+            var gaps = runner.FindGaps(scenario, baseline);
+            if (gaps is [] && last is not null && !scenario.StartsApplication && !await runner.WaitForRecoveryAsync(last, ct))
             {
-                var exit = application.Process?.ExitCode is { } code ? $"It exited with code {code}. " : "";
-                output.WriteLine($"{exit}Restarting it for the next scenario");
-                await application.DisposeAsync();
-                await application.StartAsync(ct);
-                baseline = await learner.LearnAsync(baseline, ct);
+                if (Options.Attaches)
+                {
+                    gaps = [$"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone."];
+                }
+                else
+                {
+                    await RestartAsync(application, ct);
+                    baseline = await learner.LearnAsync(baseline, ct);
+                }
             }
-            output.WriteLine($"[{index + 1}/{scenarios.Count}] {scenario.Name}: {scenario.Description}");
-            var result = await runner.RunAsync(scenario, baseline, ct);
+            output.WriteLine($"[{index + 1}/{Options.Scenarios.Count}] {scenario.Name}: {scenario.Description}");
+            var result = gaps is [] ? await runner.RunAsync(scenario, baseline, ct) : new(scenario, null) { Gaps = gaps };
             learner.CheckRefusals();
             // Ctrl-C in a terminal also ends the application, which is no failure of its own.
             ct.ThrowIfCancellationRequested();
             report.Results.Add(result);
+            last = result.Seen ?? last;
         }
+    }
 
-        // After a cold start, the names that contain a process's id are no longer those that were learned.
-        async Task<bool> NeedsRestartAsync(Observation last) => last is not { BackAfter: not null, ExitCode: null }
-            || last.Scenario == Scenario.ColdStart || !await runner.CanGoOnAsync(baseline, ct);
+    private async Task RestartAsync(Application application, CancellationToken ct)
+    {
+        var exit = application.ExitCode is { } code ? $"It exited with code {code}. " : "";
+        output.WriteLine($"{exit}Restarting it for the next scenario");
+        await application.DisposeAsync();
+        await application.StartAsync(ct);
     }
 }

@@ -1,12 +1,17 @@
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Servers;
 
 namespace DemoApp.Tester;
 
 /// <summary>What <c>demoapp test</c> was asked to do.</summary>
-/// <param name="Command">The program that starts the application, and its arguments.</param>
+/// <param name="Command">The program that starts the application, and its arguments; empty to attach to a running one.</param>
 internal sealed record AppTestOptions(IReadOnlyList<string> Command)
 {
+    /// <summary>Whether somebody else starts and stops the application.</summary>
+    public bool Attaches => Command is [];
+
     /// <summary>Tells two services apart in the reports.</summary>
     public string? Name { get; init; }
 
@@ -27,11 +32,20 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>How long the application is watched before the first fault.</summary>
     public TimeSpan Learn { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long the database is down in <c>outage</c> and <c>cold-start</c>; null for their defaults.</summary>
+    /// <summary>How long the database is down in the scenarios that use this option; null for their defaults.</summary>
     public TimeSpan? Outage { get; init; }
 
     /// <summary>A shell command that must exit with 0 after each scenario.</summary>
     public string? Check { get; init; }
+
+    /// <summary>A shell command that runs during each fault, and must exit with 0. The fault lasts until it ends.</summary>
+    public string? CheckDuring { get; init; }
+
+    /// <summary>Whether every request must get the status that it had before the fault.</summary>
+    public bool MustServe { get; init; }
+
+    /// <summary>Where the proxies listen.</summary>
+    public IPAddress Listen { get; init; } = IPAddress.Loopback;
 
     /// <summary>The port of the first address; null for a free one.</summary>
     public int? Port { get; init; }

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using DemoApp.Tester.Processes;
-using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Requests;
 
 namespace DemoApp.Tester;
 
@@ -10,12 +10,16 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
     /// <summary>How long a port may stay taken, for example by the copy that was just stopped.</summary>
     private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5);
 
-    private RequestLoad? load;
-
-    /// <summary>Null before the first start.</summary>
+    /// <summary>Null before the first start, and for an application that the test only attaches to.</summary>
     public ChildProcess? Process { get; private set; }
 
+    /// <summary>Each process gets a new one, without the cookies of the last.</summary>
+    public RequestLoad Load { get; private set; } = new(lab.Options.Requests, lab.Log, lab.Time);
+
     public TimeSpan StartedAt { get; private set; }
+
+    /// <summary>Null unless its process has exited.</summary>
+    public int? ExitCode => Process?.ExitCode;
 
     /// <summary>Starts the process. The caller stops the previous one first.</summary>
     /// <exception cref="AppTestException">It cannot be started, or its port is taken.</exception>
@@ -30,28 +34,15 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
             }
         }
         StartedAt = lab.Log.Now;
+        Load = new(lab.Options.Requests, lab.Log, lab.Time);
+        ProcessFamily.AdoptOrphans();
         Process = lab.Start(lab.Options.Command);
-    }
-
-    public void StartLoad() => load ??= new(lab.Options.Requests, lab.Log, lab.Time);
-
-    /// <inheritdoc cref="RequestLoad.Read"/>
-    public IReadOnlyList<RequestSample> ReadRequests(TimeSpan since) => load?.Read(since) ?? [];
-
-    /// <param name="timeout">How long to wait for the requests that are under way.</param>
-    public async Task StopLoadAsync(TimeSpan timeout)
-    {
-        if (load is { } stopping)
-        {
-            load = null;
-            await Task.WhenAny(stopping.DrainAsync(), Task.Delay(timeout, lab.Time));
-            await stopping.DisposeAsync();
-        }
+        Process.AdoptsOrphans = true;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await StopLoadAsync(TimeSpan.Zero);
+        await Load.DisposeAsync();
         await (Process?.DisposeAsync() ?? default);
         Process = null;
     }

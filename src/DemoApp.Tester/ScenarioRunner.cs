@@ -1,4 +1,5 @@
 using DemoApp.Tester.Clients;
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Verdicts;
 
@@ -14,58 +15,76 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
 
     private TimeSpan Now => lab.Log.Now;
 
-    private bool HasExited => application.Process?.ExitCode is not null;
+    private bool HasExited => application.ExitCode is not null;
 
-    /// <exception cref="AppTestException">The server or the check cannot be run.</exception>
+    /// <summary>Returns why playing the scenario would show nothing.</summary>
+    public string[] FindGaps(Scenario scenario, Baseline baseline)
+    {
+        if (baseline.Expectations is [])
+        {
+            return [.. StatusRules.FindUrlsWithoutRedis(baseline)];
+        }
+        if (scenario.NeedsCommandFlags && !lab.First.Scripts.Flags.AreKnown)
+        {
+            return [$"COMMAND is not allowed on {lab.Server.Name}, so the test cannot tell which commands to refuse."];
+        }
+        if (Options.Attaches && (scenario.StartsApplication || scenario.NeedsSecondCluster))
+        {
+            var need = scenario.StartsApplication ? "start the application" : "give the application a second address";
+            return [$"The test must {need} for this. Put its command after --."];
+        }
+        return [];
+    }
+
+    /// <exception cref="AppTestException">The server or a check cannot be run.</exception>
     public async Task<ScenarioResult> RunAsync(Scenario scenario, Baseline baseline, CancellationToken ct)
     {
-        if (FindGaps(scenario, baseline) is [_, ..] gaps)
-        {
-            return new(scenario, null) { Gaps = gaps };
-        }
-        if (scenario == Scenario.ColdStart)
+        if (scenario.StartsApplication)
         {
             baseline = baseline.ForNewProcess();
             await StartColdAsync(ct);
         }
+        lab.First.HangUpAfter = WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
 
         var beganAt = Now;
-        var returnedAt = await PlayAsync(scenario, ct);
-        Observation seen = null!;
-        await lab.WaitAsync(() => (seen = Observe(scenario, baseline, beganAt, returnedAt)).IsComplete, TimeSpan.FromDays(1), ct);
-        var result = ScenarioResult.Judge(seen);
-        result = result with { Remarks = [.. result.Remarks, .. await DescribeAsync(seen)] };
+        var (returnedAt, checkDuring) = await PlayAsync(scenario, ct);
+        Judge judge = null!;
+        await lab.WaitAsync(() => (judge = new(Observe(scenario, baseline, beganAt, returnedAt))).IsComplete, TimeSpan.FromDays(1), ct);
+        var result = judge.Decide();
+        var remarks = await DescribeAsync(result.Seen!);
 
         // The check sees the connections that the application is left with, and needs an address that answers.
         if (lab.First.Mode == ProxyMode.Silent)
         {
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
-        result = Options.Check is { } check ? await CheckAsync(check, result, ct) : result;
+        if (Options.Check is not null)
+        {
+            await application.Load.StopAsync(Options.MaxWait);
+        }
+        var checkAfter = await new CheckCommand(Options.Check, "--check", "The check").RunAsync(lab, scenario, ct);
         await lab.First.SetModeAsync(ProxyMode.Serving, ct);
-        return result;
+        return result with
+        {
+            Failures = [.. result.Failures, .. checkDuring.Failures, .. checkAfter.Failures],
+            Remarks = [.. result.Remarks, .. remarks, .. checkDuring.Output, .. checkAfter.Output],
+        };
     }
 
-    /// <summary>
-    /// Whether the application still does all that was learned, and only in the first cluster, where the next fault will be.
-    /// </summary>
-    public async Task<bool> CanGoOnAsync(Baseline baseline, CancellationToken ct)
+    /// <returns>Whether the application is ready for another fault.</returns>
+    public async Task<bool> WaitForRecoveryAsync(Observation last, CancellationToken ct)
     {
-        application.StartLoad();
-        var previousEnd = Now;
-        var window = (1.5 * Expectation.MinStreak)
-            + (2 * baseline.Expectations.Select(one => one.ConfirmationTime).DefaultIfEmpty().Max());
-        return await lab.WaitAsync(() => HasExited || Works(Now - window), Options.BackWithin, ct) && !HasExited;
+        if (!Options.Attaches && !RecoveryRules.IsWorthWaiting(last))
+        {
+            return false;
+        }
+        application.Load.Start();
+        var endedAt = Now;
+        var timeout = Options.BackWithin + RecoveryRules.GetWindow(last.Baseline);
+        return await lab.WaitAsync(() => HasExited || HasRecovered(), timeout, ct) && !HasExited;
 
-        bool Works(TimeSpan since) => Observe(Scenario.NodeFailure, baseline, since, since) is { BackAfter: not null } seen
-            && !seen.Requests.Any(request => request.EndedAt is null && request.StartedAt < previousEnd)
-            && !seen.Exchanges.Any(one => one.Cluster > 0 && !(one.EndedAt < Now - Expectation.MinStreak)
-                && baseline.Expectations.Any(expected => expected.Matches(one)));
+        bool HasRecovered() => RecoveryRules.HasRecovered(Observe(last.Scenario, last.Baseline, last.BeganAt, last.ReturnedAt), endedAt);
     }
-
-    private string[] FindGaps(Scenario scenario, Baseline baseline) => baseline.Expectations is [] ? ScenarioResult.DescribeGaps(baseline)
-        : scenario == Scenario.ReadOnly && !lab.First.Scripts.KnowsWrites
-            ? [$"COMMAND is not allowed on {lab.Server.Name}, so the test cannot tell which commands write."] : [];
 
     /// <summary>A refused connection leaves no trace, so the address accepts the first one. The fault counts from then.</summary>
     private async Task StartColdAsync(CancellationToken ct)
@@ -73,73 +92,65 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         await application.DisposeAsync();
         await lab.First.SetModeAsync(ProxyMode.Silent, ct);
         await application.StartAsync(ct);
-        application.StartLoad();
+        application.Load.Start();
         if (!await lab.WaitAsync(() => HasExited || lab.First.AcceptedAt > application.StartedAt, Options.StartTimeout, ct))
         {
             throw new AppTestException(
-                $"After its restart, the application did not connect within {ScenarioResult.Format(Options.StartTimeout)}.");
+                $"After its restart, the application did not connect within {Wording.Format(Options.StartTimeout)}.");
         }
     }
 
-    /// <returns>The time from which the application could use a database again.</returns>
-    private async Task<TimeSpan> PlayAsync(Scenario scenario, CancellationToken ct)
+    /// <returns>The time from which the application could use a database again, and the result of <c>--check-during</c>.</returns>
+    private async Task<(TimeSpan ReturnedAt, CheckResult Check)> PlayAsync(Scenario scenario, CancellationToken ct)
     {
-        TimeSpan? hitAt = null;
-        foreach (var (mode, duration) in scenario.Steps(Options))
+        var steps = scenario.Steps(Options);
+        await lab.First.SetModeAsync(steps[0].Mode, ct);
+        var hitAt = Now;
+        if (scenario.FlushesScripts)
         {
-            await lab.First.SetModeAsync(mode, ct);
-            hitAt ??= Now;
-            if (scenario.FlushesScripts)
-            {
-                lab.First.Scripts.Flush();
-            }
-            var restarted = scenario == Scenario.Restart && mode == ProxyMode.Refusing ? lab.Server.RestartAsync(ct) : Task.CompletedTask;
-            await Task.WhenAll(restarted, lab.WaitAsync(() => HasExited, duration, ct));
+            lab.First.Scripts.Flush();
         }
+        var check = new CheckCommand(Options.CheckDuring, "--check-during", "The check during the fault").RunAsync(lab, scenario, ct);
+        await Task.WhenAll(PlayStepsAsync(), check);
         if (scenario.IsPermanent)
         {
-            return hitAt!.Value;
+            return (hitAt, await check);
         }
         await lab.First.SetModeAsync(ProxyMode.Serving, ct);
-        return lab.First.History[^1].At;
+        return (lab.First.History[^1].At, await check);
+
+        async Task PlayStepsAsync()
+        {
+            var restart = scenario.RestartsServer ? lab.Server.RestartAsync(scenario.LosesData, ct) : Task.CompletedTask;
+            await Task.WhenAll(restart, lab.WaitAsync(() => HasExited, steps[0].Duration, ct));
+            foreach (var (mode, duration) in steps.Skip(1))
+            {
+                await lab.First.SetModeAsync(mode, ct);
+                await lab.WaitAsync(() => HasExited, duration, ct);
+            }
+        }
     }
 
     private Observation Observe(Scenario scenario, Baseline baseline, TimeSpan beganAt, TimeSpan returnedAt)
     {
         var since = new[] { beganAt - Observation.LeadIn, application.StartedAt }.Max();
-        var (exchanges, requests) = (lab.Log.Read(since), application.ReadRequests(since));
+        // The requests are read first, so that the writes of each one that has ended are in the log.
+        var requests = application.Load.Read(since);
+        var exchanges = lab.Log.Read(since);
         return new(scenario, Options, baseline, beganAt, returnedAt, Now, exchanges, requests)
         {
             Modes = [.. lab.First.History.Where(step => step.At >= beganAt)],
             Library = ClientLibrary.Find(lab.Log.Library),
-            ExitCode = application.Process?.ExitCode,
+            ExitCode = application.ExitCode,
         };
     }
 
     private async Task<string[]> DescribeAsync(Observation seen) => seen switch
     {
         { ExitCode: not null } => await application.Process!.DescribeOutputAsync(),
-        _ when seen.Scenario == Scenario.DeadConnections && !lab.First.DropsPackets => [NoPacketDrop],
-        _ when seen.Scenario == Scenario.Failover && !lab.Server.IsReplicated =>
+        _ when seen.Had(ProxyMode.DeadConnections) && !lab.First.DropsPackets => [NoPacketDrop],
+        _ when seen.Scenario.NeedsSecondCluster && !lab.Server.IsReplicated =>
             [$"Both addresses lead to {lab.Server.Name}, so replication was not tested."],
         _ => [],
     };
-
-    private async Task<ScenarioResult> CheckAsync(string check, ScenarioResult result, CancellationToken ct)
-    {
-        await application.StopLoadAsync(Options.MaxWait);
-        await using var process = lab.Start(OperatingSystem.IsWindows() ? [check] : ["/bin/sh", "-c", check], result.Scenario);
-        await lab.WaitAsync(() => process.ExitCode is not null, Options.StartTimeout, ct);
-        var output = process.ExitCode is 0 ? [] : await process.DescribeOutputAsync("The check's");
-        var failure = process.ExitCode switch
-        {
-            0 => null,
-            null => $"The check did not end within {ScenarioResult.Format(Options.StartTimeout)}.",
-            // A shell exits with these if it cannot run the command, which says nothing about the application.
-            126 or 127 => throw new AppTestException(string.Join('\n', ["--check cannot be run.", .. output])),
-            var code => $"The check exited with code {code}.",
-        };
-        return failure is null ? result
-            : result with { Failures = [.. result.Failures, failure], Remarks = [.. result.Remarks, .. output] };
-    }
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Servers;
@@ -16,19 +17,22 @@ internal sealed record TestLab(
     /// <summary>The address that the faults hit.</summary>
     public FaultProxy First => Proxies[0];
 
+    /// <summary>Where a program on this machine reaches the proxies.</summary>
+    public string Host => $"{(Options.Listen.Equals(IPAddress.Any) ? IPAddress.Loopback : Options.Listen)}";
+
     /// <summary>Starts a command with the lab's addresses in its environment.</summary>
     public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null)
     {
-        var url = Options.Redis ?? new("127.0.0.1", First.Port);
+        var url = Options.Redis ?? new(Host, First.Port);
         var environment = new Dictionary<string, string?>(Variables!)
         {
-            ["REDIS_URL"] = url.ToProxyUrl(First.Port),
-            ["REDIS_HOST"] = "127.0.0.1",
+            ["REDIS_URL"] = url.ToProxyUrl(Host, First.Port),
+            ["REDIS_HOST"] = Host,
             ["REDIS_PORT"] = $"{First.Port}",
             ["REDIS_USERNAME"] = url.User,
             ["REDIS_PASSWORD"] = url.Password,
-            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(proxy.Port))),
-            ["ConnectionStrings__redis"] = url.ToConnectionString(First.Port),
+            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(Host, proxy.Port))),
+            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, First.Port),
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
         };
         return new(command, environment.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!), Time)

@@ -1,6 +1,7 @@
 using System.Text;
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
-using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Wire;
 using Xunit;
 
@@ -19,7 +20,7 @@ public sealed class BaselineTests
     [InlineData("BRPOP low high 2", "BlockingRead BRPOP high low", 2.0)]
     [InlineData("BLMPOP 0.5 2 a b LEFT", "BlockingRead BLMPOP a b", 0.5)]
     [InlineData("XREADGROUP GROUP g c BLOCK 5000 STREAMS events >", "BlockingRead XREADGROUP events", 5.0)]
-    [InlineData("XREAD STREAMS block 0", "Command XREAD STREAMS", null)]
+    [InlineData("XREAD STREAMS block 0", "Command XREAD block", null)]
     [InlineData("AUTH secret", "Housekeeping AUTH", null)]
     [InlineData("GET __Booksleeve_TieBreak", "Housekeeping GET", null)]
     public void Command_IsClassified(string line, string activity, double? blocksFor)
@@ -34,10 +35,13 @@ public sealed class BaselineTests
     [Theory]
     [InlineData(true, 0.1, 0.6, 1.1, 1.6, 2.1, 2.6)]
     [InlineData(true, 0.9, 1.9, 2.9)]
+    [InlineData(true, -4.0, -1.0, 2.0)]
+    [InlineData(false, -4.0, -3.0, 2.0)]
+    [InlineData(false, -9.0, -6.0, -3.0)]
     [InlineData(false, 0.0)]
     [InlineData(false, 0.0, 0.2, 2.9)]
     [InlineData(false, 0.1, 0.4, 0.7, 1.0, 1.3, 1.6, 1.9, 2.2)]
-    public void Command_IsLearned_OnlyIfItIsSteady(bool isLearned, params double[] seconds) =>
+    public void Command_IsLearned_OnlyIfItIsSteadyOrPeriodic(bool isLearned, params double[] seconds) =>
         Assert.Equal(isLearned, Learn(seconds.Select(at => Command("k", at))).Expectations.Count == 1);
 
     [Fact]
@@ -79,13 +83,13 @@ public sealed class BaselineTests
     public void Url_BesideAHeartbeat_UsesRedis_OnlyIfItsRequestsDo(double interval, bool isWithoutRedis)
     {
         var requests = Enumerable.Range(0, 15).Select(i => From + TimeSpan.FromSeconds(i * 0.2))
-            .Select(at => new RequestSample("url", at, at + TimeSpan.FromMilliseconds(5)));
+            .Select(at => new RequestSample("url", 0, at) { EndedAt = at + TimeSpan.FromMilliseconds(5), Status = 200 });
 
         var baseline =
-            Baseline.Learn(Enumerable.Range(0, (int)(3 / interval)).Select(i => Command("k", i * interval)), requests, From, Now);
+            Baseline.Learn([.. Enumerable.Range(0, (int)(3 / interval)).Select(i => Command("k", i * interval))], requests, From, Now);
 
         Assert.Equal(
-            (isWithoutRedis, isWithoutRedis), (baseline.UrlsWithoutRedis.Count == 1, baseline.Expectations[0].WrittenOnceBy is null));
+            (isWithoutRedis, isWithoutRedis), (!baseline.Urls[0].UsesRedis, baseline.Urls[0].CountedWrite is null));
     }
 
     // Each character is a command on one connection: it works (+), is refused (x), or is a refused part of the handshake (h).
@@ -106,6 +110,28 @@ public sealed class BaselineTests
         Assert.Equal(isFatal, Refusals.FindFatal([.. exchanges], Now) is not null);
     }
 
+    [Theory]
+    [InlineData("WRONGTYPE Operation against a key holding the wrong kind of value", 5, true)]
+    [InlineData("WRONGTYPE Operation against a key holding the wrong kind of value", 1, false)]
+    [InlineData("BUSYGROUP Consumer Group name already exists", 5, false)]
+    [InlineData("ERR no such key", 5, false)]
+    public void Work_ThatOnlyGetsErrors_IsNoBasis_UnlessItHadNothingToDo(string error, int count, bool isFound) => Assert.Equal(
+        isFound, Refusals.FindAlwaysFailing(Enumerable.Range(0, count).Select(i => Command("k", i) with { Error = error })) is not null);
+
+    [Fact]
+    public void BlockingRead_ThatTheClientAlwaysGaveUp_IsNoBasis() => Assert.NotNull(Refusals.FindAlwaysFailing(
+        [new(new(ActivityKind.BlockingRead, "BLPOP", "jobs"), 0, 1, From) { EndedAt = Now, IsEndedByClient = true }]));
+
+    [Theory]
+    [InlineData("MAINT_NOTIFICATIONS", false)]
+    [InlineData("TRACKING", true)]
+    public void LastError_OfAHarmlessProbe_IsNotBlamed(string subcommand, bool isBlamed)
+    {
+        var refused = Command("", 0) with { Activity = new(ActivityKind.Housekeeping, "CLIENT", subcommand), Error = "ERR unknown" };
+
+        Assert.Equal(isBlamed, Refusals.FindLastError([refused]) is not null);
+    }
+
     [Fact]
     public async Task Output_IsPlainAndBounded()
     {
@@ -117,7 +143,7 @@ public sealed class BaselineTests
         Assert.Equal([.. Enumerable.Repeat("old", 18), "Error 𠮷", new string('x', 400) + "…"], tail.GetLines());
     }
 
-    private static Baseline Learn(IEnumerable<Exchange> exchanges) => Baseline.Learn(exchanges, [], From, Now);
+    private static Baseline Learn(IEnumerable<Exchange> exchanges) => Baseline.Learn([.. exchanges], [], From, Now);
 
     private static Exchange Command(string key, double seconds)
     {

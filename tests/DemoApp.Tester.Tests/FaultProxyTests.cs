@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Servers;
@@ -25,8 +26,8 @@ public sealed class FaultProxyTests : IAsyncLifetime
     {
         server = new(CondaTools.Find("redis-server"), serverPort, folder.FullName, TimeProvider.System);
         await server.StartAsync(Ct);
-        var writes = await ServerProbe.InspectAsync(server, null, TimeProvider.System, Ct);
-        proxy = new(0, FreePort.Next(), server, new(writes), _ => false, log, TimeProvider.System);
+        var flags = await ServerProbe.InspectAsync(server, null, TimeProvider.System, Ct);
+        proxy = new(0, new(IPAddress.Loopback, FreePort.Next()), server, new(flags), _ => false, log, TimeProvider.System);
         await proxy.SetModeAsync(ProxyMode.Serving, Ct);
     }
 
@@ -51,8 +52,8 @@ public sealed class FaultProxyTests : IAsyncLifetime
 
         Assert.Equal(16, replies.Length);
         Assert.Equal(
-            ["RPUSH list ended", "LRANGE list ended", "INCR list WRONGTYPE", "BLPOP none ended", "SUBSCRIBE a ended", "SUBSCRIBE b ended",
-                "PSUBSCRIBE c* open"],
+            ["RPUSH list ended", "LRANGE list ended", "INCR list WRONGTYPE", "BLPOP none ended", "SET skipped ended",
+                "SUBSCRIBE a ended", "SUBSCRIBE b ended", "PSUBSCRIBE c* open"],
             Work);
     }
 
@@ -78,14 +79,16 @@ public sealed class FaultProxyTests : IAsyncLifetime
         Assert.Equal(await real.AskAsync(commands.Length, commands), emulated);
     }
 
-    [Fact]
-    public async Task Restart_KeepsTheData_AndLoadsFirst()
+    [Theory]
+    [InlineData(false, "1")]
+    [InlineData(true, "")]
+    public async Task Restart_KeepsOrLosesTheData_AndLoadsFirst(bool losesData, string value)
     {
         using (var before = await Client.ConnectAsync(proxy.Port))
         {
             await before.AskAsync(1, "SET k 1");
         }
-        await server.RestartAsync(Ct);
+        await server.RestartAsync(losesData, Ct);
         await proxy.SetModeAsync(ProxyMode.Loading, Ct);
         using var client = await Client.ConnectAsync(proxy.Port);
 
@@ -94,7 +97,46 @@ public sealed class FaultProxyTests : IAsyncLifetime
 
         Assert.Equal(ServerStates.Loading, loading[0]);
         Assert.Contains("\nloading:1", loading[1], StringComparison.Ordinal);
-        Assert.Equal(["1"], await client.AskAsync(1, "GET k"));
+        Assert.Equal([value], await client.AskAsync(1, "GET k"));
+    }
+
+    [Theory]
+    [InlineData(ProxyMode.ReadOnly, "REPLICAOF 127.0.0.1 {port}", "READONLY")]
+    [InlineData(ProxyMode.OutOfMemory, "CONFIG SET maxmemory 1", "OOM")]
+    internal async Task Fault_RefusesOnlyWhatARealServerRefuses(ProxyMode mode, string causeIt, string error)
+    {
+        const string mayWrite = "if(ARGV[1]=='w')then\nredis.call('SET','k',1)end\nreturn(1)";
+        const string library = "#!lua\tname=lib\nredis.register_function('write',function()return(redis.call('SET','k',1))end)\n"
+            + "redis.register_function{function_name='read',callback=function()return(1)end,flags={'no-writes'}}";
+        string[] commands =
+        [
+            "SET k 2", "GET k", "DEL none", "LPOP none", "FUNCTION LIST LIBRARYNAME none", "FCALL read 0", "FCALL write 0",
+            $"EVAL {mayWrite} 0 r", $"EVAL {mayWrite} 0 w", "EVAL return(redis.call('PUBLISH','news','x')) 0",
+            "EVAL #!lua\nreturn(1) 0", "EVAL #!lua\tflags=no-writes\nreturn(1) 0", $"EVALSHA {new string('1', 40)} 0",
+        ];
+        using Client client = await Client.ConnectAsync(proxy.Port), real = await Client.ConnectAsync(serverPort);
+        Assert.Equal(["lib"], await client.AskAsync(1, $"FUNCTION LOAD {library}"));
+
+        await proxy.SetModeAsync(mode, Ct);
+        var emulated = await client.AskAsync(commands.Length, commands);
+
+        await real.AskAsync(1, causeIt.Replace("{port}", $"{FreePort.Next()}", StringComparison.Ordinal));
+        var expected = await real.AskAsync(commands.Length, commands);
+        Assert.StartsWith(error, expected[0], StringComparison.Ordinal);
+        Assert.Equal(expected.Select(reply => reply.Split(' ')[0]), emulated.Select(reply => reply.Split(' ')[0]));
+    }
+
+    [Fact]
+    public async Task Tokens_AreFoundInWrites_AndQueuesInScriptsThatPop()
+    {
+        using var client = await Client.ConnectAsync(proxy.Port);
+
+        await client.AskAsync(
+            3, $"GET {RequestToken.Create(1)}", $"RPUSH jobs {RequestToken.Create(2)} x{RequestToken.Create(3)}x",
+            "EVAL return(redis.call('lpop',KEYS[2])) 2 lock:7 jobs");
+
+        Assert.Equal(["", "2 3", ""], log.Read(default).Select(exchange => string.Join(' ', exchange.Tokens)));
+        Assert.Equal(["", "", "lock:* jobs"], log.Read(default).Select(exchange => string.Join(' ', exchange.Queues)));
     }
 
     [Fact]
@@ -128,7 +170,7 @@ public sealed class FaultProxyTests : IAsyncLifetime
         public async Task<string[]> AskAsync(int count, params string[] commands)
         {
             var (bytes, random) =
-                (commands.SelectMany(command => RespValue.EncodeCommand(command.Split(' '))).ToArray().AsMemory(), new Random(7));
+                (commands.SelectMany(command => RespValue.EncodeCommand(Split(command))).ToArray().AsMemory(), new Random(7));
             while (Math.Min(random.Next(1, 20), bytes.Length) is > 0 and var size)
             {
                 await tcp.GetStream().WriteAsync(bytes[..size], Ct);
@@ -144,5 +186,8 @@ public sealed class FaultProxyTests : IAsyncLifetime
         }
 
         public void Dispose() => tcp.Dispose();
+
+        /// <summary>A tab stands for a space within a word.</summary>
+        private static string[] Split(string command) => [.. command.Split(' ').Select(word => word.Replace('\t', ' '))];
     }
 }

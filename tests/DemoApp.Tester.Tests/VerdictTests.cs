@@ -1,8 +1,10 @@
 using System.Xml.XPath;
 using DemoApp.Tester;
 using DemoApp.Tester.Clients;
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
 using Xunit;
@@ -31,7 +33,7 @@ public sealed class VerdictTests
     [InlineData("++|+++??????", "longest wait 3.0 s+, not back after 4.5 s", false)]
     public void Requests_AreJudgedByBothLimits(string requests, string summary, bool passes)
     {
-        var result = ScenarioResult.Judge(Observe(requests));
+        var result = Decide(Observe(requests));
 
         Assert.Equal((summary, passes), (result.Summary, result.Verdict == Verdict.Passed));
     }
@@ -45,7 +47,7 @@ public sealed class VerdictTests
     [InlineData("|............+++", "and again only after 6.1 s.")]
     public void SteadyCommand_MustWorkAgain_AlsoIfTheUrlServes(string commands, string? failure)
     {
-        var result = ScenarioResult.Judge(Observe("++|++++++++++++++++", (Incr, commands)));
+        var result = Decide(Observe("++|++++++++++++++++", (Incr, commands)));
 
         Assert.Equal(failure is null, result.Verdict == Verdict.Passed);
         Assert.All(result.Failures, line => Assert.Contains($"INCR visits before the fault, {failure}", line, StringComparison.Ordinal));
@@ -58,13 +60,13 @@ public sealed class VerdictTests
     [InlineData("|.x", Verdict.Failed)]
     [InlineData("|", Verdict.Failed)]
     internal void BlockingRead_IsBackWhenItIsSentAgain_AndAHeartbeatIsNot(string reads, Verdict verdict) =>
-        Assert.Equal(verdict, ScenarioResult.Judge(Observe(null, (Jobs, reads), (Incr, "|++++++"))).Verdict);
+        Assert.Equal(verdict, Decide(Observe(null, (Jobs, reads), (Incr, "|++++++"))).Verdict);
 
     [Theory]
     [InlineData("|+.+", Verdict.Passed)]
     [InlineData("|+", Verdict.Failed)]
     internal void TwoSubscribers_MustBothReturn(string subscriptions, Verdict verdict) =>
-        Assert.Equal(verdict, ScenarioResult.Judge(Observe(null, (News with { Count = 2 }, subscriptions))).Verdict);
+        Assert.Equal(verdict, Decide(Observe(null, (News with { Count = 2 }, subscriptions))).Verdict);
 
     [Fact]
     public void Subscription_ThatTheApplicationEnded_IsNotExpectedBack()
@@ -72,8 +74,8 @@ public sealed class VerdictTests
         var ended = new Exchange(News.Activity, 0, 1, default) { RepliedAt = default(TimeSpan), EndedAt = Returned - Step };
         var seen = Observe(null, (News, "|"));
 
-        Assert.Equal(Verdict.Failed, ScenarioResult.Judge(Observe(null, (News, "|")) with { Exchanges = [ended] }).Verdict);
-        Assert.Equal(Verdict.Passed, ScenarioResult.Judge(seen with { Exchanges = [ended with { IsUnsubscribed = true }] }).Verdict);
+        Assert.Equal(Verdict.Failed, Decide(Observe(null, (News, "|")) with { Exchanges = [ended] }).Verdict);
+        Assert.Equal(Verdict.Passed, Decide(seen with { Exchanges = [ended with { IsUnsubscribed = true }] }).Verdict);
     }
 
     [Theory]
@@ -81,21 +83,29 @@ public sealed class VerdictTests
     [InlineData("|", Verdict.Failed, 1)]
     internal void Url_WithoutRedis_IsNotJudged_UnlessSomethingFailed(string commands, Verdict verdict, int exitCode)
     {
-        var result = ScenarioResult.Judge(Observe("+|+++", (Incr, commands)) with { Baseline = new([Incr], [Url]) });
+        var result = Decide(Observe("+|+++", (Incr, commands)) with { Baseline = new([Incr], [new(Url, [200]) { UsesRedis = false }]) });
 
         Assert.Equal((verdict, exitCode), (result.Verdict, new TestReport(new(["app"]), default) { Results = { result } }.ExitCode));
     }
 
     [Theory]
-    [InlineData("+xx|+++", "+..|+++", null)]
-    [InlineData("+xx|+++", "+.+|+++", "once more than requests succeeded: a write was applied although its request failed")]
-    [InlineData("+..|+++", "+++|+++", "2 times more than requests succeeded: a write was applied twice")]
-    public void Write_WithoutAServedRequest_GetsARemark(string requests, string writes, string? remark)
+    [InlineData("|.+++", Verdict.Passed)]
+    [InlineData("|", Verdict.Failed)]
+    internal void BlockingRead_IsBack_WhenAScriptTakesFromItsQueue(string scripts, Verdict verdict)
     {
-        var result = ScenarioResult.Judge(Observe(requests, (Incr with { WrittenOnceBy = Url }, writes)));
+        var seen = Observe(null, (Incr with { Queues = ["done", "jobs"] }, scripts));
 
-        Assert.Equal((Verdict.Passed, remark is not null), (result.Verdict, result.Remarks.Count == 1));
-        Assert.All(result.Remarks, line => Assert.Contains(remark!, line, StringComparison.Ordinal));
+        Assert.Equal(verdict, Decide(seen with { Baseline = new([Jobs with { Queues = ["jobs"] }], []) }).Verdict);
+    }
+
+    [Theory]
+    [InlineData("|....+++", "In StackExchange.Redis, use ReconnectRetryPolicy = new LinearRetry(500).")]
+    [InlineData("|+++", "A request took longer than 2.0 s.")]
+    public void LongWait_AfterTheReturn_IsNoMatterOfTimeouts(string commands, string ending)
+    {
+        var seen = Observe("+.?|++++++++", (Incr, commands)) with { Library = ClientLibrary.Find("SE.Redis") };
+
+        Assert.EndsWith(ending, Assert.Single(Decide(seen).Failures), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -106,7 +116,7 @@ public sealed class VerdictTests
     {
         var seen = Observe(requests, blocks ? [(Jobs, "|?")] : []) with { Library = ClientLibrary.Find("ioredis") };
 
-        var failure = Assert.Single(ScenarioResult.Judge(seen).Failures);
+        var failure = Assert.Single(Decide(seen).Failures);
 
         Assert.Contains(advice, failure, StringComparison.Ordinal);
         Assert.Equal(advice.Contains("1000", StringComparison.Ordinal), failure.Contains("commandTimeout", StringComparison.Ordinal));
@@ -116,8 +126,8 @@ public sealed class VerdictTests
     public void JUnit_HasACaseForEachScenario_AlsoThoseNotRun()
     {
         var report = new TestReport(new(["app"]) { Name = "cart" }, default) { Error = "\u001b[31mno table for 𠮷" };
-        report.Results.Add(ScenarioResult.Judge(Observe("+|+++")));
-        report.Results.Add(ScenarioResult.Judge(Observe("+|xxx") with { Scenario = Scenario.NodeFailure }));
+        report.Results.Add(Decide(Observe("+|+++")));
+        report.Results.Add(Decide(Observe("+|xxx") with { Scenario = Scenario.All[1] }));
 
         var xml = JUnitReport.Create(report);
 
@@ -127,11 +137,17 @@ public sealed class VerdictTests
         Assert.Equal("no table for 𠮷", xml.XPathSelectElement("//testcase[@name='dead-connections']/error")!.Value);
     }
 
+    private static ScenarioResult Decide(Observation seen) => new Judge(seen).Decide();
+
+    private static RequestSample ToRequest(TimeSpan startedAt, TimeSpan? endedAt, int status) =>
+        new(Url, 0, startedAt) { EndedAt = endedAt, Status = endedAt is null ? null : status };
+
     private static Observation Observe(string? requests, params (Expectation Expected, string Line)[] activities)
     {
         var now = Returned + (Step * (requests?.Split('|')[1].Length ?? 16));
         var exchanges = activities.SelectMany(row => Read(row.Line).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
         {
+            Queues = row.Expected.Queues,
             BlocksFor = row.Expected.BlocksFor,
             RepliedAt = one.EndedAt,
             EndedAt = row.Expected.Kind == ActivityKind.Subscription ? null : one.EndedAt,
@@ -139,10 +155,10 @@ public sealed class VerdictTests
         }));
         var beganAt = Returned - (6 * Step);
         return new(
-            Scenario.Outage, new(["app"]) { Requests = new(requests is null ? [] : [Url]) },
-            new([.. activities.Select(one => one.Expected)], []),
+            Scenario.All[0], new(["app"]) { Requests = new(requests is null ? [] : [Url]) },
+            new([.. activities.Select(one => one.Expected)], requests is null ? [] : [new(Url, [200])]),
             beganAt, Returned, now, [.. exchanges.OrderBy(one => one.SentAt)],
-            [.. Read(requests ?? "|").Select(one => new RequestSample(Url, one.At, one.EndedAt, one.Failed ? "status 500" : null))])
+            [.. Read(requests ?? "|").Select(one => ToRequest(one.At, one.EndedAt, one.Failed ? 500 : 200))])
         {
             Modes = [(beganAt, ProxyMode.Silent)],
         };

@@ -29,7 +29,8 @@ internal static class JUnitReport
                         _ => null,
                     },
                     new XElement("system-out", Join([result.Summary, .. result.Remarks])))),
-                notRun.Select(scenario => Case(scenario, default, Problem("error", "The scenario could not be run.", [report.Error]))))));
+                notRun.Select(scenario => Case(scenario, default, Problem("error", "The scenario could not be run.", [report.Error]))),
+                new XElement("system-out", Join(report.NotJudged)))));
 
         XElement Case(Scenario scenario, TimeSpan duration, params XElement?[] content) => new(
             "testcase",

@@ -1,4 +1,6 @@
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
 
@@ -11,7 +13,7 @@ internal sealed record ChartMark(string Class, double X, double Width, double He
 internal sealed record ChartRow(string Name, string Outcome, bool IsLate, IReadOnlyList<ChartMark> Marks, double? Limit = null);
 
 /// <summary>Lays out one scenario on a time axis: the address's modes, each URL's requests, and each learned activity.</summary>
-internal sealed class ScenarioChart(Observation seen)
+internal sealed class ScenarioChart(Observation seen, IReadOnlyList<Recovery> recoveries)
 {
     /// <summary>Marks are aligned to this many columns, so that a busy application does not make the file larger.</summary>
     private const int Columns = 200;
@@ -25,7 +27,7 @@ internal sealed class ScenarioChart(Observation seen)
     {
         get
         {
-            var before = seen.Scenario == Scenario.ColdStart ? ProxyMode.Refusing : ProxyMode.Serving;
+            var before = seen.Scenario.StartsApplication ? ProxyMode.Refusing : ProxyMode.Serving;
             var steps = seen.Modes.Prepend((At: from, Mode: before)).ToList();
             steps = [.. steps.Where((step, index) => index == 0 || step.Mode != steps[index - 1].Mode)];
             return steps.Zip(steps.Skip(1).Select(step => step.At).Append(seen.Now), (step, end) =>
@@ -33,16 +35,17 @@ internal sealed class ScenarioChart(Observation seen)
         }
     }
 
-    public IEnumerable<ChartRow> Rows => seen.Recoveries.Select(recovery =>
+    public IEnumerable<ChartRow> Rows => recoveries.Select(recovery =>
     {
-        var outcome = recovery.After is { } after ? $"back after {ScenarioResult.Format(after)}" : "not back";
+        var outcome = recovery.After is { } after ? $"back after {Wording.Format(after)}" : "not back";
         if (recovery.Expectation is { } expected)
         {
             var name = expected.Kind == ActivityKind.Subscription ? $"{expected.Activity.Command} {expected.Name}" : expected.Name;
             return new ChartRow(name, outcome, recovery.IsLate, [.. seen.Exchanges.Where(expected.Matches).Select(ToMark).Distinct()]);
         }
-        var requests = seen.Requests.Where(request => request.Url == recovery.Url).Select(ToMark).Distinct();
-        return new($"{seen.Options.Requests.EffectiveMethod} {recovery.Url}", outcome, recovery.IsLate, [.. requests], 100 / FullWait);
+        var url = recovery.Url!;
+        var requests = seen.GetRequests(url).Select(request => ToMark(request, url)).Distinct();
+        return new($"{seen.Options.Requests.EffectiveMethod} {url.Url}", outcome, recovery.IsLate, [.. requests], 100 / FullWait);
     });
 
     /// <summary>The seconds since the fault began, at most about eight of them.</summary>
@@ -50,7 +53,8 @@ internal sealed class ScenarioChart(Observation seen)
     {
         get
         {
-            var seconds = (int)(seen.Now - seen.BeganAt).TotalSeconds;
+            // A label at the very end would be cut off.
+            var seconds = (int)(0.95 * (seen.Now - seen.BeganAt).TotalSeconds);
             var step = (seconds / 8) + 1;
             return Enumerable.Range(0, (seconds / step) + 1)
                 .Select(i => ($"{i * step} s", X(seen.BeganAt + TimeSpan.FromSeconds(i * step))));
@@ -65,22 +69,30 @@ internal sealed class ScenarioChart(Observation seen)
         _ => "degraded",
     };
 
+    private static string GetClass(bool works, bool hasFailed) => (works, hasFailed) switch
+    {
+        (true, _) => "ok",
+        (_, true) => "failed",
+        _ => "waiting",
+    };
+
     private static string GetLabel(ProxyMode mode) => mode switch
     {
         ProxyMode.DeadConnections => "Old connections are dead",
         ProxyMode.ReadOnly => "Old connections reach a replica",
+        ProxyMode.OutOfMemory => "Out of memory",
         _ => $"{mode}",
     };
 
-    private ChartMark ToMark(RequestSample request) => new(
-        request.EndedAt is null ? "waiting" : request.IsServed ? "ok" : "failed", Column(request.StartedAt), 100.0 / Columns,
+    private ChartMark ToMark(RequestSample request, UrlBaseline url) => new(
+        GetClass(url.IsServed(request), hasFailed: !request.IsOpen), Column(request.StartedAt), 100.0 / Columns,
         Math.Round(Math.Clamp(100 * request.GetWait(seen.Now) / (FullWait * seen.Options.MaxWait), 15, 100)));
 
     private ChartMark ToMark(Exchange exchange)
     {
-        var lasts = exchange.IsForwarded && exchange.Activity.Kind != ActivityKind.Command;
+        var lasts = exchange.IsForwarded && (exchange.Activity.IsLasting || exchange.BlocksFor is not null);
         var (start, end) = (Column(exchange.SentAt), Column(exchange.EndedAt ?? seen.Now));
-        var state = exchange.Error is not null ? "failed" : exchange.Succeeded || lasts ? "ok" : "waiting";
+        var state = GetClass(exchange.Error is null && (exchange.Succeeded || lasts), hasFailed: exchange.Error is not null);
         return new(state, start, Math.Max(end - start, 100.0 / Columns));
     }
 

@@ -1,3 +1,4 @@
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
 
@@ -7,6 +8,7 @@ namespace DemoApp.Tester.Output;
 internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedAt)
 {
     public const int Passed = 0, Failed = 1, NotRun = 2;
+    private const int NamesPerLine = 4;
 
     public AppTestOptions Options => options;
 
@@ -25,14 +27,42 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
     /// <summary>Why the remaining scenarios could not be run; null if all were.</summary>
     public string? Error { get; set; }
 
-    public int ExitCode => Error is not null ? NotRun : Count(Verdict.Failed) > 0 ? Failed : Count(Verdict.NotJudged) > 0 ? NotRun : Passed;
+    public int ExitCode => this switch
+    {
+        { Error: not null } => NotRun,
+        _ when Count(Verdict.Failed) > 0 => Failed,
+        _ when Count(Verdict.NotJudged) > 0 => NotRun,
+        _ => Passed,
+    };
 
     public string Totals => $"{Count(Verdict.Passed)} passed, {Count(Verdict.Failed)} failed"
         + (Count(Verdict.NotJudged) is > 0 and var count ? $", {count} not judged" : "");
 
-    /// <summary>One line for each kind of activity that was learned.</summary>
-    public IEnumerable<string> Learned => (Baseline?.Expectations ?? []).GroupBy(one => one.Kind, one => one.Name)
-        .Select(names => $"{GetVerb(names.Key)} {string.Join(", ", names)}");
+    /// <summary>What was learned, in short lines.</summary>
+    public IEnumerable<string> Learned
+    {
+        get
+        {
+            var byVerb = (Baseline?.Expectations ?? []).GroupBy(expected => GetVerb(expected.Kind), expected => expected.Name);
+            var work = byVerb.SelectMany(names => names.Chunk(NamesPerLine).Select(line => $"{names.Key} {string.Join(", ", line)}"));
+            return (Baseline?.Urls ?? []).Select(Describe).Concat(work);
+        }
+    }
+
+    /// <summary>Lists the work that no verdict covers: what was too rare in the watch, and what recurred in the scenarios.</summary>
+    public IEnumerable<string> NotJudged
+    {
+        get
+        {
+            var later = Results.Select(result => result.Seen).OfType<Observation>()
+                .SelectMany(seen => seen.Baseline.FindUnlearned(seen.Exchanges)).GroupBy(exchange => exchange.Activity)
+                .Where(work => new Rhythm(work).Rounds.Count > 1).Select(work => work.Key);
+            var activities = later.Union(Baseline?.Unlearned.Select(exchange => exchange.Activity) ?? []);
+            var names = activities.GroupBy(activity => activity.Command).Select(Describe).ToList();
+            var lines = names.Chunk(NamesPerLine).Select(line => $"  {string.Join(", ", line)}");
+            return names is [] ? [] : lines.Prepend("Seen, not judged, because it was not steady. A longer --learn includes what recurs:");
+        }
+    }
 
     public static string Label(Verdict verdict) => verdict switch
     {
@@ -43,9 +73,20 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
 
     public int Count(Verdict verdict) => Results.Count(result => result.Verdict == verdict);
 
+    private static string Describe(IGrouping<string, Activity> command) =>
+        command.Count() == 1 ? $"{command.First()}" : $"{command.First()} and {Wording.Count(command.Count() - 1, "other key")}";
+
+    private string Describe(UrlBaseline url) => $"answers {url.StatusText} at {url.Url}" + url switch
+    {
+        { WritesTokens: true } => ", and writes each {id}",
+        _ when options.Requests.HasToken(url.Url) => ", and does not write each {id}, so its writes are not judged",
+        _ => "",
+    };
+
     private static string GetVerb(ActivityKind kind) => kind switch
     {
         ActivityKind.Subscription => "subscribes to",
+        ActivityKind.Tracking => "has switched on",
         ActivityKind.BlockingRead => "waits in",
         _ => "steadily sends",
     };

@@ -27,7 +27,11 @@ internal static class TextReport
                     output.WriteLine($"      {line}");
                 }
             }
-            output.WriteLine($"\n{report.Totals}");
+            output.WriteLine();
+            foreach (var line in report.NotJudged.Append(report.Totals))
+            {
+                output.WriteLine(line);
+            }
         }
         if (report.Error is { } error)
         {

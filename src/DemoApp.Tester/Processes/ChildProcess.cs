@@ -9,10 +9,8 @@ namespace DemoApp.Tester.Processes;
 /// </summary>
 internal sealed class ChildProcess : IAsyncDisposable
 {
-    private const string MarkerVariable = "DEMOAPP_TEST_ID";
-    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(3), PollInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(3);
 
-    private readonly string marker = $"{Guid.NewGuid()}";
     private readonly Process process = new();
     private readonly OutputTail output = new();
     private readonly Task reading;
@@ -26,24 +24,28 @@ internal sealed class ChildProcess : IAsyncDisposable
         var start = process.StartInfo = OperatingSystem.IsWindows() ? new("cmd", ["/c", .. command]) : new(command[0], command.Skip(1));
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
-        foreach (var (name, value) in environment.Append(new(MarkerVariable, marker)))
+        foreach (var (name, value) in environment)
         {
             start.Environment[name] = value;
         }
         try
         {
-            process.Start();
+            ProcessFamily.Start(process);
         }
         catch (Win32Exception e)
         {
             process.Dispose();
-            throw new AppTestException($"Cannot start '{command[0]}': {new Win32Exception(e.NativeErrorCode).Message}.");
+            var reason = new Win32Exception(e.NativeErrorCode).Message;
+            throw new AppTestException($"Cannot start '{command[0]}': {reason}.{DescribeShellSyntax(command[0])}");
         }
         reading = Task.WhenAll(output.ReadAsync(process.StandardOutput), output.ReadAsync(process.StandardError));
     }
 
     /// <summary>A password to leave out of the output.</summary>
     public string? Secret { get; init; }
+
+    /// <summary>Whether the processes whose parent has exited are stopped with this one.</summary>
+    public bool AdoptsOrphans { get; set; }
 
     /// <summary>Null while it runs.</summary>
     public int? ExitCode => process.HasExited ? process.ExitCode : null;
@@ -67,13 +69,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     {
         if (!OperatingSystem.IsWindows())
         {
-            var family = await FindFamilyAsync();
-            await SignalAsync("TERM", family);
-            for (var began = time.GetTimestamp(); family.Any(IsRunning) && time.GetElapsedTime(began) < GracePeriod;)
-            {
-                await Task.Delay(PollInterval, time);
-            }
-            await SignalAsync("KILL", [.. family.Where(IsRunning).Union(await FindFamilyAsync())]);
+            await ProcessFamily.StopAsync(process, AdoptsOrphans, GracePeriod, time);
         }
         try
         {
@@ -87,48 +83,6 @@ internal sealed class ChildProcess : IAsyncDisposable
         process.Dispose();
     }
 
-    /// <summary>.NET can send only SIGKILL, and every shell has <c>kill</c> built in.</summary>
-    private static Task SignalAsync(string signal, int[] ids) =>
-        ids is [] ? Task.CompletedTask : RunShellAsync($"kill -{signal} {string.Join(' ', ids)}");
-
-    private static async Task<string> RunShellAsync(string line)
-    {
-        using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", $"{line} 2>/dev/null"]) { RedirectStandardOutput = true })!;
-        return await shell.StandardOutput.ReadToEndAsync();
-    }
-
-    /// <summary>
-    /// Finds the process and its descendants. On Linux their environment identifies them, even if their parent has exited.
-    /// </summary>
-    private async Task<int[]> FindFamilyAsync()
-    {
-        List<int> family = process.HasExited ? [] : [process.Id];
-        if (OperatingSystem.IsLinux())
-        {
-            return [.. family.Union(ParseIds(Directory.EnumerateDirectories("/proc").Select(Path.GetFileName)).Where(HasMarker))];
-        }
-        for (var i = 0; i < family.Count; i++)
-        {
-            family.AddRange(ParseIds((await RunShellAsync($"pgrep -P {family[i]}")).Split('\n')));
-        }
-        return [.. family];
-    }
-
-    private static IEnumerable<int> ParseIds(IEnumerable<string?> words) =>
-        words.Select(word => int.TryParse(word, out var id) ? id : 0).Where(id => id > 0);
-
-    private bool IsRunning(int id) => id == process.Id ? !process.HasExited
-        : OperatingSystem.IsLinux() ? HasMarker(id) : Process.GetProcesses().Any(other => other.Id == id);
-
-    private bool HasMarker(int id)
-    {
-        try
-        {
-            return File.ReadAllText($"/proc/{id}/environ").Contains($"{MarkerVariable}={marker}", StringComparison.Ordinal);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    private static string DescribeShellSyntax(string program) => program is "cd" || program.IndexOfAny([' ', '=']) >= 0
+        ? " The command does not run in a shell. For cd, && or NAME=VALUE, write: -- sh -c 'COMMAND'" : "";
 }

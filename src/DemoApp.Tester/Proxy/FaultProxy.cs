@@ -8,8 +8,8 @@ namespace DemoApp.Tester.Proxy;
 /// <summary>One cluster's address. It logs what passes, and causes the faults, so that they are the same for every server.</summary>
 /// <param name="tryDropPackets">Makes the kernel drop what arrives for a socket, and returns whether that is possible.</param>
 internal sealed class FaultProxy(
-    int cluster, int port, IRedisServer server, ScriptCache scripts, Func<Socket, bool> tryDropPackets, WireLog log, TimeProvider time)
-    : IAsyncDisposable
+    int cluster, IPEndPoint address, IRedisServer server, ScriptCache scripts, Func<Socket, bool> tryDropPackets, WireLog log,
+    TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5), RetryDelay = TimeSpan.FromMilliseconds(50);
 
@@ -20,7 +20,7 @@ internal sealed class FaultProxy(
 
     public int Cluster => cluster;
 
-    public int Port => port;
+    public int Port => address.Port;
 
     public ScriptCache Scripts => scripts;
 
@@ -28,6 +28,9 @@ internal sealed class FaultProxy(
 
     /// <summary>Each change of the mode, with its time.</summary>
     public IReadOnlyList<(TimeSpan At, ProxyMode Mode)> History => history;
+
+    /// <summary>How long after its first request a silent connection is closed; null to keep it until the mode ends.</summary>
+    public TimeSpan? HangUpAfter { get; set; }
 
     /// <summary>When it last accepted a connection.</summary>
     public TimeSpan? AcceptedAt { get; private set; }
@@ -94,7 +97,7 @@ internal sealed class FaultProxy(
             var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
             try
             {
-                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                socket.Bind(address);
                 socket.Listen();
                 return socket;
             }
@@ -103,8 +106,9 @@ internal sealed class FaultProxy(
                 socket.Dispose();
                 if (e.SocketErrorCode != SocketError.AddressAlreadyInUse || log.Now > deadline)
                 {
-                    throw new AppTestException(
-                        $"Cannot listen on port {port}: {e.Message}. Stop the other program, or set another --port.");
+                    var hint = e.SocketErrorCode == SocketError.AddressNotAvailable
+                        ? "--listen needs an address of this machine." : "Stop the other program, or set another --port.";
+                    throw new AppTestException($"Cannot listen on {address}: {e.Message}. {hint}");
                 }
             }
         }

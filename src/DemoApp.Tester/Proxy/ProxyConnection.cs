@@ -1,6 +1,8 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Text;
+using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Proxy;
@@ -15,6 +17,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
     private readonly NetworkStream client = new(socket);
     private readonly bool isSilent = proxy.Mode == ProxyMode.Silent;
     private volatile bool isDead, isReplica, isUnblocked, hasSentFin;
+    private Task? hangingUp;
 
     /// <summary>A dead connection has stopped forwarding, and its socket must stay open.</summary>
     public bool IsDead => isDead;
@@ -55,11 +58,9 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                 Stop();
                 socket.Close(timeout: 0);
             }
-            else if (isSilent && !hasSentFin)
+            else if (isSilent)
             {
-                // A client that closes the connection in response was still waiting for its reply.
-                hasSentFin = true;
-                socket.Shutdown(SocketShutdown.Send);
+                HangUp();
             }
             else if (mode == ProxyMode.DeadConnections)
             {
@@ -97,6 +98,29 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         _ = stop.CancelAsync();
     }
 
+    /// <summary>A client that closes the connection in response was still waiting for its reply.</summary>
+    private void HangUp()
+    {
+        if (!Interlocked.Exchange(ref hasSentFin, true))
+        {
+            conversation.OnHangUp();
+            socket.Shutdown(SocketShutdown.Send);
+        }
+    }
+
+    private async Task HangUpAsync(TimeSpan delay)
+    {
+        try
+        {
+            await Task.Delay(delay, time);
+            HangUp();
+        }
+        catch (Exception e) when (IsConnectionError(e))
+        {
+            // The client has closed the connection meanwhile.
+        }
+    }
+
     private async Task ForwardRequestsAsync(Stream? server)
     {
         try
@@ -108,7 +132,11 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                     conversation.Close(byClient: false);
                     return;
                 }
-                var forwarded = request.Items is [] ? frame : Inspect(new(request)) ?? frame;
+                if (isSilent && proxy.HangUpAfter is { } delay)
+                {
+                    hangingUp ??= HangUpAsync(delay);
+                }
+                var forwarded = request.Items is [] ? frame : Inspect(new(request), frame);
                 await (server?.WriteAsync(forwarded, stop.Token) ?? default);
             }
             // The server still runs what it has received, and then closes its side.
@@ -126,15 +154,47 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         }
     }
 
-    /// <returns>The request to forward; null if it is unchanged.</returns>
-    private byte[]? Inspect(RedisCommand command)
+    /// <summary>Logs the request, and returns what the server gets for it.</summary>
+    private byte[] Inspect(RedisCommand command, byte[] frame)
     {
-        var isLoading = proxy.Mode == ProxyMode.Loading && !ServerStates.WorksWhileLoading(command);
-        var rewritten = isLoading || isSilent ? null : proxy.Scripts.Rewrite(command);
-        var isWrite = proxy.Scripts.IsWrite(command);
-        var error = isLoading ? ServerStates.Loading : isReplica && isWrite ? ServerStates.ReadOnly : null;
-        conversation.OnRequest(command, isForwarded: !isSilent, isWrite, error);
-        return error is null ? rewritten : ServerStates.Placeholder;
+        var scripts = proxy.Scripts;
+        if (!isSilent && proxy.Mode != ProxyMode.Loading)
+        {
+            scripts.Add(command);
+        }
+        var error = FindError(command);
+        var isWrite = scripts.MayHave(command, CommandFlags.Write);
+        var tokens = isWrite || command.Name is "PUBLISH" or "SPUBLISH" ? RequestToken.Find(frame) : [];
+        conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error));
+
+        if (error is { OnlyIfScriptWrites: false })
+        {
+            return ServerStates.Placeholder;
+        }
+        if (error is not null)
+        {
+            return RespValue.EncodeCommand([Encoding.ASCII.GetBytes($"{command.Name}_RO"), .. scripts.HideFlushed(command)[1..]]);
+        }
+        return command.DigestPositions.Any() ? RespValue.EncodeCommand(scripts.HideFlushed(command)) : frame;
+    }
+
+    private InjectedError? FindError(RedisCommand command)
+    {
+        // In a transaction, a script's error would be nested in the reply to EXEC, so its source decides there.
+        var letsServerDecide = command.RunsWritableScript && !conversation.IsInTransaction;
+        if (proxy.Mode == ProxyMode.Loading && !ServerStates.WorksWhileLoading(command))
+        {
+            return new(ServerStates.Loading);
+        }
+        if (isReplica && proxy.Scripts.MayHave(command, CommandFlags.Write))
+        {
+            return new(ServerStates.ReadOnly, letsServerDecide);
+        }
+        if (proxy.Mode == ProxyMode.OutOfMemory && proxy.Scripts.MayHave(command, CommandFlags.NeedsMemory))
+        {
+            return new(ServerStates.OutOfMemory, letsServerDecide);
+        }
+        return null;
     }
 
     private async Task ForwardRepliesAsync(Stream server)
@@ -144,9 +204,12 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
             await foreach (var (reply, frame) in RespValue.ReadAllAsync(server, areRequests: false, stop.Token))
             {
                 var request = conversation.OnReply(reply);
-                var rewritten = request is null ? null
-                    : request.Error is { } error ? RespValue.EncodeError(error)
-                    : ServerStates.Rewrite(request.Command, reply, proxy.Mode == ProxyMode.Loading, isReplica);
+                var rewritten = request switch
+                {
+                    null => null,
+                    { Error: { } error } => RespValue.EncodeError(error.Text),
+                    _ => ServerStates.Rewrite(request.Command, reply, proxy.Mode == ProxyMode.Loading, isReplica),
+                };
                 if (proxy.Mode == ProxyMode.Slow && request?.SentAt + SlowDelay - log.Now is { Ticks: > 0 } delay)
                 {
                     await Task.Delay(delay, time, stop.Token);

@@ -22,4 +22,7 @@ internal enum ProxyMode
 
     /// <summary>The connections that are open when the mode begins reach a replica.</summary>
     ReadOnly,
+
+    /// <summary>Commands that need memory get the error OOM.</summary>
+    OutOfMemory,
 }

@@ -1,47 +1,81 @@
 using System.Collections.Concurrent;
 using System.Text;
 using System.Text.RegularExpressions;
+using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Proxy;
 
-/// <summary>Hides scripts from clients as a restart would, without flushing them from a server that may be the user's.</summary>
-/// <param name="writeCommands">The names of the commands that write.</param>
-internal sealed partial class ScriptCache(IReadOnlySet<string> writeCommands)
+/// <summary>
+/// Knows the scripts that clients have sent. It hides them as a restart would, without flushing a server that may be the user's.
+/// </summary>
+internal sealed partial class ScriptCache(CommandFlags flags)
 {
     private static readonly byte[] UnknownDigest = Encoding.ASCII.GetBytes(new string('0', 40));
 
-    private readonly ConcurrentDictionary<string, bool> writesByDigest = new();
+    private readonly ConcurrentDictionary<string, Source> sources = new();
     private volatile ConcurrentDictionary<string, bool>? loadedSinceFlush;
 
-    public bool KnowsWrites => writeCommands.Count > 0;
+    public CommandFlags Flags => flags;
 
     public void Flush() => loadedSinceFlush = new();
 
-    /// <summary>Notes a script that the command loads, and replaces the digest of a flushed one, so that the server misses it.</summary>
-    /// <returns>The request to forward; null if it is unchanged.</returns>
-    public byte[]? Rewrite(RedisCommand command)
+    /// <summary>Notes the script that the command loads, if any.</summary>
+    public void Add(RedisCommand command)
     {
-        var loaded = loadedSinceFlush;
         if (command is { Script: { } script, Digest: { } digest })
         {
-            loaded?.TryAdd(digest, true);
-            writesByDigest.GetOrAdd(
-                digest, _ => QuotedWord().Matches(script.Text).Any(word => writeCommands.Contains(word.Groups[1].Value)));
-            return null;
+            loadedSinceFlush?.TryAdd(digest, true);
+            sources.GetOrAdd(digest, _ => new(Shebang().Match(script.Text).Value, FindQuotedWords(script.Text)));
         }
-        var (first, last) = command.Digest is not null ? (1, 1) : command.Is("SCRIPT", "EXISTS") ? (2, int.MaxValue) : (0, 0);
-        return loaded is null || first == 0 ? null : RespValue.EncodeCommand([.. command.Words.Select((word, index) =>
-            index >= first && index <= last && !loaded.ContainsKey(word.Text.ToLowerInvariant()) ? UnknownDigest : word.Bytes)]);
     }
 
-    /// <summary>A script counts as a write if its source names a write command, or if its source is unknown.</summary>
-    public bool IsWrite(RedisCommand command) => command.Name switch
+    /// <summary>Returns the command's words, with another digest in place of each flushed one, so that the server misses it.</summary>
+    public byte[][] HideFlushed(RedisCommand command)
     {
-        "EVAL" or "EVALSHA" => writesByDigest.GetValueOrDefault(command.Digest ?? "", true),
-        _ => command.Name is "FCALL" || writeCommands.Contains(command.Name),
-    };
+        byte[][] words = [.. command.Words.Select(word => word.Bytes)];
+        foreach (var index in command.DigestPositions)
+        {
+            if (loadedSinceFlush?.ContainsKey(command[index].ToLowerInvariant()) is false)
+            {
+                words[index] = UnknownDigest;
+            }
+        }
+        return words;
+    }
+
+    /// <summary>Whether the command has that flag. A script may, if its source names such a command or is unknown.</summary>
+    public bool MayHave(RedisCommand command, string flag)
+    {
+        if (!command.RunsWritableScript)
+        {
+            return flags.Has(command, flag);
+        }
+        if (!sources.TryGetValue(command.Digest ?? "", out var source))
+        {
+            return true;
+        }
+        if (source.Shebang is "")
+        {
+            return source.Words.Any(word => flags.Has(word, flag));
+        }
+        // Redis judges a script with a shebang by its declared flags alone.
+        var isAllowed = flag == CommandFlags.NeedsMemory && source.Shebang.Contains("allow-oom", StringComparison.Ordinal);
+        return !isAllowed && !source.Shebang.Contains("no-writes", StringComparison.Ordinal);
+    }
+
+    /// <summary>Whether it runs a script whose source names a command that takes an element from a queue.</summary>
+    public bool Pops(RedisCommand command) =>
+        command.RunsWritableScript && sources.TryGetValue(command.Digest ?? "", out var source) && source.Words.Any(RedisCommand.IsPop);
+
+    private static string[] FindQuotedWords(string script) =>
+        [.. QuotedWord().Matches(script).Select(word => word.Groups[1].Value.ToUpperInvariant()).Distinct()];
 
     [GeneratedRegex("""["']([\w.]+)["']""")]
     private static partial Regex QuotedWord();
+
+    [GeneratedRegex("^#!.*")]
+    private static partial Regex Shebang();
+
+    private sealed record Source(string Shebang, string[] Words);
 }

@@ -3,11 +3,12 @@ using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Proxy;
 
-/// <summary>The replies of a Redis that is loading its data, or that has become a replica.</summary>
+/// <summary>The replies of a Redis that is loading its data, has become a replica, or is out of memory.</summary>
 internal static class ServerStates
 {
     public const string Loading = "LOADING Redis is loading the dataset in memory";
     public const string ReadOnly = "READONLY You can't write against a read only replica.";
+    public const string OutOfMemory = "OOM command not allowed when used memory > 'maxmemory'.";
     public const string Unblocked = "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)";
 
     /// <summary>

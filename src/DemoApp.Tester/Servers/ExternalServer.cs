@@ -14,7 +14,7 @@ internal sealed class ExternalServer(RedisUrl url, X509Certificate2Collection? a
 
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task RestartAsync(CancellationToken ct) => Task.CompletedTask;
+    public Task RestartAsync(bool losesData, CancellationToken ct) => Task.CompletedTask;
 
     public async Task<Stream> ConnectAsync(int cluster, CancellationToken ct)
     {

@@ -14,6 +14,6 @@ internal interface IRedisServer : IAsyncDisposable
 
     Task<Stream> ConnectAsync(int cluster, CancellationToken ct);
 
-    /// <summary>Restarts the first cluster's database with its data. A server of the user's keeps running.</summary>
-    Task RestartAsync(CancellationToken ct);
+    /// <summary>Restarts the first cluster's database. A server of the user's keeps running, and keeps its data.</summary>
+    Task RestartAsync(bool losesData, CancellationToken ct);
 }

@@ -22,15 +22,15 @@ internal sealed record RedisUrl(string Host, int Port, bool UsesTls = false, str
     }
 
     /// <summary>Returns the URL of a proxy in front of this server. It has the same credentials, and no TLS.</summary>
-    public string ToProxyUrl(int port)
+    public string ToProxyUrl(string host, int port)
     {
         var credentials = Password is null ? "" : $"{Uri.EscapeDataString(User ?? "")}:{Uri.EscapeDataString(Password)}@";
-        return $"redis://{credentials}127.0.0.1:{port}{(Database == 0 ? "" : $"/{Database}")}";
+        return $"redis://{credentials}{host}:{port}{(Database == 0 ? "" : $"/{Database}")}";
     }
 
     /// <summary>Returns the same in the format of StackExchange.Redis.</summary>
-    public string ToConnectionString(int port) =>
-        $"127.0.0.1:{port}{(User is null ? "" : $",user={User}")}{(Password is null ? "" : $",password={Password}")}"
+    public string ToConnectionString(string host, int port) =>
+        $"{host}:{port}{(User is null ? "" : $",user={User}")}{(Password is null ? "" : $",password={Password}")}"
         + (Database == 0 ? "" : $",defaultDatabase={Database}");
 
     public override string ToString() => $"{Host}:{Port}";

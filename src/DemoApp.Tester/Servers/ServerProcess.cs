@@ -2,7 +2,7 @@ using DemoApp.Tester.Processes;
 
 namespace DemoApp.Tester.Servers;
 
-/// <summary>Runs redis-server, or a program with the same options, with its append-only file in the test's folder.</summary>
+/// <summary>Runs redis-server, or a program with the same options, with its append-only file in a folder of its own.</summary>
 internal sealed class ServerProcess(string program, int port, string directory, TimeProvider time) : IRedisServer
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), PollInterval = TimeSpan.FromMilliseconds(50);
@@ -16,6 +16,7 @@ internal sealed class ServerProcess(string program, int port, string directory, 
 
     public async Task StartAsync(CancellationToken ct)
     {
+        Directory.CreateDirectory(directory);
         string[] command = [program, "--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", ""];
         process = new(command, new Dictionary<string, string>(), time);
         for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
@@ -30,9 +31,13 @@ internal sealed class ServerProcess(string program, int port, string directory, 
 
     public Task<Stream> ConnectAsync(int cluster, CancellationToken ct) => address.ConnectAsync(cluster, ct);
 
-    public async Task RestartAsync(CancellationToken ct)
+    public async Task RestartAsync(bool losesData, CancellationToken ct)
     {
         await DisposeAsync();
+        if (losesData)
+        {
+            Directory.Delete(directory, recursive: true);
+        }
         await StartAsync(ct);
     }
 

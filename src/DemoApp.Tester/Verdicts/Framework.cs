@@ -1,3 +1,4 @@
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Verdicts;
@@ -26,7 +27,7 @@ internal sealed record Framework(string Name, Func<Activity, bool> IsUsed, strin
             DeadConnections: "socketTimeout: 1000 for both clients of the adapter, and call subClient.ping() every second"),
         // Celery's queues with a priority have these two control characters in their names, which an activity shows as question marks.
         new("Celery", activity => activity.Command is "BRPOP" && activity.Target.Contains("??*", StringComparison.Ordinal),
-            Timeout: """broker_transport_options={"socket_timeout": 1.5, "max_retries": 0}, task_publish_retry=False""",
+            Timeout: """broker_transport_options={"socket_timeout": 1.2, "max_retries": 0}, task_publish_retry=False""",
             Reconnect: null,
             DeadConnections: null),
         new("Sidekiq", activity => activity.Command is "BRPOP" && activity.Target.StartsWith("queue:", StringComparison.Ordinal),
@@ -37,7 +38,7 @@ internal sealed record Framework(string Name, Func<Activity, bool> IsUsed, strin
     ];
 
     public static Framework? Find(Baseline baseline) =>
-        All.FirstOrDefault(framework => baseline.Expectations.Any(one => framework.IsUsed(one.Activity)));
+        All.FirstOrDefault(framework => baseline.Expectations.Any(expected => framework.IsUsed(expected.Activity)));
 
     public string? Advise(string? setting) => setting is null ? null : $"In {Name}, use {setting}.";
 }

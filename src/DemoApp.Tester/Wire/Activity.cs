@@ -7,6 +7,9 @@ internal enum ActivityKind
     /// <summary>Handshakes, health checks and the frame of a transaction, which say nothing about the application's work.</summary>
     Housekeeping,
     Subscription,
+
+    /// <summary>CLIENT TRACKING, which lasts as a subscription does, and must also be set again on a new connection.</summary>
+    Tracking,
     BlockingRead,
     Command,
 }
@@ -20,7 +23,12 @@ internal sealed partial record Activity(ActivityKind Kind, string Command, strin
 
     public static Activity Create(ActivityKind kind, string command, params IEnumerable<string> names) =>
         new(kind, Shorten(command),
-            Shorten(string.Join(' ', names.Select(name => Id().Replace(name, "*")).Distinct().Order(StringComparer.Ordinal))));
+            Shorten(string.Join(' ', names.Select(ToPattern).Distinct().Order(StringComparer.Ordinal))));
+
+    /// <summary>Whether it is a state of its connection, and not a request that a reply ends.</summary>
+    public bool IsLasting => Kind is ActivityKind.Subscription or ActivityKind.Tracking;
+
+    public static string ToPattern(string key) => Id().Replace(key, "*");
 
     public override string ToString() => $"{Command} {Target}".TrimEnd();
 

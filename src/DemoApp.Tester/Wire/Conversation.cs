@@ -2,8 +2,11 @@ namespace DemoApp.Tester.Wire;
 
 /// <summary>A request that waits for its reply.</summary>
 /// <param name="Id">Its exchange in the log.</param>
-/// <param name="Error">The error that the client gets in place of the server's reply.</param>
-internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan SentAt, bool Blocks, string? Error);
+internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan SentAt, bool Blocks, InjectedError? Error);
+
+/// <summary>What the proxy knows about a request, and does with it.</summary>
+/// <param name="Pops">Whether it is a script that takes elements from a queue.</param>
+internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error);
 
 /// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
 internal sealed class Conversation(WireLog log, int cluster)
@@ -14,7 +17,11 @@ internal sealed class Conversation(WireLog log, int cluster)
     private readonly List<long> queued = [];
     private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
     private int? missingConfirmations;
-    private bool isInTransaction, isResp3, areRepliesOff, skipsReply, isClosed;
+    private long? tracking;
+    private TimeSpan? hungUpAt;
+    private bool isResp3, areRepliesOff, skipsReply, isClosed;
+
+    public bool IsInTransaction { get; private set; }
 
     public bool IsBlocked
     {
@@ -27,8 +34,7 @@ internal sealed class Conversation(WireLog log, int cluster)
         }
     }
 
-    /// <inheritdoc cref="PendingRequest"/>
-    public void OnRequest(RedisCommand command, bool isForwarded, bool isWrite, string? error)
+    public void OnRequest(RedisCommand command, Handling handling)
     {
         lock (gate)
         {
@@ -36,19 +42,29 @@ internal sealed class Conversation(WireLog log, int cluster)
             {
                 log.Library ??= command[3];
             }
-            if (isClosed || !ExpectsReply(command))
+            if (isClosed)
             {
                 return;
             }
-            var (activity, blocksFor) = command.Classify(mayBlock: !isInTransaction);
-            isInTransaction = command.Name is "MULTI" || (isInTransaction && command.Name is not ("EXEC" or "DISCARD" or "RESET"));
+            var (activity, blocksFor) = command.Classify(mayBlock: !IsInTransaction);
+            IsInTransaction = command.Name is "MULTI" || (IsInTransaction && command.Name is not ("EXEC" or "DISCARD" or "RESET"));
             var exchange = new Exchange(activity, cluster, connection, log.Now)
             {
-                IsForwarded = isForwarded,
-                IsWrite = isWrite,
+                IsForwarded = handling.IsForwarded,
+                IsWrite = handling.IsWrite,
+                Tokens = handling.Tokens,
+                Queues = command.FindQueues(handling.Pops),
                 BlocksFor = blocksFor,
             };
-            pending.Enqueue(new(command, log.Begin(exchange), exchange.SentAt, blocksFor is not null, error));
+            if (ExpectsReply(command))
+            {
+                pending.Enqueue(new(command, log.Begin(exchange), exchange.SentAt, blocksFor is not null, handling.Error));
+            }
+            else if (handling.IsForwarded)
+            {
+                // The server does not tell the outcome, so the command counts as done.
+                Complete(log.Begin(exchange), handling.Error?.Text);
+            }
         }
     }
 
@@ -61,7 +77,11 @@ internal sealed class Conversation(WireLog log, int cluster)
             {
                 return null;
             }
-            var (name, error) = (request.Command.Name, request.Error ?? reply.Error);
+            if (request.Error?.Replaces(reply) is false)
+            {
+                request = request with { Error = null };
+            }
+            var (name, error) = (request.Command.Name, request.Error?.Text ?? reply.Error);
             if (reply is { Type: '+', Text: "QUEUED" })
             {
                 queued.Add(request.Id);
@@ -71,13 +91,21 @@ internal sealed class Conversation(WireLog log, int cluster)
             {
                 EndTransaction(reply.Items, name is "EXEC" ? error : null);
             }
-            if (name is "RESET")
+            if (error is null)
             {
-                subscriptions.Keys.ToList().ForEach(Unsubscribe);
+                UpdateState(request.Command, reply);
             }
-            isResp3 = name is "HELLO" or "RESET" && error is null ? reply.Type == '%' : isResp3;
             Complete(request.Id, error);
             return request;
+        }
+    }
+
+    /// <summary>Notes that the proxy has closed its side of the connection.</summary>
+    public void OnHangUp()
+    {
+        lock (gate)
+        {
+            hungUpAt = log.Now;
         }
     }
 
@@ -87,10 +115,43 @@ internal sealed class Conversation(WireLog log, int cluster)
         lock (gate)
         {
             isClosed = true;
+            EndTracking(isOnPurpose: false);
             foreach (var id in queued.Concat(pending.Select(request => request.Id)).Concat(subscriptions.Values))
             {
-                log.End(id, exchange => exchange with { IsEndedByClient = byClient });
+                log.End(id, exchange => exchange with { IsEndedByClient = byClient, HungUpAt = hungUpAt });
             }
+        }
+    }
+
+    private void UpdateState(RedisCommand command, RespValue reply)
+    {
+        if (command.Name is "HELLO" or "RESET")
+        {
+            isResp3 = reply.Type == '%';
+        }
+        if (command.Name is "RESET")
+        {
+            subscriptions.Keys.ToList().ForEach(Unsubscribe);
+            EndTracking(isOnPurpose: true);
+        }
+        if (command.Is("CLIENT", "TRACKING") && command[2].Equals("ON", StringComparison.OrdinalIgnoreCase))
+        {
+            tracking ??= BeginLasting(new(ActivityKind.Tracking, "CLIENT", "TRACKING"));
+        }
+        else if (command.Is("CLIENT", "TRACKING"))
+        {
+            EndTracking(isOnPurpose: true);
+        }
+    }
+
+    private long BeginLasting(Activity activity) => log.Begin(new(activity, cluster, connection, log.Now) { RepliedAt = log.Now });
+
+    private void EndTracking(bool isOnPurpose)
+    {
+        if (tracking is { } id)
+        {
+            log.End(id, exchange => exchange with { IsUnsubscribed = isOnPurpose });
+            tracking = null;
         }
     }
 
@@ -134,7 +195,7 @@ internal sealed class Conversation(WireLog log, int cluster)
         {
             var activity = Activity.Create(
                 RedisCommand.IsLibraryName(channel) ? ActivityKind.Housekeeping : ActivityKind.Subscription, command, channel);
-            subscriptions[(command, channel)] = log.Begin(new(activity, cluster, connection, log.Now) { RepliedAt = log.Now });
+            subscriptions[(command, channel)] = BeginLasting(activity);
         }
         return true;
     }

@@ -13,6 +13,12 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>The timeout of a blocking read; <see cref="TimeSpan.MaxValue"/> if it has none.</summary>
     public TimeSpan? BlocksFor { get; init; }
 
+    /// <summary>The key patterns from which it may take a job, by a blocking read, a pop or a script that pops.</summary>
+    public IReadOnlyList<string> Queues { get; init; } = [];
+
+    /// <summary>The numbers of the HTTP requests whose <see cref="RequestToken"/> it writes.</summary>
+    public IReadOnlyList<long> Tokens { get; init; } = [];
+
     public TimeSpan? RepliedAt { get; init; }
 
     /// <summary>The error reply, if it got one.</summary>
@@ -24,6 +30,9 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>Whether the client ended it by closing the connection.</summary>
     public bool IsEndedByClient { get; init; }
 
+    /// <summary>When a silent proxy closed its side of the connection, if it did.</summary>
+    public TimeSpan? HungUpAt { get; init; }
+
     /// <summary>Whether the client ended this subscription on purpose.</summary>
     public bool IsUnsubscribed { get; init; }
 
@@ -32,6 +41,17 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
 
     public bool Succeeded => RepliedAt is not null && Error is null;
 
+    /// <summary>The server runs what it has received, also if the connection breaks before the reply.</summary>
+    public bool WasApplied => IsForwarded && Error is null;
+
+    public bool IsOpen => EndedAt is null;
+
+    /// <summary>Whether it is the application's own work, and no handshake or health check.</summary>
+    public bool IsWork => Activity.Kind != ActivityKind.Housekeeping;
+
     /// <summary>The first word of the error, such as READONLY.</summary>
     public string? ErrorCode => Error?.Split(' ', 2)[0];
+
+    /// <summary>Whether it ended at that time or later, or has not ended yet.</summary>
+    public bool LastedUntil(TimeSpan time) => IsOpen || EndedAt >= time;
 }

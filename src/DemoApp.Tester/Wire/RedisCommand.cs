@@ -19,11 +19,17 @@ internal sealed class RedisCommand
     {
         words = request.Items;
         Name = words[0].Text.ToUpperInvariant();
-        Script = Name is "EVAL" or "EVAL_RO" ? words.ElementAtOrDefault(1) : Is("SCRIPT", "LOAD") ? words.ElementAtOrDefault(2) : null;
+        if (Name is "EVAL" or "EVAL_RO" || Is("SCRIPT", "LOAD"))
+        {
+            Script = words.ElementAtOrDefault(Name is "SCRIPT" ? 2 : 1);
 #pragma warning disable CA5350 // Redis names a script by its SHA1 digest.
-        Digest = Script is not null ? Convert.ToHexStringLower(SHA1.HashData(Script.Bytes))
-            : Name is "EVALSHA" or "EVALSHA_RO" ? this[1].ToLowerInvariant() : null;
+            Digest = Convert.ToHexStringLower(SHA1.HashData(Script?.Bytes ?? []));
 #pragma warning restore CA5350
+        }
+        else if (Name is "EVALSHA" or "EVALSHA_RO")
+        {
+            Digest = this[1].ToLowerInvariant();
+        }
     }
 
     /// <summary>The name in upper case.</summary>
@@ -36,6 +42,17 @@ internal sealed class RedisCommand
 
     /// <summary>The digest of the script that it runs or loads.</summary>
     public string? Digest { get; }
+
+    /// <summary>The positions of the words that name a loaded script.</summary>
+    public IEnumerable<int> DigestPositions => Name switch
+    {
+        "EVALSHA" or "EVALSHA_RO" when words.Length > 1 => [1],
+        _ when Is("SCRIPT", "EXISTS") => Enumerable.Range(2, words.Length - 2),
+        _ => [],
+    };
+
+    /// <summary>Each of these has a read-only form that ends in _RO.</summary>
+    public bool RunsWritableScript => Name is "EVAL" or "EVALSHA" or "FCALL";
 
     public bool IsSubscribe => Name is "SUBSCRIBE" or "PSUBSCRIBE" or "SSUBSCRIBE";
 
@@ -59,9 +76,19 @@ internal sealed class RedisCommand
             var timeout = seconds is > 0 and < int.MaxValue ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue;
             return (Activity.Create(ActivityKind.BlockingRead, Name, keys.Select(key => key.Text)), timeout);
         }
-        var (command, key) = Digest is null ? (Name, this[1]) : ($"script {string.Concat(Digest.Take(8))}", this[2] == "0" ? "" : this[3]);
-        return (Activity.Create(ActivityKind.Command, command, key), null);
+        var command = Digest is null ? Name : $"script {string.Concat(Digest.Take(8))}";
+        return (Activity.Create(ActivityKind.Command, command, FindKeys().Take(1).Select(key => key.Text)), null);
     }
+
+    /// <summary>Returns the patterns of the keys from which it may take a job.</summary>
+    public string[] FindQueues(bool isScriptThatPops)
+    {
+        var keys = FindBlocking()?.Keys ?? (isScriptThatPops || IsPop(Name) ? FindKeys() : []);
+        return [.. keys.Select(key => Activity.ToPattern(key.Text)).Distinct()];
+    }
+
+    public static bool IsPop(string name) =>
+        name is "LPOP" or "RPOP" or "LMPOP" or "LMOVE" or "RPOPLPUSH" or "ZPOPMIN" or "ZPOPMAX" or "ZMPOP" or "XREAD" or "XREADGROUP";
 
     /// <summary>StackExchange.Redis has a key and a channel of its own, which no application depends on.</summary>
     public static bool IsLibraryName(string name) => name.Contains("__Booksleeve_", StringComparison.Ordinal);
@@ -72,8 +99,16 @@ internal sealed class RedisCommand
         "BLMOVE" or "BRPOPLPUSH" => (Number(words.Length - 1), words.Skip(1).Take(1)),
         "BLMPOP" or "BZMPOP" => (Number(1), words.Skip(3).Take((int)Number(2))),
         "XREAD" or "XREADGROUP" when (Find("BLOCK"), Find("STREAMS")) is ( > 0 and var block, var streams) && block < streams =>
-            (Number(block + 1) / 1000, words.Skip(streams + 1).Take((words.Length - streams - 1) / 2)),
+            (Number(block + 1) / 1000, FindKeys()),
         _ => null,
+    };
+
+    private IEnumerable<RespValue> FindKeys() => Name switch
+    {
+        _ when Digest is not null => words.Skip(3).Take((int)Number(2)),
+        "LMPOP" or "ZMPOP" => words.Skip(2).Take((int)Number(1)),
+        "XREAD" or "XREADGROUP" => words.Skip(Find("STREAMS") + 1).Take((words.Length - Find("STREAMS") - 1) / 2),
+        _ => words.Skip(1).Take(1),
     };
 
     private double Number(int index) => double.TryParse(this[index], CultureInfo.InvariantCulture, out var number) ? number : 0;

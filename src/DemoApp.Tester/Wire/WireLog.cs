@@ -3,7 +3,7 @@ namespace DemoApp.Tester.Wire;
 /// <summary>Stores the exchanges of all connections, and is the test's monotonic clock.</summary>
 internal sealed class WireLog(TimeProvider time)
 {
-    /// <summary>Equal exchanges within this time are stored as one, so that a busy application needs no more memory.</summary>
+    /// <summary>Equal exchanges within this time are stored as one, which bounds the memory for a busy connection.</summary>
     public static readonly TimeSpan Resolution = TimeSpan.FromMilliseconds(10);
 
     private readonly long startedAt = time.GetTimestamp();
@@ -40,7 +40,7 @@ internal sealed class WireLog(TimeProvider time)
             {
                 return;
             }
-            if (exchange is { RepliedAt: not null, Activity.Kind: not ActivityKind.Subscription })
+            if (exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [] })
             {
                 var key = (exchange.Activity, exchange.Connection, exchange.Error);
                 if (latest.TryGetValue(key, out var index) && exchange.EndedAt - ended[index].SentAt < Resolution)

@@ -1,11 +1,13 @@
 using System.CommandLine.Parsing;
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
 using DemoApp.Tester;
+using DemoApp.Tester.Requests;
 using DemoApp.Tester.Servers;
 
 namespace DemoApp.Cli;
@@ -64,13 +66,26 @@ internal static partial class TestArguments
         DurationText.ParseUnits(Text(result)) is { Ticks: > 0 } duration && duration <= MaxDuration
             ? duration : Refuse<TimeSpan?>(result, Text(result), "a time with a unit, such as 500ms or 2s, up to 1h");
 
-    public static Scenario[] ParseScenarios(ArgumentResult result) =>
-    [
-        .. result.Tokens.SelectMany(token => token.Value.Split(',', StringSplitOptions.TrimEntries))
-            .SelectMany(name => Scenario.All.Where(scenario => name is "all" || scenario.Name == name).ToArray() is [_, ..] found ? found
-                : Refuse<Scenario[]>(result, name, $"one of {string.Join(", ", Scenario.All.Select(one => one.Name))}, or all") ?? [])
-            .Distinct(),
-    ];
+    /// <summary>IPAddress also parses a single number, which here is more likely a port.</summary>
+    public static IPAddress? ParseAddress(ArgumentResult result) =>
+        IPAddress.TryParse(Text(result), out var address) && address.AddressFamily == AddressFamily.InterNetwork
+        && $"{address}" == Text(result)
+            ? address : Refuse<IPAddress>(result, Text(result), "an IPv4 address of this machine, or 0.0.0.0 for all");
+
+    public static Scenario[] ParseScenarios(ArgumentResult result)
+    {
+        List<Scenario> chosen = [];
+        foreach (var name in result.Tokens.SelectMany(token => token.Value.Split(',', StringSplitOptions.TrimEntries)))
+        {
+            var found = Scenario.All.Where(scenario => scenario.Name == name || (name is "all" && !scenario.RunsOnlyByName)).ToList();
+            if (found is [])
+            {
+                Refuse<Scenario>(result, name, $"one of {string.Join(", ", Scenario.All.Select(scenario => scenario.Name))}, or all");
+            }
+            chosen.AddRange(found);
+        }
+        return [.. chosen.Distinct()];
+    }
 
     /// <summary>Creates the file's folder now, so that a wrong path does not cost a whole run.</summary>
     public static string? ParseFile(ArgumentResult result) => UseFile(result, Text(result), path =>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using DemoApp.Tester;
 using DemoApp.Tester.Output;
@@ -15,10 +16,13 @@ internal sealed class TestCommand : Command
     private const string Example = "demoapp test --url http://localhost:5000/cart -- dotnet run --project MyShop";
 
     private readonly Option<string[]> urls = new("--url") { CustomParser = ParseUrls };
-    private readonly Option<HttpMethod> method = new("--method") { CustomParser = ParseMethod };
-    private readonly Option<KeyValuePair<string, string>[]> headers = new("--header") { CustomParser = ParseHeaders };
-    private readonly Option<string> data = new("--data") { CustomParser = ParseBody };
+    private readonly Option<HttpMethod> method = new("--method", "-X") { CustomParser = ParseMethod };
+    private readonly Option<KeyValuePair<string, string>[]> headers = new("--header", "-H") { CustomParser = ParseHeaders };
+    private readonly Option<string> data = new("--data", "-d") { CustomParser = ParseBody };
     private readonly Option<string> check = new("--check");
+    private readonly Option<string> checkDuring = new("--check-during");
+    private readonly Option<bool> mustServe = new("--must-serve") { Arity = ArgumentArity.Zero };
+    private readonly Option<IPAddress> listen = new("--listen") { CustomParser = ParseAddress };
     private readonly Option<string> server = new("--server");
     private readonly Option<RedisUrl> redis = new("--redis") { CustomParser = ParseRedisUrl };
     private readonly Option<X509Certificate2Collection> cacert =
@@ -38,8 +42,8 @@ internal sealed class TestCommand : Command
     private TestCommand()
         : base(CommandName) => Array.ForEach<Option>(
         [
-            urls, method, headers, data, check, server, redis, cacert, port, scenarios, outage, maxWait, backWithin, learn, startTimeout,
-            name, junit, report, help,
+            urls, method, headers, data, mustServe, check, checkDuring, server, redis, cacert, port, listen, scenarios, outage, maxWait,
+            backWithin, learn, startTimeout, name, junit, report, help,
         ],
         Options.Add);
 
@@ -52,19 +56,24 @@ internal sealed class TestCommand : Command
         The command after -- gets REDIS_URL, REDIS_HOST, REDIS_PORT, REDIS_URLS (all clusters) and
         ConnectionStrings__redis in its environment. For lag-aware health checks it also gets REDIS_API_URLS,
         REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
+        Without a command, the test attaches to a running application that looks for Redis at --port.
 
         The application
           --url URL              an address that uses Redis; may be repeated. A worker needs none
-          --method METHOD        GET, or POST with --data
-          --header 'NAME: VALUE' may be repeated
-          --data BODY            or @FILE. {n} here, in a URL or in a header is a counter
+          -X, --method METHOD    GET, or POST with --data
+          -H, --header HEADER    'NAME: VALUE'; may be repeated
+          -d, --data BODY        or @FILE. Here, in a URL or in a header, {n} is a counter, and {id} a
+                                 token that must reach Redis in a write if the request is accepted
+          --must-serve           every request must keep its status during the fault
+          --check-during COMMAND must exit with 0; the fault lasts until it ends
           --check COMMAND        must exit with 0 after each scenario
 
         The server (testdb, which needs nothing installed)
           --server PROGRAM       starts redis-server, valkey-server or a path
           --redis URL            uses your server, redis://[USER:PASSWORD@]HOST:PORT or rediss://
           --cacert FILE          the certificate authority for rediss://
-          --port PORT            where the application finds Redis on 127.0.0.1 (a free port)
+          --port PORT            where the application finds Redis (a free port)
+          --listen ADDRESS       lets containers connect, and anybody else who can reach it (127.0.0.1)
 
         Times
           --max-wait TIME        the longest that a request may take (2s)
@@ -78,8 +87,8 @@ internal sealed class TestCommand : Command
           --report FILE          writes an HTML report with a time axis for each scenario
           --name NAME            names the application in both
 
-        --scenario NAME,... or --scenario all (default: those marked *)
-        {{string.Join('\n', Scenario.All.Select(one => $"  {one.Name + (one.IsDefault ? " *" : ""),-23}{one.Description}"))}}
+        --scenario NAME,... or --scenario all (default: those marked *; all leaves out those marked +)
+        {{string.Join('\n', Scenario.All.Select(scenario => $"  {GetLabel(scenario),-23}{scenario.Description}"))}}
 
         Exit code 0: every scenario passed. 1: one failed. 2: one was not judged, or the test could not be run.
         """;
@@ -98,10 +107,17 @@ internal sealed class TestCommand : Command
             await output.WriteLineAsync(HelpText);
             return 0;
         }
-        string[] errors = application is [] or ["", ..]
-            ? [$"Put the command that starts your application after --, for example:\n  {Example}"]
-            : parsed.Errors.Count > 0 ? [.. parsed.Errors.Select(mistake => mistake.Message)]
-            : [.. FindConflicts(test.ToOptions(parsed, application))];
+        var attaches = ours.Length == args.Length && parsed.GetResult(test.port) is not null;
+        string[] errors = application switch
+        {
+            [] or ["", ..] when !attaches =>
+            [
+                $"Put the command that starts your application after --, for example:\n  {Example}",
+                "To test an application that is running, leave out -- and set --port.",
+            ],
+            _ when parsed.Errors.Count > 0 => [.. parsed.Errors.Select(mistake => mistake.Message)],
+            _ => [.. FindConflicts(test.ToOptions(parsed, application))],
+        };
         if (errors.Length > 0)
         {
             await error.WriteLineAsync(string.Join(Environment.NewLine, [.. errors, "See demoapp test --help."]));
@@ -109,6 +125,16 @@ internal sealed class TestCommand : Command
         }
         return await run(test.ToOptions(parsed, application));
     }
+
+    private static string GetLabel(Scenario scenario) => scenario switch
+    {
+        { IsDefault: true } => $"{scenario.Name} *",
+        { RunsOnlyByName: true } => $"{scenario.Name} +",
+        _ => scenario.Name,
+    };
+
+    private static string GetNames(Func<Scenario, bool> filter) =>
+        string.Join(" and ", Scenario.All.Where(filter).Select(scenario => scenario.Name));
 
     private static IEnumerable<string> FindConflicts(AppTestOptions options)
     {
@@ -119,8 +145,11 @@ internal sealed class TestCommand : Command
             (options is { Authorities: not null, Redis: not { UsesTls: true } }, "--cacert needs --redis rediss://HOST:PORT."),
             (options.Requests is { Urls: [] } and ({ Method: not null } or { Body: not null } or { Headers: not [] }),
                 "--method, --header and --data need a --url."),
-            (options.Outage is not null && !options.Scenarios.Intersect([Scenario.Outage, Scenario.ColdStart]).Any(),
-                "--outage applies only to the scenarios outage and cold-start."),
+            (options.Outage is not null && !options.Scenarios.Any(scenario => scenario.UsesOutageOption),
+                $"--outage applies only to the scenarios {GetNames(scenario => scenario.UsesOutageOption)}."),
+            (options is { MustServe: true, Requests.Urls: [] }, "--must-serve needs a --url."),
+            (options.Redis is not null && options.Scenarios.Any(scenario => scenario.LosesData),
+                $"{GetNames(scenario => scenario.LosesData)} never runs with --redis, because it empties the server. Use --server."),
             (options.Learn < TimeSpan.FromSeconds(1), "--learn must be at least 1s."),
         ];
         return conflicts.Where(conflict => conflict.Applies).Select(conflict => conflict.Message);
@@ -145,6 +174,9 @@ internal sealed class TestCommand : Command
             Learn = parsed.GetValue(learn) ?? defaults.Learn,
             Outage = parsed.GetValue(outage),
             Check = parsed.GetValue(check),
+            CheckDuring = parsed.GetValue(checkDuring),
+            MustServe = parsed.GetValue(mustServe),
+            Listen = parsed.GetValue(listen) ?? defaults.Listen,
             Port = parsed.GetValue(port),
             Server = parsed.GetValue(server),
             Redis = parsed.GetValue(redis),

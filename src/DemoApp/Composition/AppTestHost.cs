@@ -21,6 +21,8 @@ internal static class AppTestHost
     public static async Task<int> RunAsync(AppTestOptions options)
     {
         LoopbackProxyBypass.Install();
+        // With one thread for each core, starting the availability API would hold up the proxy's replies.
+        ThreadPool.SetMinThreads(Environment.ProcessorCount + 4, Environment.ProcessorCount);
         using var stop = new CancellationTokenSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
@@ -58,11 +60,16 @@ internal static class AppTestHost
         try
         {
             await using var lab = new StandaloneLab(data.FullName, Time);
-            await using IRedisServer server = options.Redis is { } url ? new ExternalServer(url, options.Authorities)
-                : options.Server is { } program ? new ServerProcess(program, lab.SparePort, data.FullName, Time) : new TestdbServer(lab);
+            await using IRedisServer server = options switch
+            {
+                { Redis: { } url } => new ExternalServer(url, options.Authorities),
+                { Server: { } program } => new ServerProcess(program, lab.SparePort, Path.Combine(data.FullName, "server"), Time),
+                _ => new TestdbServer(lab),
+            };
             Console.WriteLine($"{(options.Redis is null ? "Starting" : "Using")} {report.Server = server.Name}");
             await server.StartAsync(ct);
-            var writes = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
+            var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
+            await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
 
             var log = new WireLog(Time);
             await using FaultProxy first = CreateProxy(0, options.Port ?? lab.Ports[0]), second = CreateProxy(1, lab.Ports[1]);
@@ -73,7 +80,7 @@ internal static class AppTestHost
             await new AppTest(new(options, server, proxies, GetRestApiVariables(lab), log, Time), report, Console.Out).RunAsync(ct);
 
             FaultProxy CreateProxy(int cluster, int port) =>
-                new(cluster, port, server, new(writes), StandaloneLab.TryDropPackets, log, Time);
+                new(cluster, new(options.Listen, port), server, new(flags), StandaloneLab.TryDropPackets, log, Time);
         }
         finally
         {
@@ -114,7 +121,14 @@ internal static class AppTestHost
         public Task<Stream> ConnectAsync(int cluster, CancellationToken ct) =>
             new ExternalServer(new("127.0.0.1", lab.GetTestdb(cluster).Port)).ConnectAsync(cluster, ct);
 
-        public Task RestartAsync(CancellationToken ct) => lab.RestartTestdbAsync(0, ct);
+        public async Task RestartAsync(bool losesData, CancellationToken ct)
+        {
+            await lab.RestartTestdbAsync(0, ct);
+            if (losesData)
+            {
+                await ServerProbe.DeleteKeysAsync(this, Time, ct);
+            }
+        }
 
         public ValueTask DisposeAsync() => default;
     }

@@ -9,12 +9,14 @@ public sealed class AppTestCommandTests : IDisposable
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-apptest-");
     private readonly AppTestCommand test = new();
 
+    private static string Verdicts => Path.Combine(Repository.Root, "tests", "libraries", "verdicts.py");
+
     private string PidFile => Path.Combine(folder.FullName, "pid");
 
-    /// <summary>The subshell exits at once, so its sleep is no longer in the command's process tree.</summary>
+    /// <summary>The subshell exits at once, so its sleep has neither the command's environment nor its parent.</summary>
     private string[] WorkerWithOrphan =>
     [
-        "sh", "-c", $"(sleep 600 & echo $! >{PidFile}); TESTDB_PORT=$REDIS_PORT exec /usr/bin/python3 \"$0\"",
+        "sh", "-c", $"(env -i sleep 600 & echo $! >{PidFile}); TESTDB_PORT=$REDIS_PORT exec /usr/bin/python3 \"$0\"",
         Path.Combine(Repository.Root, "tests", "libraries", "cart-service.py"),
     ];
 
@@ -86,6 +88,52 @@ public sealed class AppTestCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task RunningService_IsTested_AndLeftRunning()
+    {
+        var port = FreePort.Next();
+        var environment = new Dictionary<string, string>(test.Environment) { ["REDIS_URL"] = $"redis://127.0.0.2:{port}" };
+        using var service = Tool.Start(CondaTools.Find("python3"), [Verdicts, "store"], environment);
+        try
+        {
+            var answer = await test.RunAsync(
+                "--port", $"{port}", "--listen", "127.0.0.2", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure,cold-start");
+
+            Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
+            Assert.Matches("(?s)writes each {id}.*PASS  node-failure .*NOT JUDGED  cold-start .*must start the application", answer.Output);
+            Assert.False(service.HasExited);
+        }
+        finally
+        {
+            service.Kill();
+        }
+    }
+
+    [Fact]
+    public async Task Checks_SeeTheFault_UntilTheyEnd_AndDataLossEmptiesTestdb()
+    {
+        const string during = "sleep 2; redis-cli -u $REDIS_URL SET marker 1 2>&1 | grep -E 'refused|^OOM' || exit 3";
+        const string after = """[ "$(redis-cli -u $REDIS_URL GETSET marker $DEMOAPP_SCENARIO)" = "" ] || [ $DEMOAPP_SCENARIO = slow ]""";
+
+        var answer = await test.RunAsync(
+            "--url", test.Url, "--scenario", "out-of-memory,data-loss,slow", "--check-during", during, "--check", after,
+            "--", CondaTools.Find("python3"), Verdicts, "store");
+
+        Assert.True(answer.ExitCode == 1, answer.Output + answer.Error);
+        Assert.Matches(
+            @"PASS  out-of-memory .*
+.* × 503.*
+PASS  data-loss .*
+.*
+FAIL  slow .*
+ +The check during the fault exited with code 3\.",
+            answer.Output);
+    }
+
+    [Fact]
+    public async Task Command_WithShellSyntax_IsToldToUseAShell() =>
+        Assert.Contains("-- sh -c", (await test.RunAsync("--", "cd app && npm start")).Error, StringComparison.Ordinal);
+
+    [Fact]
     public async Task ServiceThatOnlyConnects_DoesNotPass()
     {
         const string service = """
@@ -93,14 +141,13 @@ public sealed class AppTestCommandTests : IDisposable
             redis = redis.Redis.from_url(os.environ["REDIS_URL"], client_name="cart")
             class Page(http.server.BaseHTTPRequestHandler):
                 def do_GET(self):
-                    redis.ping()
                     redis.info()
                     self.send_response(200)
                     self.end_headers()
             http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Page).serve_forever()
             """;
 
-        var answer = await test.RunAsync("--url", test.Url, "--", "/usr/bin/python3", "-c", service);
+        var answer = await test.RunAsync("--url", test.Url, "--learn", "1s", "--", "/usr/bin/python3", "-c", service);
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
         Assert.Matches("(?s)serves, but sends no command to testdb.*The command's last output:.*GET /cart", answer.Error);

@@ -22,24 +22,24 @@ public sealed class FrameworkTests
     [Theory]
     [InlineData("bullmq", "In BullMQ, use commandTimeout: 1000, socketTimeout: 1000 for the Queue, but not for the Worker.")]
     [InlineData("celery", "In Celery, use broker_transport_options=")]
-    [InlineData("django", "In redis-py, use socket_timeout=1")]
+    [InlineData("django", "In redis-py, use socket_timeout=1", "dead-connections")]
     [InlineData("hybridcache", "In StackExchange.Redis, use syncTimeout=400,asyncTimeout=400.")]
-    [InlineData("sidekiq", "It waited in BRPOP queue:default before the fault")]
+    [InlineData("sidekiq", "It waited in BRPOP queue:default before the fault", "outage")]
     [InlineData("signalr", "In StackExchange.Redis, use protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400.")]
-    [InlineData("socket.io", "and never again. In socket.io, use")]
-    public async Task Framework_WithItsDefaults_GetsTheTrueVerdict(string framework, string failure)
+    [InlineData("socket.io", "and never again. In socket.io, use", "outage")]
+    public async Task Framework_WithItsDefaults_GetsTheTrueVerdict(string framework, string failure, params string[] passes)
     {
         var run = await Runs[framework];
 
         AssertVerdictsAreTrue(run);
+        Assert.True(passes.SequenceEqual(run.Passed), run.Text);
         Assert.Contains(failure, run.Text, StringComparison.Ordinal);
     }
 
     // BullMQ's and Celery's workers have no setting that detects a dead connection in time.
-    // Celery's own reconnect delay is so close to the limit that only its log can tell.
     [Theory]
     [InlineData("bullmq", "outage")]
-    [InlineData("celery")]
+    [InlineData("celery", "outage")]
     [InlineData("django", "outage", "dead-connections")]
     [InlineData("hybridcache", "outage", "dead-connections")]
     [InlineData("sidekiq", "outage", "dead-connections")]
@@ -50,7 +50,7 @@ public sealed class FrameworkTests
         var run = await Runs[$"{framework}-advised"];
 
         AssertVerdictsAreTrue(run);
-        Assert.True(!passes.Except(run.Passed).Any(), run.Text);
+        Assert.True(passes.SequenceEqual(run.Passed), run.Text);
     }
 
     [Fact]

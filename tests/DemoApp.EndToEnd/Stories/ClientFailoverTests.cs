@@ -121,13 +121,13 @@ public sealed class ClientFailoverTests(SharedLab shared) : SharedLabTests(share
         return new(configuration) { Weight = 2 - cluster, FailbackHealthCheck = HealthCheck.LagAware(lagAware) };
     }
 
-    /// <summary>Runs the page's Python snippet, which prints the port that served each command.</summary>
+    /// <summary>Runs the Python example, which prints the port that served each command.</summary>
     private Lines StartRedisPy(RestApi api)
     {
-        var snippet = File.ReadAllText(Path.Combine(Repository.Root, "docs", "client-failover.md")).Split("```python")[1].Split("```")[0];
+        var snippet = File.ReadAllText(Path.Combine(Repository.Root, "examples", "failover", "lag_aware.py"));
         var fallbackModules = Path.Combine(Repository.Root, "tests", "libraries", "fallback");
         return new(Tool.Start(
-            CondaTools.Find("python3"), ["-B", "-c", $"import sys; sys.path.append(sys.argv[1]){snippet}", fallbackModules],
+            CondaTools.Find("python3"), ["-B", "-c", $"import sys; sys.path.append(sys.argv[1])\n{snippet}", fallbackModules],
             new Dictionary<string, string>
             {
                 ["REDIS_URLS"] = string.Join(',', Lab.TestdbPorts.Select(port => $"redis://127.0.0.1:{port}")),

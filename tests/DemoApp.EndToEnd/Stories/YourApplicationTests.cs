@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.AppTests;
 using DemoApp.EndToEnd.Running;
 using DemoApp.EndToEnd.Stories.Clients;
 using Microsoft.Playwright;
@@ -13,6 +14,7 @@ namespace DemoApp.EndToEnd.Stories;
 /// Takes real clients through one outage and one dead-connections fault. Their own measurements prove DemoApp's advice, and the API, the
 /// console, the stage and the report must agree with them.
 /// </summary>
+[Collection(typeof(DefaultLimits))]
 public sealed class YourApplicationTests
 {
     private static readonly string[] FailOver = ["se-redis-failover", "node-redis-failover"];
@@ -40,7 +42,7 @@ public sealed class YourApplicationTests
         Assert.Equal("succeeded", (await program.EndedAsync(broken)).Status());
         await Until.SeenAsync("a silent testdb", program.ClusterAsync, cluster => $"{cluster["database"]!["status"]}" == "Silent");
         // The length of the outage is this test's input: a client without a timeout must exceed the limit.
-        await Task.Delay(TimeSpan.FromMilliseconds(AdviceProof.MaxWait), TimeProvider.System, Ct);
+        await Task.Delay(TimeSpan.FromMilliseconds(2 * AdviceProof.MaxWait), TimeProvider.System, Ct);
         await program.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
         var returnedAt = await FindReturnAsync(program.TestdbPorts[0]);
         await UntilAllSucceedAsync(fleet, returnedAt);

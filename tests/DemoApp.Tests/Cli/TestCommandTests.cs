@@ -27,13 +27,24 @@ public sealed class TestCommandTests
     }
 
     [Fact]
+    public async Task Test_WithAPortAndNoCommand_Attaches_AndAllKeepsItsEightScenarios()
+    {
+        var test = (await CommandRun.RunAsync("test", "--port", "6379", "--listen", "0.0.0.0", "--scenario", "all")).Test!;
+
+        Assert.Equal((true, "0.0.0.0"), (test.Attaches, $"{test.Listen}"));
+        Assert.Equal(
+            ["outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start"],
+            test.Scenarios.Select(scenario => scenario.Name));
+    }
+
+    [Fact]
     public async Task Test_WithARequest_SendsItWithACounter()
     {
         var requests = (await CommandRun.RunAsync(
-            "test", "--url", "http://localhost/a/{n}", "--url", "http://localhost/b", "--header", "X-Id: r{n}", "--data", """{"id":{n}}""",
+            "test", "--url", "http://localhost/a/{n}", "--url", "http://localhost/b", "-H", "X-Id: r{n}", "-d", """{"id":{n}}""",
             "--", "app")).Test!.Requests;
 
-        using HttpRequestMessage first = requests.Create(requests.Urls[0]), second = requests.Create(requests.Urls[1]);
+        using HttpRequestMessage first = requests.Create(requests.Urls[0], 1), second = requests.Create(requests.Urls[1], 2);
 
         Assert.Equal(
             ("POST", "/a/1", "r1"), (first.Method.Method, first.RequestUri!.AbsolutePath, first.Headers.GetValues("X-Id").Single()));
@@ -50,7 +61,7 @@ public sealed class TestCommandTests
     {
         var redis = (await CommandRun.RunAsync("test", "--redis", given, "--", "app")).Test!.Redis!;
 
-        Assert.Equal((url, connectionString), (redis.ToProxyUrl(1), redis.ToConnectionString(1)));
+        Assert.Equal((url, connectionString), (redis.ToProxyUrl("127.0.0.1", 1), redis.ToConnectionString("127.0.0.1", 1)));
     }
 
     [Theory]
@@ -67,6 +78,11 @@ public sealed class TestCommandTests
     [InlineData("--scenario outage,fire -- app", "--scenario is 'fire'. Use one of outage, node-failure")]
     [InlineData("--junit . -- app", "--junit is '.'. Use a file, not a folder.")]
     [InlineData("--Lab:Pace=1 -- app", "Unrecognized command or argument '--Lab:Pace=1'")]
+    [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
+    [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
+    [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]
+    [InlineData("--port 6379 --", "Put the command that starts your application after --")]
+    [InlineData("--url http://a", "Put the command that starts your application after --")]
     [InlineData("node app.js", "Put the command that starts your application after --")]
     public async Task Test_WithAMistake_IsNotRun(string line, string message)
     {

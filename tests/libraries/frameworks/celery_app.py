@@ -9,7 +9,7 @@ from truth import ADVISED, log, serve
 
 app = Celery("celery_app", broker=os.environ["REDIS_URL"])
 if ADVISED:
-    app.conf.update(broker_transport_options={"socket_timeout": 1.5, "max_retries": 0}, task_publish_retry=False)
+    app.conf.update(broker_transport_options={"socket_timeout": 1.2, "max_retries": 0}, task_publish_retry=False)
 
 
 @app.task(name="work")

@@ -3,13 +3,13 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories.Clients;
 
 /// <summary>
-/// Asserts that each client fails with its defaults and passes with the advice. The limits, in milliseconds, leave the advised settings
-/// room on a busy machine.
+/// Asserts that each client fails with its defaults and passes with the advice. The limits, in milliseconds, are the defaults of
+/// <c>demoapp test</c>.
 /// </summary>
 internal static class AdviceProof
 {
-    public const int MaxWait = 4000;
-    public const int MaxDead = 8000;
+    public const int MaxWait = 2000;
+    public const int MaxDead = 5000;
     private const int MaxReturn = 2000;
 
     private static readonly string[] LimitWaits =

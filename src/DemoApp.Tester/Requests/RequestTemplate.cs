@@ -1,8 +1,9 @@
 using System.Text;
+using DemoApp.Tester.Wire;
 
-namespace DemoApp.Tester;
+namespace DemoApp.Tester.Requests;
 
-/// <summary>The requests to send to the application. <c>{n}</c> in a URL, a header or the body stands for a counter.</summary>
+/// <summary>The requests to send. In a URL, a header or the body, <c>{n}</c> is a counter and <c>{id}</c> a token.</summary>
 internal sealed record RequestTemplate(IReadOnlyList<string> Urls)
 {
     private long counter;
@@ -16,11 +17,16 @@ internal sealed record RequestTemplate(IReadOnlyList<string> Urls)
 
     public HttpMethod EffectiveMethod => Method ?? (Body is null ? HttpMethod.Get : HttpMethod.Post);
 
-    public static string Fill(string text, long n) => text.Replace("{n}", $"{n}", StringComparison.Ordinal);
+    public static string Fill(string text, long n) =>
+        text.Replace("{n}", $"{n}", StringComparison.Ordinal).Replace("{id}", RequestToken.Create(n), StringComparison.Ordinal);
 
-    public HttpRequestMessage Create(string url)
+    public bool HasToken(string url) =>
+        Headers.Select(header => header.Value).Concat([url, Body ?? ""]).Any(text => text.Contains("{id}", StringComparison.Ordinal));
+
+    public long NextNumber() => Interlocked.Increment(ref counter);
+
+    public HttpRequestMessage Create(string url, long n)
     {
-        var n = Interlocked.Increment(ref counter);
         var request = new HttpRequestMessage(EffectiveMethod, Fill(url, n));
         if (Body is not null)
         {

@@ -1,0 +1,72 @@
+using System.IO.Enumeration;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Learning;
+
+/// <summary>Something that the application did before the fault, and must do again after it.</summary>
+/// <param name="IsPrefix">Whether the activity's target is only the start of the real ones.</param>
+internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
+{
+    /// <summary>A pool may succeed on one connection and fail on the next, so one success does not count.</summary>
+    public static readonly TimeSpan MinStreak = TimeSpan.FromSeconds(1);
+
+    /// <summary>The test does not wait for the end of a read that blocks for longer than this.</summary>
+    public static readonly TimeSpan MaxAwaitedBlock = TimeSpan.FromSeconds(5);
+
+    /// <summary>The starts of targets that this does not stand for, because they belong to other work.</summary>
+    public IReadOnlyList<string> Except { get; init; } = [];
+
+    /// <summary>How many such subscriptions there were.</summary>
+    public int Count { get; init; } = 1;
+
+    /// <summary>The longest pause between two such commands.</summary>
+    public TimeSpan Interval { get; init; }
+
+    /// <inheritdoc cref="Exchange.BlocksFor"/>
+    public TimeSpan? BlocksFor { get; init; }
+
+    /// <inheritdoc cref="Exchange.Queues"/>
+    public IReadOnlyList<string> Queues { get; init; } = [];
+
+    public ActivityKind Kind => Activity.Kind;
+
+    /// <summary>The channel of a subscription, or else the command and its key.</summary>
+    public string Name
+    {
+        get
+        {
+            var name = Kind == ActivityKind.Subscription ? Activity.Target : $"{Activity}";
+            return IsPrefix && Activity.Target != "" && Kind != ActivityKind.Tracking ? $"{name}*" : name;
+        }
+    }
+
+    /// <summary>A rare command cannot be back before it is due.</summary>
+    public TimeSpan Allowance => Kind == ActivityKind.Command && Interval > MinStreak ? Interval : TimeSpan.Zero;
+
+    /// <summary>How much longer than a streak it may take to see that this works again, and not only once.</summary>
+    public TimeSpan ConfirmationTime => BlocksFor <= MaxAwaitedBlock ? BlocksFor.Value : Allowance;
+
+    public bool Matches(Exchange exchange)
+    {
+        var (kind, command, target) = exchange.Activity;
+        if (kind != Kind || command != Activity.Command)
+        {
+            return false;
+        }
+        if (target == Activity.Target && !IsPrefix)
+        {
+            return true;
+        }
+        if (Except.Any(StartsWith))
+        {
+            return false;
+        }
+        // A random id may happen to have no digit, so a pattern also matches words.
+        return IsPrefix ? StartsWith(Activity.Target) : FileSystemName.MatchesSimpleExpression(Activity.Target, target, ignoreCase: false);
+
+        bool StartsWith(string prefix) => target.StartsWith(prefix, StringComparison.Ordinal);
+    }
+
+    /// <summary>Whether the exchange is this work, or takes jobs from the same queue in another way.</summary>
+    public bool IsSameJob(Exchange exchange) => Matches(exchange) || exchange.Queues.Any(Queues.Contains);
+}

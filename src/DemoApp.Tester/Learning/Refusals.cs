@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Learning;
+
+/// <summary>The rules for errors from a healthy server. They tell a client's probe from what the application needs.</summary>
+internal static partial class Refusals
+{
+    /// <summary>A command that fails more often is no probe.</summary>
+    private const int MaxProbes = 4;
+
+    /// <summary>How long a client may take after a probe to go on with its work.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Whether the server does not run this command at all.</summary>
+    public static bool IsRefused(Exchange exchange) => Refusal().IsMatch(exchange.Error ?? "");
+
+    /// <summary>Returns the command without its key, or with its subcommand.</summary>
+    public static string GetName(Exchange refused) => refused.IsWork ? refused.Activity.Command : $"{refused.Activity}";
+
+    /// <summary>Returns a refusal that the application evidently depends on; null if there is none, or none yet.</summary>
+    /// <param name="exchanges">In the order in which they were sent.</param>
+    public static Exchange? FindFatal(IReadOnlyList<Exchange> exchanges, TimeSpan now)
+    {
+        foreach (var refusals in exchanges.Where(IsRefused).GroupBy(refused => refused.Activity.Command))
+        {
+            var first = refusals.First();
+            if (refusals.Key is "SELECT" || (first.IsWork && !AreProbes(refusals, exchanges, now)))
+            {
+                return first;
+            }
+        }
+        return null;
+    }
+
+    /// <summary>Returns the last attempt of a blocking read or of recurring work that has always failed.</summary>
+    public static Exchange? FindAlwaysFailing(IEnumerable<Exchange> exchanges) => exchanges
+        .Where(exchange => exchange.IsWork && !IsRefused(exchange)).GroupBy(exchange => exchange.Activity)
+        .Where(work => work.All(HasFailed))
+        .FirstOrDefault(work => work.Key.Kind == ActivityKind.BlockingRead || work.Count() > MaxProbes || new Rhythm(work).Rounds.Count > 2)
+        ?.Last();
+
+    /// <summary>Finds an error after which nothing succeeded on its connection, unless it was for an optional probe.</summary>
+    public static Exchange? FindLastError(IEnumerable<Exchange> exchanges) => exchanges
+        .Where(exchange => exchange.RepliedAt is not null)
+        .Where(exchange => $"{exchange.Activity}" is not ("QUIT" or "CLIENT SETINFO" or "CLIENT MAINT_NOTIFICATIONS"))
+        .GroupBy(exchange => exchange.Connection).Select(connection => connection.Last())
+        .LastOrDefault(last => last.Error is not null);
+
+    private static bool HasFailed(Exchange exchange) =>
+        exchange.Error is { } error ? !NothingToDo().IsMatch(error) : exchange is { RepliedAt: null, IsEndedByClient: true };
+
+    private static bool AreProbes(IEnumerable<Exchange> refusals, IEnumerable<Exchange> exchanges, TimeSpan now) =>
+        refusals.Sum(refused => refused.Count) <= MaxProbes && refusals.All(refused => PrecedesWork(refused, exchanges, now));
+
+    /// <summary>A probe comes before a connection's work, and that work follows.</summary>
+    private static bool PrecedesWork(Exchange refused, IEnumerable<Exchange> exchanges, TimeSpan now)
+    {
+        var work = exchanges.FirstOrDefault(other => other.Connection == refused.Connection && other is { Error: null, IsWork: true });
+        return work is null ? now - refused.SentAt < ProbeTimeout : work.SentAt > refused.SentAt;
+    }
+
+    /// <summary>RESP has no code for these errors but ERR, so clients also recognise them by their text.</summary>
+    [GeneratedRegex(
+        "^NO(PERM|AUTH|PROTO) |^WRONGPASS |unknown (redis |sub)?command|is not supported|DB index is out of range|cluster support disabled",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex Refusal();
+
+    /// <summary>Sound applications get these all the time: they create what exists, or rename what does not.</summary>
+    [GeneratedRegex("^BUSYGROUP |exists|no such key$", RegexOptions.IgnoreCase)]
+    private static partial Regex NothingToDo();
+}

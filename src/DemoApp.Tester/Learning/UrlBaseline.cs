@@ -1,0 +1,57 @@
+using DemoApp.Tester.Requests;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Learning;
+
+/// <summary>What one URL does while Redis is healthy.</summary>
+/// <param name="Statuses">The statuses that it answered with.</param>
+internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
+{
+    /// <summary>Whether most of its requests cause a command, be it only PING.</summary>
+    public bool UsesRedis { get; init; } = true;
+
+    public bool OnlyPings { get; init; }
+
+    /// <summary>Whether the <c>{id}</c> of every request is in a write.</summary>
+    public bool WritesTokens { get; init; }
+
+    /// <summary>The first write that each request causes exactly once; null if there is none.</summary>
+    public Expectation? CountedWrite { get; init; }
+
+    public string StatusText => string.Join(" or ", Statuses);
+
+    public bool IsServed(RequestSample request) => request.Status is { } status && Statuses.Contains(status);
+
+    /// <param name="requests">The URL's requests in the watch. At least one has succeeded.</param>
+    /// <param name="exchanges">What got no error, in the order in which it was sent.</param>
+    public static UrlBaseline Learn(List<RequestSample> requests, List<Exchange> exchanges, List<Expectation> expectations)
+    {
+        var served = requests.FindAll(request => request.Succeeded);
+        var sendsCommands = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Kind == ActivityKind.Command));
+        var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
+        var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();
+        var watched = exchanges.FindAll(exchange => exchange.SentAt >= requests[0].StartedAt);
+        return new(served[0].Url, [.. served.Select(request => request.Status!.Value).Distinct().Order()])
+        {
+            UsesRedis = sendsCommands || pings,
+            OnlyPings = pings && !sendsCommands,
+            // The writes of the latest requests may still be in a queue of the application's.
+            WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
+            // A worker's commands may follow each request too, but later than the request's own.
+            CountedWrite = expectations.Where(expected => IsWrittenOnce(requests, watched.FindAll(expected.Matches)))
+                .MinBy(expected => watched.FindIndex(expected.Matches)),
+        };
+    }
+
+    private static bool IsWrittenOnce(List<RequestSample> requests, List<Exchange> writes) =>
+        writes.TrueForAll(write => write is { IsWrite: true, Queues: [] })
+        && Math.Abs(writes.Sum(write => write.Count) - requests.Count) <= 1
+        && MostCause(requests, writes);
+
+    private static bool MostCause(List<RequestSample> requests, List<Exchange> exchanges) =>
+        2 * requests.Count(request => exchanges.Exists(exchange => IsCausedBy(exchange, request))) >= requests.Count;
+
+    /// <summary>A command that follows the response at once is still the request's.</summary>
+    private static bool IsCausedBy(Exchange exchange, RequestSample request) =>
+        exchange.SentAt >= request.StartedAt - WireLog.Resolution && exchange.SentAt <= request.EndedAt + Rhythm.Burst;
+}

@@ -1,0 +1,74 @@
+using DemoApp.Tester.Learning;
+using DemoApp.Tester.Requests;
+
+namespace DemoApp.Tester.Verdicts;
+
+/// <summary>The rules for what became of one URL's writes.</summary>
+/// <param name="judgedUntil">Later requests are left out, because their writes may still be on their way.</param>
+internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan judgedUntil)
+{
+    private readonly List<RequestSample> requests =
+        seen.GetRequests(url).FindAll(request => request.StartedAt >= seen.BeganAt - Observation.LeadIn);
+
+    private readonly ILookup<long, (string Command, int Count)> writes =
+        Baseline.CountTokenWrites(seen.Exchanges).ToLookup(count => count.Key.Token, count => (count.Key.Command, count.Value));
+
+    /// <summary>A request that was accepted must have its <c>{id}</c> in a write that reached Redis.</summary>
+    public string? FindLost()
+    {
+        var accepted = requests.FindAll(request => request.StartedAt < judgedUntil && IsAccepted(request));
+        var lost = accepted.Count(request => !writes.Contains(request.Number));
+        if (!url.WritesTokens || lost == 0)
+        {
+            return null;
+        }
+        return $"{lost} of {accepted.Count} accepted writes were lost: {url.Url} answered with success, "
+            + $"and their {{id}} had not reached Redis {Wording.Format(seen.Now - seen.ReturnedAt)} after it was available again.";
+    }
+
+    public IEnumerable<string> FindRemarks()
+    {
+        string?[] remarks = url.WritesTokens ? [FindWrittenAlthoughFailed(), FindWrittenTwice()] : [CompareCounts()];
+        return remarks.OfType<string>();
+    }
+
+    private bool IsAccepted(RequestSample request) => url.IsServed(request) || request.Status is >= 200 and < 300;
+
+    private string? FindWrittenAlthoughFailed()
+    {
+        var count = requests.Count(request => !request.IsOpen && !IsAccepted(request) && writes.Contains(request.Number));
+        return count == 0 ? null : $"Written although the request failed: {Wording.Count(count, "request")} to {url.Url}.";
+    }
+
+    /// <summary>One request may cause several writes, so only more than before the fault count.</summary>
+    private string? FindWrittenTwice()
+    {
+        var count = requests.Count(request => writes[request.Number].Any(
+            write => write.Count > seen.Baseline.WritesPerToken.GetValueOrDefault(write.Command, int.MaxValue)));
+        return count == 0 ? null : $"Written twice: {Wording.Count(count, "request")} to {url.Url}.";
+    }
+
+    /// <summary>Without <c>{id}</c>, only the totals can be compared. The requests of <c>--check-during</c> would distort them.</summary>
+    private string? CompareCounts()
+    {
+        if (url.CountedWrite is not { } write || requests is [] || seen.Options.CheckDuring is not null)
+        {
+            return null;
+        }
+        var applied = seen.Exchanges.Where(exchange => write.Matches(exchange) && exchange.WasApplied)
+            .Where(exchange => exchange.SentAt >= requests[0].StartedAt).Sum(exchange => exchange.Count);
+        // A write may precede or follow its response, so the latest requests count for neither remark.
+        var atLeast = requests.Count(request => IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
+        var atMost = requests.Count(request => IsAccepted(request) || request.IsOpen);
+        const string hint = "{id} in the request finds out which.";
+        if (applied < atLeast)
+        {
+            return $"Writes are missing: Redis got {write.Name} at least {atLeast - applied} × less often than requests succeeded. {hint}";
+        }
+        if (applied > atMost && atMost < requests.Count)
+        {
+            return $"Some requests failed, and Redis got {write.Name} {applied - atMost} × more often than requests succeeded. {hint}";
+        }
+        return null;
+    }
+}
