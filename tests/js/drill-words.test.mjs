@@ -19,7 +19,7 @@ test("the headline tells a solved drill from one that was given up", () => {
 
 test("the headline names a workaround, damage, and a lab that was left as it is", () => {
   const headline = (outcome) => leadOf({ status: "solved", seconds: 9, debrief: { ...debrief, outcome } }, false)[0].split(" 9 s")[0];
-  assert.deepEqual(["workedAround", "damaged", null].map(headline), ["Worked around in", "Back up with damage after", "Solved in"]);
+  assert.deepEqual(["workedAround", "damaged", null].map(headline), ["Worked around in", "Fixed with damage in", "Solved in"]);
   assert.match(leadOf({ status: "givenUp", seconds: 5, debrief, needsReset: true }, false)[1], /A reset restores it/);
 });
 

@@ -137,13 +137,17 @@ internal sealed class LabCluster : IAsyncDisposable
         Logs.Clear();
     }
 
+    public async Task StopControllersAsync()
+    {
+        if (Interlocked.Exchange(ref controllers, null) is { } running)
+        {
+            await running.DisposeAsync();
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
-        if (controllers is not null)
-        {
-            await controllers.DisposeAsync();
-        }
-
+        await StopControllersAsync();
         await api.DisposeAsync();
     }
 

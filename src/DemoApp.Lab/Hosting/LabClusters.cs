@@ -66,6 +66,8 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
     {
         if (!Interlocked.Exchange(ref isDisposed, true))
         {
+            // Controllers also watch the other clusters' API servers, and would log each one that stops before them as a failure.
+            await Task.WhenAll(clusters.Select(cluster => cluster.StopControllersAsync()));
             await Task.WhenAll(clusters.Select(cluster => cluster.DisposeAsync().AsTask()));
             await nodes.DisposeAsync();
         }

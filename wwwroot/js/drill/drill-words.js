@@ -16,7 +16,7 @@ import { duration } from "../shared/format.js";
 
 /** @type {Record<string, string>} */
 const VERBS = {
-  repaired: "Repaired in", workedAround: "Worked around in", damaged: "Back up with damage after", solved: "Solved in",
+  repaired: "Repaired in", workedAround: "Worked around in", damaged: "Fixed with damage in", solved: "Solved in",
   givenUp: "Given up after", failed: "Interrupted after",
 };
 

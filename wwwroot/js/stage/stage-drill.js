@@ -6,7 +6,7 @@ import { el, loadStyle, sentence } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
 import { rooted } from "../shared/root.js";
 
-const POLL_MS = 1000, MAX_TEAMS = 12;
+const POLL_MS = 1000;
 
 /** @param {HTMLElement} diagram It stays empty while an incident is being caused, and the answer covers it. */
 export function createStageDrill(diagram) {
@@ -28,11 +28,11 @@ export function createStageDrill(diagram) {
     const response = await revealAnswer();
     notice = response.ok ? "" : response.status === 401 ? "Sign in at /admin to reveal the answer." : response.sentence;
     if (!response.ok) return;
-    const { answer, findings } = response.body, more = findings.length - MAX_TEAMS;
-    const teams = findings.slice(0, MAX_TEAMS).map(({ team, verdict, text }) =>
+    const { answer, findings } = response.body;
+    const teams = findings.map(({ team, verdict, text }) =>
       el("li", {}, el("bdi", {}, team), " ", el("b", {}, verdict), " ", el("bdi.soft", {}, text)));
     panel.replaceChildren(el("h2", {}, "The answer"), el("p", {}, ...sentence(answer)),
-      el("ul.stage-teams", {}, ...teams, more > 0 ? el("li", {}, `and ${more} more`) : null));
+      el("ul.stage-teams", {}, ...teams));
     panel.hidden = false;
   }
 

@@ -111,7 +111,8 @@ internal static class Incidents
                 new(
                     "Raise the limit in the database's custom resource.",
                     s.Broken.Line("patch", "redb", s.Broken.Database, "--type", "merge", "--patch", """{"spec":{"memorySize":"256MB"}}""")),
-                $"The memory limit of {Wording.Database(s.Broken)} was lowered to 1MB, less than its data. "
+                $"The memory limit of {Wording.Database(s.Broken)} was lowered to 1MB, less than its data "
+                    + "(scaled down for the lab: a real limit is at least 100MB). "
                     + "It evicts no keys, so it answered reads and rejected every write.",
                 "PING passes on a full database. Probe with a write, alert at 80% of the limit, and give all clusters the same limit."),
         },
