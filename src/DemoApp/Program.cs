@@ -26,7 +26,7 @@ static Task ServeAsync(StartOptions start)
 {
     if (start.Drill is { } drill)
     {
-        return DrillHost.RunAsync(start, drill, Build);
+        return DrillHost.RunAsync(start, drill, options => Build(options));
     }
 
     var app = Build(start);
@@ -35,47 +35,52 @@ static Task ServeAsync(StartOptions start)
     return app.RunAsync();
 }
 
-static WebApplication Build(StartOptions start)
+internal partial class Program
 {
-    LoopbackProxyBypass.Install();
-    var builder = WebApplication.CreateBuilder(start.ToHostOptions());
-    builder.AddSettings(start);
-    var mode = builder.Configuration.GetMode();
-    builder.Services.AddClock();
-    builder.AddEdge();
-    builder.Services.AddClusters(builder.Configuration);
-    builder.Services.AddTestdb(builder.Configuration);
-    builder.Services.AddFailures();
-    builder.Services.AddAudience(builder.Configuration);
-    builder.Services.AddShop(builder.Configuration);
-    builder.Services.AddOperations(builder.Configuration, mode);
-    builder.Services.AddDrill(builder.Configuration, mode);
-    builder.Services.AddStrategies();
-    builder.Services.AddStage(builder.Configuration);
-    builder.Services.AddLive(mode);
-    builder.Services.AddTimeline(builder.Configuration, mode, builder.Environment.ContentRootPath);
-    builder.Services.AddAuth(builder.Configuration);
-    builder.Services.AddMcpTools(builder.Configuration);
-    builder.Services.AddDrain(builder.Configuration);
-    builder.Services.AddHosting(mode);
-    builder.AddTelemetry();
-    builder.ValidateSettings();
-    builder.AddLabIfNeeded();
+    /// <param name="configure">Replaces services, for tests that host the application in their own process.</param>
+    public static WebApplication Build(StartOptions start, Action<WebApplicationBuilder>? configure = null)
+    {
+        LoopbackProxyBypass.Install();
+        var builder = WebApplication.CreateBuilder(start.ToHostOptions());
+        builder.AddSettings(start);
+        var mode = builder.Configuration.GetMode();
+        builder.Services.AddClock();
+        builder.AddEdge();
+        builder.Services.AddClusters(builder.Configuration);
+        builder.Services.AddTestdb(builder.Configuration);
+        builder.Services.AddFailures();
+        builder.Services.AddAudience(builder.Configuration);
+        builder.Services.AddShop(builder.Configuration);
+        builder.Services.AddOperations(builder.Configuration, mode);
+        builder.Services.AddDrill(builder.Configuration, mode);
+        builder.Services.AddStrategies();
+        builder.Services.AddStage(builder.Configuration);
+        builder.Services.AddLive(mode);
+        builder.Services.AddTimeline(builder.Configuration, mode, builder.Environment.ContentRootPath);
+        builder.Services.AddAuth(builder.Configuration);
+        builder.Services.AddMcpTools(builder.Configuration);
+        builder.Services.AddDrain(builder.Configuration);
+        builder.Services.AddHosting(mode);
+        builder.AddTelemetry();
+        builder.ValidateSettings();
+        builder.AddLabIfNeeded();
+        configure?.Invoke(builder);
 
-    var app = builder.Build();
-    app.UseRequestPipeline();
-    app.MapCompressedAssets();
-    app.MapShop();
-    app.MapLive();
-    app.MapAudience();
-    app.MapStage();
-    app.MapSignIn();
-    app.MapConsole();
-    app.MapOperations();
-    app.MapDrill();
-    app.MapStrategies();
-    app.MapTimeline();
-    app.MapMcpTools();
-    app.MapHosting();
-    return app;
+        var app = builder.Build();
+        app.UseRequestPipeline();
+        app.MapCompressedAssets();
+        app.MapShop();
+        app.MapLive();
+        app.MapAudience();
+        app.MapStage();
+        app.MapSignIn();
+        app.MapConsole();
+        app.MapOperations();
+        app.MapDrill();
+        app.MapStrategies();
+        app.MapTimeline();
+        app.MapMcpTools();
+        app.MapHosting();
+        return app;
+    }
 }

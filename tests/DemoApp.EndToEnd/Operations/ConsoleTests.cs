@@ -121,27 +121,4 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await Expect(current).ToHaveTextAsync("Break");
         await Expect(presenter.Locator("#act .advice")).ToContainTextAsync("until their clients replace them");
     }
-
-    [Fact]
-    public async Task Console_ProgramGone_SaysHowOldItsWordIsAndComesBack()
-    {
-        var browsers = await BrowsersAsync();
-        var page = await browsers.OpenAsync($"{Lab.Address}admin");
-        await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
-
-        await Tool.RunAsync("kill", ["-STOP", $"{Lab.Process.Id}"]);
-        try
-        {
-            await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "stale");
-            await page.DatabaseIsAsync("Unknown");
-            await Browsers.KeepAsync(page, "stale-console");
-        }
-        finally
-        {
-            await Tool.RunAsync("kill", ["-CONT", $"{Lab.Process.Id}"]);
-        }
-
-        await Expect(page.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
-        await page.DatabaseIsAsync("Serving");
-    }
 }

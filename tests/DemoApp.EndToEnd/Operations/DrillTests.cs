@@ -90,7 +90,7 @@ public sealed class DrillTests
         Assert.Contains($"ALERT  The shop in {broken}", first.Output, StringComparison.Ordinal);
         await first.InterruptAsync();
 
-        await using var lab = await DemoProgram.RestartAsync(first, "drill");
+        await using var lab = await DemoProgram.RestartAsync(first, DemoProgram.Launch, "drill");
         using var signedIn = await lab.Http.GetAsync(lab.SignInLink, Ct);
         Assert.Equal("/drill", $"{signedIn.Headers.Location}");
         var resumed = await StaysUnsolvedAsync(lab);

@@ -52,7 +52,7 @@ public sealed class PromiseTests(SharedLab shared) : SharedLabTests(shared)
     [Fact]
     public async Task Fault_ResumedAfterAKill_SaysThatItWasInjected_AndThatNoEffectWasSeen()
     {
-        await using var cluster = await UnattendedCluster.StartAsync(Lab, "--Operations:Lease=2s");
+        await using var cluster = await UnattendedCluster.StartAsync(Lab, DemoProgram.Launch, "--Operations:Lease=2s");
         var id = await cluster.Program.BeginAsync(Slow);
         await cluster.ShowsAsync("testdb-slow", "pending");
 

@@ -35,7 +35,7 @@ public sealed class RefusalTests(SharedLab shared) : SharedLabTests(shared)
         replica.Recorders[RecordedReplica.Home].Refuse = write => write.Verb == "delete" ? HttpStatusCode.Forbidden : null;
         await replica.Program.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"slow","timeLimit":8}""");
 
-        await replica.Program.KillAsync();
+        await replica.Program.InterruptAsync();
 
         var duration = await Lab.KubectlAsync("-n", "redis", "get", "networkchaos", "testdb-slow", "-o", "jsonpath={.spec.duration}");
         Assert.Equal("8s", duration.Succeeded().Output);

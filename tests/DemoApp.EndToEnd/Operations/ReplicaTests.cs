@@ -23,7 +23,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
     [Fact]
     public async Task Operation_WhoseReplicaIsKilled_IsShownByAnotherAndFinishedByIt()
     {
-        await using var first = await Lab.ReplicaAsync();
+        await using var first = await Lab.LaunchReplicaAsync();
         await using var cordon = await Cordon.CreateAsync(Lab);
         var before = await GenerationAsync(Lab);
 
@@ -85,7 +85,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
     [Fact]
     public async Task Story_WhoseReplicaWasKilled_ObeysAPressThatCameBeforeTheTakeover()
     {
-        await using var first = await Lab.ReplicaAsync();
+        await using var first = await Lab.LaunchReplicaAsync();
         var id = await first.BeginAsync("""{"kind":"story","pause":"next"}""");
         await Replica.OperationAsync(id, "followed", one => $"{one["story"]!["next"]}" == "break");
 

@@ -21,7 +21,7 @@ public sealed class RestartTests
     [Fact]
     public async Task Program_KilledDuringABreak_ContinuesItsReport_AndFinishesTheBreakAfterTheRestart()
     {
-        await using var before = await DemoProgram.StartAsync("0.05", ShortLease);
+        await using var before = await DemoProgram.Launch("0.05", ShortLease).WhenHealthyAsync();
         await before.ReadyToReportAsync();
         var id = await BeginBreakAsync(before);
         var reports = Directory.CreateDirectory(Path.Combine(before.DataDirectory, "reports"));

@@ -19,7 +19,10 @@ internal sealed class UnattendedCluster(DemoProgram lab) : IAsyncDisposable
 
     private string Kubeconfig => Path.Combine(lab.Folder, $"{space}.kubeconfig");
 
-    public static async Task<UnattendedCluster> StartAsync(DemoProgram lab, params string[] settings)
+    public static Task<UnattendedCluster> StartAsync(DemoProgram lab, params string[] settings) =>
+        StartAsync(lab, DemoProgram.Host, settings);
+
+    public static async Task<UnattendedCluster> StartAsync(DemoProgram lab, DemoProgram.Starter start, params string[] settings)
     {
         var cluster = new UnattendedCluster(lab) { settings = settings };
         await cluster.KubectlAsync("create", "namespace", cluster.space);
@@ -34,14 +37,16 @@ internal sealed class UnattendedCluster(DemoProgram lab) : IAsyncDisposable
         await cluster.KubectlAsync("wait", "pods", "--all", "--for=condition=Ready");
         File.Copy(lab.Kubeconfig, cluster.Kubeconfig);
         cluster.Api = await ApiRecorder.StartAsync(lab, cluster.Kubeconfig, RecordedReplica.Home);
-        await cluster.RestartAsync();
+        await cluster.RestartAsync(start);
         return cluster;
     }
 
-    public async Task RestartAsync()
+    public Task RestartAsync() => RestartAsync(DemoProgram.Host);
+
+    public async Task RestartAsync(DemoProgram.Starter start)
     {
         await (Program?.DisposeAsync() ?? ValueTask.CompletedTask);
-        Program = DemoProgram.Launch(
+        Program = start(
             "1", [.. lab.AsClusters(Kubeconfig).Take(4), $"--Clusters:0:Namespace={space}", "--Clusters:0:Rec=rec", .. settings]);
         await Program.BannerAsync();
         await Until.SeenAsync(

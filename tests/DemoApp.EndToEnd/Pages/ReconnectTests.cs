@@ -15,7 +15,7 @@ public sealed class ReconnectTests
     {
         var urls = string.Create(CultureInfo.InvariantCulture, $"--Urls=http://127.0.0.1:{FreePort.Next()}");
         await using var browsers = await Browsers.StartAsync();
-        await using var before = await DemoProgram.StartAsync("0.05", urls);
+        await using var before = await DemoProgram.Launch("0.05", urls).WhenHealthyAsync();
         IPage[] readers = [await OpenAsync(browsers, before, signalR: true), await OpenAsync(browsers, before, signalR: false)];
         var presenter = await browsers.SignInAsync(before);
         var (button, lost) = (presenter.GetByRole(AriaRole.Button, new() { Name = "Break demo-clustera" }), presenter.Locator(".lost"));

@@ -28,7 +28,7 @@ internal sealed class Cordon : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (!isLifted && !lab.Process.HasExited)
+        if (!isLifted && !lab.HasExited)
         {
             await LiftAsync();
         }

@@ -6,40 +6,38 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
 
-/// <summary>The program itself, started as a user starts it: free ports, a data directory of its own, known only by what it prints.</summary>
+/// <summary>The program, on free ports and with a data directory of its own. Tests know it only by what it prints and serves.</summary>
 internal sealed partial class DemoProgram : IAsyncDisposable
 {
     public const string Passcode = "open-sesame-42";
 
     private static readonly string[] ClusterChecks = ["kubernetes:connected", "rec:state", "testdb:status"];
     private static int started;
-    private readonly Process process;
-    private readonly Lines lines;
+    private readonly IProgramHost host;
     private readonly StreamWriter log;
 
-    private DemoProgram(string pace, IReadOnlyList<string> settings, IReadOnlyList<string> surroundings)
+    /// <param name="surroundings">Null for a program inside the test process.</param>
+    private DemoProgram(string pace, IReadOnlyList<string> settings, IReadOnlyList<string>? surroundings)
     {
         Folder = Directory.CreateTempSubdirectory("demoapp-e2e-").FullName;
         const string directory = "--Lab:DataDirectory=";
         DataDirectory = settings.LastOrDefault(setting => setting.StartsWith(directory, StringComparison.Ordinal))?[directory.Length..]
             ?? Path.Combine(Folder, "lab");
-        var number = Interlocked.Increment(ref started);
-        log = new StreamWriter(Repository.Output("logs", string.Create(CultureInfo.InvariantCulture, $"program-{number:00}.log"))) { AutoFlush = true };
-        // A shell that runs its children in the background has them ignore Ctrl-C; a user's terminal has not.
-        string[] command =
+        string[] arguments =
         [
-            .. surroundings, .. OperatingSystem.IsLinux() ? (string[])["env", "--default-signal=INT"] : [],
-            .. Repository.Program.EndsWith(".dll", StringComparison.Ordinal) ? (string[])["dotnet"] : [], Repository.Program,
-        ];
-        process = Tool.Start(command[0],
-        [
-            .. command[1..], "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0",
+            "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0",
             $"--Lab:DataDirectory={DataDirectory}", $"--Lab:Pace={pace}", $"--Presenter:Passcode={Passcode}", .. settings,
-        ], new Dictionary<string, string> { ["HOME"] = Folder, ["DOTNET_NOLOGO"] = "1" });
+        ];
+
+        var kind = surroundings is null ? "hosted" : "process";
+        log = new StreamWriter(Repository.Output("logs", $"{Interlocked.Increment(ref started):000}-{kind}.log")) { AutoFlush = true };
         var context = TestContext.Current;
         log.WriteLine($"# {context.Test?.TestDisplayName ?? context.TestCollection?.TestCollectionDisplayName}");
-        lines = new Lines(process, log);
+        host = surroundings is null ? new InProcessHost(arguments, log) : new ChildProcessHost(surroundings, arguments, Folder, log);
     }
+
+    /// <summary><see cref="Host"/> or <see cref="Launch"/>.</summary>
+    public delegate DemoProgram Starter(string pace, params string[] settings);
 
     public string Folder { get; }
 
@@ -48,7 +46,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
 
     public string Kubeconfig => Path.Combine(DataDirectory, "kubeconfig");
 
-    public string Output => lines.Text;
+    public string Output => host.Output;
 
     public Uri Address => new(ShopAddress().Match(Output).Value);
 
@@ -61,19 +59,29 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     public IReadOnlyList<int> TestdbPorts =>
         [.. RedisLine().Matches(Output).Select(line => int.Parse(line.Groups[1].Value, CultureInfo.InvariantCulture)).Distinct()];
 
-    public Process Process => process;
+    public bool HasExited => host.Exit.IsCompleted;
+
+    public Process Process => (host as ChildProcessHost)?.Process
+        ?? throw new InvalidOperationException($"This program runs inside the test process. Start it with {nameof(Launch)}.");
 
     /// <summary>Starts the program and waits until it is healthy.</summary>
-    public static Task<DemoProgram> StartAsync(string pace = "0.05", params string[] settings) => Launch(pace, settings).WhenHealthyAsync();
+    public static Task<DemoProgram> StartAsync(string pace = "0.05", params string[] settings) => Host(pace, settings).WhenHealthyAsync();
 
     /// <summary>Starts the program on the data of one that has ended, and waits for its banner.</summary>
-    public static async Task<DemoProgram> RestartAsync(DemoProgram before, params string[] settings)
+    public static Task<DemoProgram> RestartAsync(DemoProgram before, params string[] settings) => RestartAsync(before, Host, settings);
+
+    /// <inheritdoc cref="RestartAsync(DemoProgram, string[])"/>
+    public static async Task<DemoProgram> RestartAsync(DemoProgram before, Starter start, params string[] settings)
     {
-        var after = Launch("0.05", [$"--Lab:DataDirectory={before.DataDirectory}", .. settings]);
+        var after = start("0.05", [$"--Lab:DataDirectory={before.DataDirectory}", .. settings]);
         return await after.DisposeOnFailureAsync(after.BannerAsync);
     }
 
-    /// <summary>Started, and nothing waited for.</summary>
+    /// <summary>Starts the program inside the test process, and waits for nothing. A published program always gets a process.</summary>
+    public static DemoProgram Host(string pace, params string[] settings) =>
+        Repository.TestsPublishedProgram ? Launch(pace, settings) : new(pace, settings, surroundings: null);
+
+    /// <summary>Starts a process, and waits for nothing. That is slow: use it for signals, kills, commands and the console log.</summary>
     public static DemoProgram Launch(string pace = "0.1", params string[] settings) => new(pace, settings, []);
 
     /// <param name="surroundings">A command that ends by starting the one after it.</param>
@@ -82,8 +90,8 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     /// <summary>Waits for the banner, and points <see cref="Http"/> at the address in it.</summary>
     public async Task BannerAsync()
     {
-        await Until.TrueAsync("the banner", () => process.HasExited || Output.Contains("Ctrl-C", StringComparison.Ordinal), () => Output);
-        Assert.False(process.HasExited, Output);
+        await Until.TrueAsync("the banner", () => HasExited || Output.Contains("Ctrl-C", StringComparison.Ordinal), () => Output);
+        Assert.False(HasExited, Output);
         Http.BaseAddress = ShopAddress().IsMatch(Output) ? Address : null;
     }
 
@@ -137,26 +145,19 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     /// <summary>Ctrl-C.</summary>
     public async Task<int> InterruptAsync()
     {
-        await Tool.RunAsync("kill", ["-INT", $"{process.Id}"]);
+        await host.InterruptAsync();
         return await ExitAsync();
     }
 
     public async Task<int> ExitAsync()
     {
-        await Until.TrueAsync("the program's end", () => process.HasExited, () => Output);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return process.ExitCode;
+        await Until.TrueAsync("the program's end", () => HasExited, () => Output);
+        return await host.Exit;
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (!process.HasExited)
-        {
-            await Tool.RunAsync("kill", ["-TERM", $"{process.Id}"]);
-            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(15));
-            await process.WaitForExitAsync(patience.Token).ContinueWith(_ => { }, TaskScheduler.Default);
-        }
-        lines.Dispose();
+        await host.DisposeAsync();
         Http.Dispose();
         await log.DisposeAsync();
         Directory.Delete(Folder, recursive: true);

@@ -10,6 +10,10 @@ internal static class Replicas
     public static Task<DemoProgram> ReplicaAsync(this DemoProgram lab, string? kubeconfig = null, params string[] settings) =>
         DemoProgram.StartAsync("1", [.. lab.AsClusters(kubeconfig), .. settings]);
 
+    /// <summary>Starts a replica as a process of its own, which a test can kill.</summary>
+    public static Task<DemoProgram> LaunchReplicaAsync(this DemoProgram lab) =>
+        DemoProgram.Launch("1", [.. lab.AsClusters()]).WhenHealthyAsync();
+
     /// <summary>The settings of a program for which the lab's clusters are real ones.</summary>
     public static IEnumerable<string> AsClusters(this DemoProgram lab, string? kubeconfig = null)
     {

@@ -12,6 +12,8 @@ internal static class Repository
     public static string Program { get; } = Environment.GetEnvironmentVariable("DEMOAPP_PROGRAM") ?? Path.Combine(
         Root, "src", "DemoApp", "bin", Configuration, "net10.0", "DemoApp.dll");
 
+    public static bool TestsPublishedProgram { get; } = Environment.GetEnvironmentVariable("DEMOAPP_PROGRAM") is not null;
+
     /// <summary>Screenshots are for people to look at. No test compares them, and they cost a minute of processor time.</summary>
     public static bool KeepsScreenshots { get; } = Environment.GetEnvironmentVariable("SCREENSHOTS") == "1";
 

@@ -2,7 +2,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
 
-/// <summary>One program for many tests: a start costs more processor time than a break and its repair.</summary>
+/// <summary>One program for many tests.</summary>
 public class SharedLab : IAsyncLifetime
 {
     private Browsers? browsers;
@@ -11,7 +11,9 @@ public class SharedLab : IAsyncLifetime
 
     protected virtual string[] Settings => [];
 
-    public virtual async ValueTask InitializeAsync() => Program = await DemoProgram.StartAsync("0.05", Settings);
+    private protected virtual DemoProgram.Starter Start => DemoProgram.Host;
+
+    public virtual async ValueTask InitializeAsync() => Program = await Start("0.05", Settings).WhenHealthyAsync();
 
     public virtual async ValueTask DisposeAsync()
     {
@@ -31,6 +33,12 @@ public class SharedLab : IAsyncLifetime
         await Program.DoAsync(Requests.Reset);
         await Program.HealthyAsync();
     }
+}
+
+/// <summary>A shared lab with a process of its own, which tests can pause and inspect.</summary>
+public sealed class ProcessLab : SharedLab
+{
+    private protected override DemoProgram.Starter Start => DemoProgram.Launch;
 }
 
 /// <summary>Base of tests that share a lab. Each test finds it healthy, and it is reset after each.</summary>
@@ -63,6 +71,9 @@ public static class Labs
 
     /// <summary>For tests that operate the console in a browser.</summary>
     public const string Console = "DemoApp.EndToEnd.Running.ConsoleLab";
+
+    /// <summary>For tests that need the lab's process.</summary>
+    public const string Process = "DemoApp.EndToEnd.Running.ProcessLabCollection";
 }
 
 [Long]
@@ -80,3 +91,6 @@ public sealed class ClustersLab : ICollectionFixture<SharedLab>;
 [Long]
 [CollectionDefinition(Labs.Console)]
 public sealed class ConsoleLab : ICollectionFixture<SharedLab>;
+
+[CollectionDefinition(Labs.Process)]
+public sealed class ProcessLabCollection : ICollectionFixture<ProcessLab>;

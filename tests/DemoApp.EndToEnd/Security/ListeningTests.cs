@@ -6,8 +6,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>What the process listens on and watches, as the kernel says.</summary>
-[Collection(Labs.Clusters)]
-public sealed partial class ListeningTests(SharedLab shared) : SharedLabTests(shared)
+[Collection(Labs.Process)]
+public sealed partial class ListeningTests(ProcessLab shared) : SharedLabTests(shared)
 {
     private const string Listens = "0A";
 
@@ -34,7 +34,7 @@ public sealed partial class ListeningTests(SharedLab shared) : SharedLabTests(sh
     public async Task Process_WithClustersOfItsOwn_ListensOnItsOneAddress()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The kernel's tables are read from /proc.");
-        await using var program = await Lab.ReplicaAsync();
+        await using var program = await Lab.LaunchReplicaAsync();
         Assert.Equal([program.Address.Port], Sockets(program.Process.Id).Select(socket => socket.Port));
     }
 

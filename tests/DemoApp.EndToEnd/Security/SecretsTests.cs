@@ -21,12 +21,12 @@ public sealed partial class SecretsTests(SharedLab shared)
     [Fact]
     public async Task Secrets_OfALabThatIsUsedAndBroken_AreNowhereButInItsBanner()
     {
-        await using var program = await DemoProgram.StartAsync(
+        await using var program = await DemoProgram.Launch(
             "0.05",
             [
                 LogEverything, "--Logging:LogLevel:Microsoft=Trace", "--Logging:LogLevel:System=Trace", "--Logging:LogLevel:DemoApp=Trace",
                 .. TestdbPasswordCheck.Settings,
-            ]);
+            ]).WhenHealthyAsync();
         var token = program.SignInLink.Split("token=")[1];
         var secrets = new Secrets(DemoProgram.Passcode, token, TestdbPasswordCheck.Password.Split(',')[0]);
         secrets.Add(Token().Matches(await File.ReadAllTextAsync(program.Kubeconfig, TestContext.Current.CancellationToken)).Select(found => found.Groups[1].Value));

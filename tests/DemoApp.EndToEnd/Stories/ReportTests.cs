@@ -30,7 +30,7 @@ public sealed class ReportTests : IDisposable
             CheckFigures(JsonNode.Parse((await FormAsync(program, Latest, "application/json")).Body)!);
             await CheckFormsAsync(program);
         }
-        await using var away = DemoProgram.Launch(
+        await using var away = DemoProgram.Host(
             "0.1", $"--Report:Directory={kept}", "--Clusters:0:Name=demo-clustera", "--Clusters:0:Testdb=127.0.0.1:1",
             $"--Clusters:0:Kubeconfig={Unreachable()}");
         await away.BannerAsync();

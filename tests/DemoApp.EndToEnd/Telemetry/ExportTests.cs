@@ -11,9 +11,9 @@ public sealed class ExportTests
     public async Task Operation_WithACollectorAndJsonLogs_IsExportedAndLoggedWithItsTrace()
     {
         await using var collector = new Collector();
-        await using var program = await DemoProgram.StartAsync("0.1", $"--Telemetry:Otlp={collector.Address}",
+        await using var program = await DemoProgram.Launch("0.1", $"--Telemetry:Otlp={collector.Address}",
             "--OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf", "--OTEL_BSP_SCHEDULE_DELAY=200", "--OTEL_METRIC_EXPORT_INTERVAL=500",
-            "--OTEL_BLRP_SCHEDULE_DELAY=200", "--Logging:LogLevel:DemoApp=Information", "--Logging:Console:FormatterName=json");
+            "--OTEL_BLRP_SCHEDULE_DELAY=200", "--Logging:LogLevel:DemoApp=Information", "--Logging:Console:FormatterName=json").WhenHealthyAsync();
         Assert.Equal(200, await program.StatusAsync("/readyz"));
         var begun = await program.AskAsync("""{"kind":"route","service":"group"}""");
         var (id, trace) = (begun.Body.Id(), $"{begun.Body["traceId"]}");

@@ -89,7 +89,7 @@ public sealed class CredentialTests(SharedLab shared) : SharedLabTests(shared)
     /// <summary>One cluster only, and it need not answer.</summary>
     private async Task<DemoProgram> StartAsync(OwnKubeconfig own)
     {
-        var program = DemoProgram.Launch(
+        var program = DemoProgram.Host(
             "1", "--Clusters:0:Name=demo-clustera", $"--Clusters:0:Kubeconfig={own.File}", $"--Clusters:0:Testdb=127.0.0.1:{Lab.TestdbPorts[0]}");
         await program.BannerAsync();
         return program;

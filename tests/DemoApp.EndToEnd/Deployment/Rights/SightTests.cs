@@ -45,7 +45,7 @@ public sealed class SightTests(SharedLab shared) : SharedLabTests(shared)
                 $"--Clusters:{n}:Testdb=127.0.0.1:{Lab.TestdbPorts[0]}",
             ]);
         }
-        await using var program = DemoProgram.Launch("1", [.. settings]);
+        await using var program = DemoProgram.Host("1", [.. settings]);
         await program.BannerAsync();
 
         foreach (var (name, _, _, missing) in rows)

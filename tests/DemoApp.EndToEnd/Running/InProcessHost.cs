@@ -1,0 +1,118 @@
+using System.Text;
+using DemoApp.Cli;
+using DemoApp.Composition;
+using DemoApp.Platform.Files;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace DemoApp.EndToEnd.Running;
+
+/// <summary>
+/// Runs the application and its lab inside the test process, on real ports. The JIT then compiles their code once for all tests, which
+/// is most of what a start costs. Only the console and the signal handlers are replaced.
+/// </summary>
+internal sealed class InProcessHost : IProgramHost
+{
+    private readonly CancellationTokenSource interrupt = new();
+    private readonly StringBuilder output = new();
+    private readonly TextWriter log;
+
+    public InProcessHost(IReadOnlyList<string> settings, TextWriter log)
+    {
+        this.log = log;
+        // A shared lab outlives the test that started it, so it must not inherit that test's context.
+        using (ExecutionContext.SuppressFlow())
+        {
+            Exit = Task.Run(() => RunAsync(settings));
+        }
+    }
+
+    public string Output
+    {
+        get
+        {
+            lock (output)
+            {
+                return output.ToString();
+            }
+        }
+    }
+
+    public Task<int> Exit { get; }
+
+    public Task InterruptAsync() => interrupt.CancelAsync();
+
+    public async ValueTask DisposeAsync()
+    {
+        await InterruptAsync();
+        await Exit.WaitAsync(Until.Patience);
+    }
+
+    private async Task<int> RunAsync(IReadOnlyList<string> settings)
+    {
+        // The host finds the static assets by the application's name, which by default is that of the test assembly.
+        var start = new StartOptions(AppFolders.Find(Repository.Root), ["--applicationName=DemoApp", .. settings], Room: false);
+        try
+        {
+            await using var app = Program.Build(start, ReplaceConsole);
+            await app.StartAsync(interrupt.Token);
+            if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
+            {
+                WriteLine(StartBanner.Create(app, start).GetText());
+            }
+            await app.WaitForShutdownAsync(interrupt.Token);
+            return 0;
+        }
+        catch (Exception error)
+        {
+            WriteLine($"{error}");
+            return 1;
+        }
+    }
+
+    private void ReplaceConsole(WebApplicationBuilder builder)
+    {
+        builder.Logging.ClearProviders().AddProvider(new OutputLogger(WriteLine));
+        builder.Services.AddSingleton<IHostLifetime, NoSignalsLifetime>();
+    }
+
+    private void WriteLine(string text)
+    {
+        lock (output)
+        {
+            output.Append(text).Append('\n');
+            // Work that the host has abandoned may still log after the file was closed.
+            if (Exit is not { IsCompleted: true })
+            {
+                log.WriteLine(text);
+            }
+        }
+    }
+
+    private sealed class NoSignalsLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+
+    private sealed class OutputLogger(Action<string> writeLine, string category = "") : ILoggerProvider, ILogger
+    {
+        public ILogger CreateLogger(string categoryName) => new OutputLogger(writeLine, categoryName);
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            writeLine($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff} {logLevel} {category}: {formatter(state, exception)} {exception}");
+
+        public void Dispose()
+        {
+        }
+    }
+}
