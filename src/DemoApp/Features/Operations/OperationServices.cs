@@ -20,6 +20,7 @@ internal static class OperationServices
         {
             options.MapType<OperationKind>(() => new OpenApiSchema { Type = JsonSchemaType.String });
             options.SchemaFilter<OperationSchemaFilter>();
+            options.OperationFilter<OperationExamplesFilter>();
         });
         services.AddSingleton<OperationLog>();
         services.AddShared<ClusterHistories>();
