@@ -86,6 +86,31 @@ public sealed class RestartTests
         Assert.Equal([200], page.Statuses);
     }
 
+    [Fact]
+    public async Task Restart_WhileTheShopIsFederated_ServesItsFirstRequest_AndReportsNoNewDowntime()
+    {
+        await using var before = await DemoProgram.StartAsync();
+        await before.ReadyToReportAsync();
+        await before.DoAsync(Requests.Break);
+        await before.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
+        var failedOver = await Until.SeenAsync("the failover", () => ReportAsync(before), run => Visitor(run)["toFailOver"] is not null);
+        Assert.Equal(0, await before.InterruptAsync());
+
+        await using var after = await DemoProgram.RestartAsync(before);
+
+        Assert.Equal(200, await after.StatusAsync("/"));
+        await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => $"{cluster["state"]}" == "Silent");
+        await after.DoAsync(Requests.Reset);
+        var ended = await Until.SeenAsync("the end of the run", () => ReportAsync(after), run => run.Status() == "ended");
+        Assert.Equal(failedOver.Id(), ended.Id());
+        Assert.Equal((int)Visitor(failedOver)["downtime"]!, (int)Visitor(ended)["downtime"]!);
+
+        static async Task<JsonNode> ReportAsync(DemoProgram program) =>
+            JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/report", Ct))!;
+
+        static JsonNode Visitor(JsonNode report) => report["sites"]![0]!["visitor"]!;
+    }
+
     private static async Task SetRefreshAsync(DemoProgram program, int seconds)
     {
         using var request = new HttpRequestMessage(HttpMethod.Put, Refresh) { Content = JsonContent.Create(new { seconds }) };
