@@ -8,9 +8,13 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The workshop's outage, as each of its observers sees it.</summary>
 [Collection(Labs.Clients)]
-public sealed partial class OutageByKubectlTests(RecordedOutage outage) : IClassFixture<RecordedOutage>
+public sealed partial class OutageByKubectlTests(RecordedOutage outage) : IClassFixture<RecordedOutage>, IAsyncLifetime
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => await outage.RecordOnceAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public void Page_OfTheBrokenCluster_Shows500Then504_WhileTheOtherServes()

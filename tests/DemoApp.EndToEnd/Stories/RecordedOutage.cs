@@ -12,7 +12,7 @@ namespace DemoApp.EndToEnd.Stories;
 /// <summary>
 /// Breaks and recovers the first cluster once with kubectl, and records what each observer saw. The tests find the lab recovered.
 /// </summary>
-public sealed class RecordedOutage(SharedLab shared) : IAsyncLifetime
+public sealed class RecordedOutage(SharedLab shared) : IAsyncDisposable
 {
     internal const string CacheClient = "cart-service";
 
@@ -27,6 +27,8 @@ public sealed class RecordedOutage(SharedLab shared) : IAsyncLifetime
         SlidingExpiration = TimeSpan.FromMinutes(10),
         AbsoluteExpirationRelativeToNow = TimeSpan.FromHours(1),
     };
+
+    private Task? recording;
 
     internal DemoProgram Lab => shared.Program;
 
@@ -51,7 +53,29 @@ public sealed class RecordedOutage(SharedLab shared) : IAsyncLifetime
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync()
+    public async ValueTask DisposeAsync()
+    {
+        Cache.Dispose();
+        await shared.ResetAsync();
+    }
+
+    /// <summary>Tests call this, because a missing tool skips a test but fails a fixture.</summary>
+    internal Task RecordOnceAsync() => recording ??= RecordAsync();
+
+    /// <returns>Null if testdb does not reply.</returns>
+    internal async Task<string?> ReadCartAsync()
+    {
+        try
+        {
+            return await Cache.GetStringAsync("ada", Ct);
+        }
+        catch (Exception error) when (error is RedisException or TimeoutException)
+        {
+            return null;
+        }
+    }
+
+    private async Task RecordAsync()
     {
         await Until.SeenAsync("good health", HealthAsync, health => health.Status() == "pass");
         (await Lab.RedisAsync(0, "SET", "before-the-break", Value)).Succeeded();
@@ -84,25 +108,6 @@ public sealed class RecordedOutage(SharedLab shared) : IAsyncLifetime
             $"a page with {status} and a PING that is {ping}",
             () => here.Last == status && redis.Last == ping,
             () => $"{here} | {string.Join(' ', redis.Seen)}");
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        Cache.Dispose();
-        await shared.ResetAsync();
-    }
-
-    /// <returns>Null if testdb does not reply.</returns>
-    internal async Task<string?> ReadCartAsync()
-    {
-        try
-        {
-            return await Cache.GetStringAsync("ada", Ct);
-        }
-        catch (Exception error) when (error is RedisException or TimeoutException)
-        {
-            return null;
-        }
     }
 
     private async Task<Samples> SampleAsync()
