@@ -72,7 +72,9 @@ public sealed class YourApplicationTests
         Assert.All(["redis-py-timeout", "redis-py-resp3", "phpredis-defaults", "phpredis-timeout"], name =>
         {
             var reported = Milliseconds(seen[name]["outage"]!["longestWaitSeconds"]);
-            Assert.InRange(reported - log.LongestWait(name, brokenAt, returnedAt), -3000, 3000);
+            var measured = log.LongestWait(name, brokenAt, returnedAt);
+            // Each waits at least 1 s. On a busy machine a client also counts time in which it did not run.
+            Assert.InRange(reported, Math.Max(800, measured - 3000), measured + 800);
             Assert.Equal(name.EndsWith("-timeout", StringComparison.Ordinal), seen[name]["outage"]!["gaveUp"]!.GetValue<bool>());
         });
         Assert.All(FailOver, name =>
