@@ -285,7 +285,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         public override async ValueTask InitializeAsync()
         {
             await base.InitializeAsync();
-            Replica = await RecordedReplica.StartAsync(Program, Settings);
+            Replica = await RecordedReplica.StartAsync(Program, DemoProgram.Launch, Settings);
         }
 
         public override async ValueTask DisposeAsync()

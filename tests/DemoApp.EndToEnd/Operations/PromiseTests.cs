@@ -24,7 +24,7 @@ public sealed class PromiseTests(SharedLab shared) : SharedLabTests(shared)
     [Fact]
     public async Task Fault_NotInjectedYet_IsTakenBackByAStop_AlsoOneThatComesWhileDemoAppIsDown()
     {
-        await using var cluster = await UnattendedCluster.StartAsync(Lab, "--Operations:Lease=2s");
+        await using var cluster = await UnattendedCluster.StartAsync(Lab, DemoProgram.Launch, "--Operations:Lease=2s");
         var first = await cluster.Program.BeginAsync(Slow);
         await cluster.ShowsAsync("testdb-slow", "pending");
         await cluster.Program.AskAsync("{}", "/stop");

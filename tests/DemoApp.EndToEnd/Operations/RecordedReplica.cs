@@ -4,7 +4,8 @@ using DemoApp.EndToEnd.Running;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>DemoApp with the rights of its manifests, behind proxies that record its writes and can refuse them.</summary>
-internal sealed class RecordedReplica(DemoProgram lab, LimitedAccess access, Dictionary<string, ApiRecorder> recorders) : IAsyncDisposable
+internal sealed class RecordedReplica(
+    DemoProgram lab, LimitedAccess access, Dictionary<string, ApiRecorder> recorders, DemoProgram.Starter start) : IAsyncDisposable
 {
     public const string Home = "demo-clustera";
     public const string Remote = "demo-clusterb";
@@ -15,7 +16,10 @@ internal sealed class RecordedReplica(DemoProgram lab, LimitedAccess access, Dic
 
     public IReadOnlyDictionary<string, ApiRecorder> Recorders => recorders;
 
-    public static async Task<RecordedReplica> StartAsync(DemoProgram lab, params string[] settings)
+    public static Task<RecordedReplica> StartAsync(DemoProgram lab, params string[] settings) =>
+        StartAsync(lab, DemoProgram.Host, settings);
+
+    public static async Task<RecordedReplica> StartAsync(DemoProgram lab, DemoProgram.Starter start, params string[] settings)
     {
         var access = await LimitedAccess.CreateAsync(lab);
         await access.GrantAsync([.. LimitedAccess.Rules, "- {apiGroups: [chaos-mesh.org], resources: [networkchaos], verbs: [create]}\n"]);
@@ -23,7 +27,7 @@ internal sealed class RecordedReplica(DemoProgram lab, LimitedAccess access, Dic
         {
             [Home] = await ApiRecorder.StartAsync(lab, access.Kubeconfig, Home),
             [Remote] = await ApiRecorder.StartAsync(lab, access.Kubeconfig, Remote),
-        });
+        }, start);
         await replica.RestartAsync(settings);
         return replica;
     }
@@ -31,8 +35,8 @@ internal sealed class RecordedReplica(DemoProgram lab, LimitedAccess access, Dic
     public async Task RestartAsync(params string[] settings)
     {
         await (Program?.DisposeAsync() ?? ValueTask.CompletedTask);
-        Program = await lab.ReplicaAsync(
-            access.Kubeconfig, [$"--Clusters:0:ReplicationAddress={Home}", $"--Clusters:1:ReplicationAddress={Remote}", .. settings]);
+        string[] addresses = [$"--Clusters:0:ReplicationAddress={Home}", $"--Clusters:1:ReplicationAddress={Remote}"];
+        Program = await start("1", [.. lab.AsClusters(access.Kubeconfig), .. addresses, .. settings]).WhenHealthyAsync();
         await Until.SeenAsync("faults on offer", Program.ClusterAsync, cluster => cluster["faultKinds"]!.AsArray().Count == 3);
     }
 

@@ -73,7 +73,7 @@ public static class Labs
     public const string Console = "DemoApp.EndToEnd.Running.ConsoleLab";
 
     /// <summary>For tests that need the lab's process.</summary>
-    public const string Process = "DemoApp.EndToEnd.Running.ProcessLabCollection";
+    public const string Process = "DemoApp.EndToEnd.Running.OwnProcessLab";
 }
 
 [Long]
@@ -93,4 +93,4 @@ public sealed class ClustersLab : ICollectionFixture<SharedLab>;
 public sealed class ConsoleLab : ICollectionFixture<SharedLab>;
 
 [CollectionDefinition(Labs.Process)]
-public sealed class ProcessLabCollection : ICollectionFixture<ProcessLab>;
+public sealed class OwnProcessLab : ICollectionFixture<ProcessLab>;
