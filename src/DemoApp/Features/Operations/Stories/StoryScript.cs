@@ -16,16 +16,16 @@ internal static class StoryScript
     /// <param name="started">The operation that the act has started, or null.</param>
     public static StoryContext Look(
         string act, StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
-    {
-        StoryActs.Healthy => Healthy(world),
-        StoryActs.Break => Break(story, world, started, now),
-        StoryActs.Watch => Watch(story.Cluster, world),
-        StoryActs.Federate => WaitForOperation(Federate(story, world), started),
-        StoryActs.Repair => WaitForOperation(Repair(story.Cluster, world), started),
-        // The reset runs even if everything looks healthy, because faults may have been injected.
-        _ => started is { Status: OperationStatus.Succeeded } ? StoryContext.Seen(started.Result ?? "Everything is reset.")
-            : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
-    };
+        {
+            StoryActs.Healthy => Healthy(world),
+            StoryActs.Break => Break(story, world, started, now),
+            StoryActs.Watch => Watch(story.Cluster, world),
+            StoryActs.Federate => WaitForOperation(Federate(story, world), started),
+            StoryActs.Repair => WaitForOperation(Repair(story.Cluster, world), started),
+            // The reset runs even if everything looks healthy, because faults may have been injected.
+            _ => started is { Status: OperationStatus.Succeeded } ? StoryContext.Seen(started.Result ?? "Everything is reset.")
+                : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
+        };
 
     /// <summary>An outcome is often observed before its operation ends. Moving on then would let the reset cancel that operation.</summary>
     private static StoryContext WaitForOperation(StoryContext context, OperationView? started) =>
