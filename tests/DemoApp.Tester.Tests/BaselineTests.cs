@@ -92,6 +92,18 @@ public sealed class BaselineTests
             (isWithoutRedis, isWithoutRedis), (!baseline.Urls[0].UsesRedis, baseline.Urls[0].CountedWrite is null));
     }
 
+    [Fact]
+    public void CountedWrite_IsTheRequestsOwn_AlsoIfAWorkerLagsBehind()
+    {
+        var starts = Enumerable.Range(0, 15).Select(i => i * 0.2).ToList();
+        var requests = starts.Select(at => From + TimeSpan.FromSeconds(at))
+            .Select(at => new RequestSample("url", 0, at) { EndedAt = at + TimeSpan.FromMilliseconds(20), Status = 200 });
+        var acks = starts.Select((at, i) => Command("ack", i % 3 == 1 ? at + 0.15 : at + 0.005));
+        var exchanges = starts.Select(at => Command("job", at + 0.01)).Concat(acks).OrderBy(exchange => exchange.SentAt);
+
+        Assert.Equal("SET job", Baseline.Learn([.. exchanges], requests, From, Now).Urls[0].CountedWrite!.Name);
+    }
+
     // Each character is a command on one connection: it works (+), is refused (x), or is a refused part of the handshake (h).
     [Theory]
     [InlineData("h", false)]

@@ -37,9 +37,11 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
             OnlyPings = pings && !sendsCommands,
             // The writes of the latest requests may still be in a queue of the application's.
             WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
-            // A worker's commands may follow each request too, but later than the request's own.
+            // A worker's commands may follow each request too, but later and less closely than the request's own.
             CountedWrite = expectations.Where(expected => IsWrittenOnce(requests, watched.FindAll(expected.Matches)))
-                .MinBy(expected => watched.FindIndex(expected.Matches)),
+                .OrderByDescending(expected => CountCauses(requests, watched.FindAll(expected.Matches)))
+                .ThenBy(expected => watched.FindIndex(expected.Matches))
+                .FirstOrDefault(),
         };
     }
 
@@ -49,7 +51,10 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         && MostCause(requests, writes);
 
     private static bool MostCause(List<RequestSample> requests, List<Exchange> exchanges) =>
-        2 * requests.Count(request => exchanges.Exists(exchange => IsCausedBy(exchange, request))) >= requests.Count;
+        2 * CountCauses(requests, exchanges) >= requests.Count;
+
+    private static int CountCauses(List<RequestSample> requests, List<Exchange> exchanges) =>
+        requests.Count(request => exchanges.Exists(exchange => IsCausedBy(exchange, request)));
 
     /// <summary>A command that follows the response at once is still the request's.</summary>
     private static bool IsCausedBy(Exchange exchange, RequestSample request) =>
