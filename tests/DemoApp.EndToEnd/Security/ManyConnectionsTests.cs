@@ -8,8 +8,8 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>Ten thousand who have asked once and stay connected. Both ends in one process would need more files than many systems allow.</summary>
-[Collection(Labs.Clusters)]
-public sealed class ManyConnectionsTests(SharedLab shared) : SharedLabTests(shared)
+[Collection(Labs.Process)]
+public sealed class ManyConnectionsTests(ProcessLab shared) : SharedLabTests(shared)
 {
     private const int Connections = 10_000;
     private const int AtOnce = 200;
