@@ -63,7 +63,7 @@ internal static class FaultTypes
             Explanation = new("fault.linkCut", "replication link cut")
             {
                 Break = new("Each copy accepts writes on its own, so no request fails."),
-                Watch = new("The shops work, but their data diverges. No health check notices, but the lag under Charts does."),
+                Watch = new("While replication is down, the shops work and their data diverges. Only the lag under Charts shows it."),
                 Federate = new("A failover does not help: the other copy lacks the writes that were made here since the cut."),
                 Repair = new("End the fault. The copies exchange what they missed, and merge it by fixed rules."),
             },
