@@ -20,7 +20,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
     private const string Ours = "app.kubernetes.io/managed-by=demoapp";
 
     private static readonly TimeSpan Budget = TimeSpan.FromMinutes(1);
-    private static readonly string[] Settings = ["--Operations:Deadline=55s", "--Operations:Lease=3s"];
+    private static readonly string[] Settings = ["--Operations:Deadline=30s", "--Operations:Lease=3s"];
     private static readonly string[] Clusters = [Home, Remote];
 
     private static readonly HttpStatusCode[] Refusals =
