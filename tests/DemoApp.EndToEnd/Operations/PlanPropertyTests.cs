@@ -20,7 +20,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
     private const string Ours = "app.kubernetes.io/managed-by=demoapp";
 
     private static readonly TimeSpan Budget = TimeSpan.FromMinutes(1);
-    private static readonly string[] Settings = ["--Operations:Deadline=30s", "--Operations:Lease=3s"];
+    private static readonly string[] ReplicaSettings = ["--Operations:Deadline=30s", "--Operations:Lease=3s"];
     private static readonly string[] Clusters = [Home, Remote];
 
     private static readonly HttpStatusCode[] Refusals =
@@ -182,7 +182,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         released.SetResult();
         if (interruption == Interruption.Restart)
         {
-            await replica.RestartAsync(Settings);
+            await replica.RestartAsync(ReplicaSettings);
         }
 
         var ended = await replica.Program.EndedAsync(id);
@@ -285,7 +285,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         public override async ValueTask InitializeAsync()
         {
             await base.InitializeAsync();
-            Replica = await RecordedReplica.StartAsync(Program, DemoProgram.Launch, Settings);
+            Replica = await RecordedReplica.StartAsync(Program, DemoProgram.Launch, ReplicaSettings);
         }
 
         public override async ValueTask DisposeAsync()
