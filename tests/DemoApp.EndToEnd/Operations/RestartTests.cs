@@ -100,6 +100,7 @@ public sealed class RestartTests
 
         Assert.Equal(200, await after.StatusAsync("/"));
         await Until.SeenAsync("the silent database", after.ClusterAsync, cluster => $"{cluster["state"]}" == "Silent");
+        await Until.SeenAsync("the resumed run", () => ReportAsync(after), run => run.Status() == "running");
         await after.DoAsync(Requests.Reset);
         var ended = await Until.SeenAsync("the end of the run", () => ReportAsync(after), run => run.Status() == "ended");
         Assert.Equal(failedOver.Id(), ended.Id());
