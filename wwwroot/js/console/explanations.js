@@ -30,7 +30,7 @@ export function explain(act, failure, clusters, explanations) {
     const routes = clusters.some(isRouted) ? "A routed shop can use any copy." : "Each shop uses only the copy in its own cluster.";
     return { title: "What Healthy shows", text: `${HEALTHY} ${routes}` };
   }
-  const explanation = explanations.find((one) => one.failure === failure?.id);
+  const explanation = explanations.find((candidate) => candidate.failure === failure?.id);
   if (!failure || !explanation || !(act in TITLES)) return null;
 
   const affected = clusters.filter(({ name }) => failure.clusters.includes(name));
@@ -66,7 +66,7 @@ export function observedFailure(clusters, incidents) {
   });
   if (failing.length === 0) return null;
   const { id } = failing.find(({ cluster }) => !serves(cluster)) ?? failing[0];
-  return { id, clusters: failing.filter((one) => one.id === id).map(({ cluster }) => cluster.name) };
+  return { id, clusters: failing.filter((failure) => failure.id === id).map(({ cluster }) => cluster.name) };
 }
 
 /** @param {Cluster} cluster @param {import("../shared/incidents.js").Incident} incident */

@@ -40,6 +40,13 @@ internal static class OperationSchema
         ["enum"] = new JsonArray([.. kinds.Select(kind => JsonValue.Create(kind))]),
     };
 
+    private static string GetScalarType(Type type) => Type.GetTypeCode(type) switch
+    {
+        TypeCode.Int32 => "integer",
+        TypeCode.Boolean => "boolean",
+        _ => "string",
+    };
+
     /// <summary>Allows no null, because a caller can simply omit the field.</summary>
     private static JsonObject Describe(OperationField field)
     {
@@ -47,7 +54,7 @@ internal static class OperationSchema
         var isList = type == typeof(IReadOnlyList<string>);
         var schema = new JsonObject
         {
-            ["type"] = isList ? "array" : type == typeof(int) ? "integer" : type == typeof(bool) ? "boolean" : "string",
+            ["type"] = isList ? "array" : GetScalarType(type),
             ["description"] = field.Description,
         };
         if (isList)

@@ -57,7 +57,8 @@ internal sealed class OperationRun(
     public async Task<string?> RollBackAsync()
     {
         List<string?> outcomes = [];
-        foreach (var (index, step) in steps.Index().Where(one => (again || hasBegun[one.Index]) && one.Item.Rollback is not null).Reverse())
+        var begun = steps.Index().Where(step => again || hasBegun[step.Index]);
+        foreach (var (index, step) in begun.Where(step => step.Item.Rollback is not null).Reverse())
         {
             try
             {
