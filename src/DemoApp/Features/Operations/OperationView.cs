@@ -126,7 +126,7 @@ internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, Time
     /// <inheritdoc cref="OperationKind.Remedy"/>
     public string? Action => Then?.Remedy;
 
-    /// <summary>Whether it has started an operation, but the failure was not seen to end yet.</summary>
+    /// <summary>Whether it has started an operation that still runs, or the failure was not seen to end yet.</summary>
     public bool InProgress { get; init; }
 
     /// <summary>Why the last attempt failed or could not start; null unless another attempt follows.</summary>

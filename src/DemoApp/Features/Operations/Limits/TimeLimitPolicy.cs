@@ -20,6 +20,12 @@ internal static class TimeLimitPolicy
             return (limit with { InProgress = false, Retrying = null, Cancelled = true }, []);
         }
 
+        // A running attempt blocks the next operation in its cluster, even when the failure is already over.
+        if (attempts.Any(attempt => attempt.IsRunning))
+        {
+            return (limit, []);
+        }
+
         if (!view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster) && !IsAboutToBreak(cluster, world)))
         {
             return (limit, []);
@@ -39,7 +45,7 @@ internal static class TimeLimitPolicy
             return (limit with { Status = status, InProgress = false, Retrying = null }, []);
         }
 
-        if (!isDue || attempts.Any(attempt => attempt.IsRunning))
+        if (!isDue)
         {
             return (limit, []);
         }

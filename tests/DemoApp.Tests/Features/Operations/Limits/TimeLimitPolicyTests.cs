@@ -115,6 +115,17 @@ public sealed class TimeLimitPolicyTests
         Assert.Equal((TimeLimitStatus.Started, status == "cancelled"), (limit.Status, limit.Cancelled));
     }
 
+    [Theory]
+    [InlineData("running", true)]
+    [InlineData("succeeded", false)]
+    public void Limit_WhoseFailureIsOver_StaysInProgressUntilItsAttemptEnds(string status, bool isInProgress)
+    {
+        var view = Started();
+        var attempt = new OperationView("2", new RepairKind(), Status(status), ["a"], Due, null, "time limit", [], "");
+
+        Assert.Equal(isInProgress, TimeLimitPolicy.Next(view, Well, [attempt, view], isDue: true).Limit.InProgress);
+    }
+
     [Fact]
     public void Limit_ThatIsRetrying_GivesTheReasonOfItsLatestAttempt()
     {
