@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace DemoApp.Redis;
 
 /// <summary>Refused: nothing listens, or the connection is cut. Silent: it accepts and does not answer.</summary>
@@ -16,7 +18,12 @@ internal enum TestdbStatus
 internal sealed record TestdbHealth(
     string Site, TestdbStatus Status, DateTimeOffset Since, TimeSpan? Latency, string? Detail, DateTimeOffset ObservedAt)
 {
+    public const int RecentPings = 3;
+
     public string Service { get; init; } = TestdbRoute.Own;
+
+    /// <summary>The latencies of the last <see cref="RecentPings"/> answered PINGs, or of fewer since an unanswered one.</summary>
+    public ImmutableArray<TimeSpan> RecentLatencies { get; init; } = [];
 
     /// <summary>
     /// Something answers there, but nothing a page can use: a wrong password, a memory that is full, no Redis at all. Then

@@ -55,6 +55,7 @@ internal sealed partial class TestdbMonitor
             {
                 Status = status, Since = before.Status == status ? before.Since : now,
                 Latency = latency, Detail = detail, Talks = seen.Talks, IsOutOfMemory = seen.IsOutOfMemory, ObservedAt = now,
+                RecentLatencies = latency is { } last ? [.. before.RecentLatencies.Add(last).TakeLast(TestdbHealth.RecentPings)] : [],
             };
             var next = (TestdbHealth[])current.Clone();
             next[index] = after;

@@ -17,8 +17,8 @@ internal static class FaultEffects
     /// <summary>The delay of the fault slow, less its jitter.</summary>
     private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(80);
 
-    /// <summary>The database is probed at least once a second.</summary>
-    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(5);
+    /// <summary>This allows for three probes of a shop without visitors, which are 2 s apart.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(8);
 
     /// <summary>Fails without the effect, because the plan has promised an outage.</summary>
     public static OperationStep Silence(ClusterSnapshot cluster, string fault) =>
@@ -35,11 +35,12 @@ internal static class FaultEffects
             },
         };
 
+    /// <summary>Waits for several slow probes in a row, because a busy machine delays a single one just as much.</summary>
     public static OperationStep Delay(ClusterSnapshot cluster, string fault) =>
         Watch(cluster, fault, $"{cluster.Database} responds slowly", ProbeTimeout, world => world.Health(cluster.Name) switch
         {
-            { Status: TestdbStatus.Serving, Latency: { } latency } when latency >= MinDelay =>
-                Observed($"{Wording.Database(cluster)} responds in {latency.TotalMilliseconds:0} ms."),
+            { RecentLatencies: { Length: TestdbHealth.RecentPings } latencies } when latencies.Min() >= MinDelay =>
+                Observed($"{Wording.Database(cluster)} responds in {latencies.Min().TotalMilliseconds:0} ms."),
             { Status: TestdbStatus.Serving } => StepProgress.Waits($"{Wording.Database(cluster)} still responds without the delay"),
             _ => StepProgress.Waits($"{Wording.Database(cluster)} is not serving"),
         });

@@ -77,17 +77,19 @@ public sealed class FaultKindTests
     [InlineData("linkCut", "down", "Fault started in 1 s. testdb in a reports its replication as down.")]
     [InlineData("linkCut", "up", "Fault injected in 1 s. No effect was observed: testdb in a still reports its replication as up.")]
     [InlineData("linkCut", "", "Fault injected in 1 s. No effect was observed: no REAADB in a reports the status of the replication.")]
-    [InlineData("slow", "104", "Fault started in 1 s. testdb in a responds in 104 ms.")]
-    [InlineData("slow", "2", "Fault injected in 1 s. No effect was observed: testdb in a still responds without the delay.")]
+    [InlineData("slow", "118 104 109", "Fault started in 1 s. testdb in a responds in 104 ms.")]
+    [InlineData("slow", "2 2 2", "Fault injected in 1 s. No effect was observed: testdb in a still responds without the delay.")]
+    [InlineData("slow", "2 95 310", "Fault injected in 1 s. No effect was observed: testdb in a still responds without the delay.")]
+    [InlineData("slow", "310", "Fault injected in 1 s. No effect was observed: testdb in a still responds without the delay.")]
     public void Fault_ReportsTheEffectThatWasObserved_OrThatNoneWas(string fault, string seen, string result)
     {
         var draft = Draft(Fault(fault), Healthy);
         var database = new DatabaseSnapshot("testdb", true, true) { IsReplicating = seen == "up", IsReplicationDown = seen == "down" };
         var chaos = new NetworkChaos(FaultTypes.Find(fault)!.Name, "", IsInjected: true);
-        var latency = TimeSpan.FromMilliseconds(int.TryParse(seen, out var milliseconds) ? milliseconds : 1);
+        var latencies = seen.Split(' ').Select(word => TimeSpan.FromMilliseconds(int.TryParse(word, out var number) ? number : 1));
         var world = Of(With("a", chaos) with { Databases = [database] }) with
         {
-            Testdb = [Health("a", TestdbStatus.Serving) with { Latency = latency }],
+            Testdb = [Health("a", TestdbStatus.Serving) with { RecentLatencies = [.. latencies] }],
         };
 
         var progress = draft.Steps[^1].Check!(world, false);
