@@ -28,7 +28,8 @@ internal static class StartupErrors
         }
     }
 
-    private static IEnumerable<string>? Describe(Exception error) => error switch
+    /// <returns>Null for an error that the user cannot correct.</returns>
+    public static IEnumerable<string>? Describe(Exception error) => error switch
     {
         OptionsValidationException invalid => invalid.Failures,
         LabConfigurationException => [error.Message],

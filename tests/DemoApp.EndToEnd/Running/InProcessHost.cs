@@ -67,7 +67,7 @@ internal sealed class InProcessHost : IProgramHost
         }
         catch (Exception error)
         {
-            WriteLine($"{error}");
+            WriteLine(string.Join('\n', StartupErrors.Describe(error) ?? [$"{error}"]));
             return 1;
         }
     }

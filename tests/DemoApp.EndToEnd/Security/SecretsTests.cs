@@ -68,7 +68,7 @@ public sealed partial class SecretsTests(SharedLab shared)
         await LookAsync(program, secrets, "");
         secrets.MustNotBeIn(program.Output, "output");
 
-        await using var wrong = DemoProgram.Launch("1", "--Clusters:0:Name=A", "--Clusters:0:Testdb=127.0.0.1,password=redis-s3cret-77");
+        await using var wrong = DemoProgram.Host("1", "--Clusters:0:Name=A", "--Clusters:0:Testdb=127.0.0.1,password=redis-s3cret-77");
         Assert.NotEqual(0, await wrong.ExitAsync());
         Assert.Contains("Clusters:0:Testdb", wrong.Output, StringComparison.Ordinal);
         secrets.MustNotBeIn(wrong.Output, "output of the wrong configuration");
@@ -77,7 +77,7 @@ public sealed partial class SecretsTests(SharedLab shared)
     [Fact]
     public async Task Passcode_TooShortToBeOne_IsNotRepeated()
     {
-        await using var program = DemoProgram.Launch("1", "--Presenter:Passcode=s3cr7");
+        await using var program = DemoProgram.Host("1", "--Presenter:Passcode=s3cr7");
         Assert.NotEqual(0, await program.ExitAsync());
         Assert.Contains("Presenter:Passcode", program.Output, StringComparison.Ordinal);
         new Secrets("s3cr7").MustNotBeIn(program.Output, "output");
@@ -86,7 +86,7 @@ public sealed partial class SecretsTests(SharedLab shared)
     [Fact]
     public async Task Banner_WhereOthersReachTheProgram_HasNoLink()
     {
-        await using var program = DemoProgram.Launch("0.05", "--Urls=http://0.0.0.0:0");
+        await using var program = DemoProgram.Host("0.05", "--Urls=http://0.0.0.0:0");
         await program.BannerAsync();
         Assert.DoesNotContain("token=", program.Output, StringComparison.Ordinal);
         new Secrets(DemoProgram.Passcode).MustNotBeIn(program.Output, "output");

@@ -59,7 +59,7 @@ public sealed class StartAndStopTests
     [InlineData("--Lab:KubernetesPort=70000", "Lab:KubernetesPort")]
     [InlineData("--Testdb:Deadline=soon", "Testdb:Deadline")]
     public async Task Start_BadSetting_SaysInOneLineWhichAndFails(string setting, string named) =>
-        await FailsWithOneLineAsync(DemoProgram.Launch("0.1", setting), named);
+        await FailsWithOneLineAsync(DemoProgram.Host("0.1", setting), named);
 
     [Fact]
     public async Task Start_TestdbPortTaken_SaysInOneLineWhichAndFails()
@@ -87,7 +87,7 @@ public sealed class StartAndStopTests
     {
         // A folder below a file: unwritable for root as well.
         var file = Path.GetTempFileName();
-        await FailsWithOneLineAsync(DemoProgram.Launch("0.1", $"--Lab:DataDirectory={Path.Combine(file, "lab")}"), "Lab:DataDirectory");
+        await FailsWithOneLineAsync(DemoProgram.Host("0.1", $"--Lab:DataDirectory={Path.Combine(file, "lab")}"), "Lab:DataDirectory");
         File.Delete(file);
     }
 
@@ -100,7 +100,7 @@ public sealed class StartAndStopTests
     [InlineData("--Clusters:0:Kubeconfig=/nowhere/config", "Clusters:0:Kubeconfig is '/nowhere/config', but there is no such file")]
     [InlineData("--Clusters:0:Kubeconfig=/dev/null", "Clusters:0 (a) cannot be reached")]
     public async Task Start_ClusterWithoutAKubeconfig_SaysInOneLineWhichAndFails(string setting, string said) =>
-        await FailsWithOneLineAsync(DemoProgram.Launch("0.1", "--Clusters:0:Name=a", "--Clusters:0:Testdb=127.0.0.1:1", setting), said);
+        await FailsWithOneLineAsync(DemoProgram.Host("0.1", "--Clusters:0:Name=a", "--Clusters:0:Testdb=127.0.0.1:1", setting), said);
 
     private static async Task FailsWithOneLineAsync(DemoProgram program, string named)
     {

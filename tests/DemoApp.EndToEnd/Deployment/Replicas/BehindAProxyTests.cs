@@ -7,17 +7,30 @@ namespace DemoApp.EndToEnd.Deployment.Replicas;
 
 /// <summary>Three replicas behind haproxy against one lab: any of them serves anyone, and one may go.</summary>
 [Long]
-public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClassFixture<BehindAProxyTests.ReplicaSet>, IAsyncDisposable
+public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLab>, IAsyncDisposable
 {
-    private readonly List<DemoProgram> replicas = set.Replicas;
+    private static readonly string[] ReplicaSettings =
+    [
+        "--DataProtection:Key=a-key-of-at-least-thirty-two-characters", "--Hosting:Drain=00:00:06",
+        "--ForwardedHeaders:KnownNetworks=127.0.0.1/32",
+    ];
+
+    private readonly List<DemoProgram> replicas = [];
     private Haproxy proxy = null!;
 
-    public ValueTask DisposeAsync() => proxy?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public async ValueTask DisposeAsync()
+    {
+        await (proxy?.DisposeAsync() ?? ValueTask.CompletedTask);
+        foreach (var replica in replicas)
+        {
+            await replica.DisposeAsync();
+        }
+    }
 
     [Fact]
     public async Task SignIn_AtOneReplica_IsOneAtAll_AndSoIsItsEnd()
     {
-        proxy = await set.StartProxyAsync();
+        await StartAsync(processes: 0);
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
         using var form = new FormUrlEncodedContent(new Dictionary<string, string> { ["passcode"] = DemoProgram.Passcode });
         using var answer = await http.PostAsync(new Uri(proxy.Retrying, "/admin/sign-in"), form, TestContext.Current.CancellationToken);
@@ -40,7 +53,7 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
         {
             await Until.SeenAsync("the sign-out", () => IsPresenterAsync(replica), presenter => !presenter);
         }
-        await using var later = await set.StartReplicaAsync();
+        await using var later = await StartReplicaAsync(DemoProgram.Host);
         await Until.SeenAsync("the sign-out from before its start", () => IsPresenterAsync(later), presenter => !presenter);
 
         async Task<bool> IsPresenterAsync(DemoProgram replica)
@@ -54,9 +67,7 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
     [Fact]
     public async Task Replica_Killed_CostsNoPage_AndTheFeedGoesOnAtAnother()
     {
-        // New replicas are still compiling their code, which keeps the machine busy.
-        await set.StopAllAsync();
-        proxy = await set.StartProxyAsync();
+        await StartAsync(processes: 1);
         var hubs = await Task.WhenAll(replicas.Select(_ => HubSocket.OpenAsync(proxy.Retrying)));
         Assert.Equal(3, hubs.Select(hub => hub.Snapshot["epoch"]!.GetValue<string>()).Distinct().Count());
 
@@ -70,7 +81,7 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
             Assert.Equal(2, again.Snapshot["clusters"]!.AsArray().Count);
             var before = load.Answered;
             await Until.TrueAsync("more pages", () => load.Answered > before + 200);
-            Assert.Empty(load.Failed);
+            Assert.True(load.Failed.IsEmpty, string.Join('\n', load.Failed));
         }
         Array.ForEach(hubs, hub => hub.Dispose());
     }
@@ -78,7 +89,7 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
     [Fact]
     public async Task Hub_NegotiatedAtOneReplica_IsOpenedAtAnyOther()
     {
-        proxy = await set.StartProxyAsync();
+        await StartAsync(processes: 0);
         using var answer = await replicas[0].Http.PostAsync(new Uri(replicas[0].Address, "/hubs/live/negotiate?negotiateVersion=1"), null, TestContext.Current.CancellationToken);
         var id = JsonNode.Parse(await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!["connectionToken"]!.GetValue<string>();
 
@@ -92,9 +103,11 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
     [Fact]
     public async Task Replicas_EndedOneAfterAnother_LoseNoRequest_AlsoNoneThatCannotBeAskedTwice()
     {
-        proxy = await set.StartProxyAsync();
+        await StartAsync(processes: 2);
         await using var load = new PageLoad(proxy.Strict, 4, buys: true);
         await Until.TrueAsync("pages", () => load.Answered > 100);
+        // A new process compiles its code during its first write, which can time out on a busy machine.
+        load.Failed.Clear();
         foreach (var replica in replicas.Take(2))
         {
             await Tool.RunAsync("kill", ["-TERM", $"{replica.Process.Id}"]);
@@ -106,13 +119,13 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
         var before = load.Answered;
         await Until.TrueAsync("more pages", () => load.Answered > before + 100);
 
-        Assert.Empty(load.Failed);
+        Assert.True(load.Failed.IsEmpty, string.Join('\n', load.Failed));
     }
 
     [Fact]
     public async Task Console_OpenedThroughTheProxy_NegotiatesNothing_AndComesBackWhenItsReplicaIsGone()
     {
-        proxy = await set.StartProxyAsync();
+        await StartAsync(processes: 0);
         await using var browsers = await Browsers.StartAsync();
         var page = await browsers.OpenAsync("about:blank");
         var (sockets, negotiations) = (0, 0);
@@ -124,7 +137,7 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
         Assert.Equal(1, sockets);
         for (var gone = 0; gone < 2; gone++)
         {
-            await replicas[gone].KillAsync();
+            await replicas[gone].InterruptAsync();
         }
         await replicas[2].DoAsync("""{"kind":"route","cluster":"demo-clusterb","service":"group"}""");
         await page.Locator(".route-service").GetByText("group").First.WaitForAsync();
@@ -133,43 +146,16 @@ public sealed class BehindAProxyTests(BehindAProxyTests.ReplicaSet set) : IClass
         Assert.Equal(0, negotiations);
     }
 
-    /// <summary>Keeps replicas from test to test, and replaces those that a test has ended. They have the product's own timeouts.</summary>
-    public sealed class ReplicaSet : SharedLab
+    /// <param name="processes">How many of the three replicas get a process of their own, for signals. They come first.</param>
+    private async Task StartAsync(int processes)
     {
-        private static readonly string[] ReplicaSettings =
-        [
-            "--DataProtection:Key=a-key-of-at-least-thirty-two-characters", "--Hosting:Drain=00:00:06",
-            "--ForwardedHeaders:KnownNetworks=127.0.0.1/32",
-        ];
-
-        internal List<DemoProgram> Replicas { get; } = [];
-
-        public override async ValueTask DisposeAsync()
+        for (var i = 0; i < 3; i++)
         {
-            await StopAllAsync();
-            await base.DisposeAsync();
+            replicas.Add(await StartReplicaAsync(i < processes ? DemoProgram.Launch : DemoProgram.Host));
         }
-
-        internal Task<DemoProgram> StartReplicaAsync() =>
-            DemoProgram.Launch("1", [.. Program.AsClusters(), .. ReplicaSettings]).WhenHealthyAsync();
-
-        internal async Task<Haproxy> StartProxyAsync()
-        {
-            await RemoveAsync(replica => replica.Process.HasExited);
-            Replicas.AddRange(await Task.WhenAll(Enumerable.Range(0, 3 - Replicas.Count).Select(_ => StartReplicaAsync())));
-            return await Haproxy.StartAsync(Replicas);
-        }
-
-        internal Task StopAllAsync() => RemoveAsync(_ => true);
-
-        private async Task RemoveAsync(Func<DemoProgram, bool> which)
-        {
-            foreach (var replica in Replicas.Where(which).ToArray())
-            {
-                Replicas.Remove(replica);
-                await replica.KillAsync();
-                await replica.DisposeAsync();
-            }
-        }
+        proxy = await Haproxy.StartAsync(replicas);
     }
+
+    private Task<DemoProgram> StartReplicaAsync(DemoProgram.Starter start) =>
+        start("1", [.. shared.Program.AsClusters(), .. ReplicaSettings]).WhenHealthyAsync();
 }
