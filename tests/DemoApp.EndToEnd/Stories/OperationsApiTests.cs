@@ -71,6 +71,23 @@ public sealed class OperationsApiTests(SharedLab shared) : SharedLabTests(shared
     [Fact]
     public async Task Cluster_ThatDoesNotExist_Is404() => Assert.Equal(404, await Lab.StatusAsync("/api/v1/clusters/nowhere"));
 
+    [Fact]
+    public async Task Report_OfAnOutageThatWasRepaired_EndsWithAWorkingShop()
+    {
+        await Lab.DoAsync(BreakA);
+        await Until.SeenAsync("a failed visit", ReportAsync, report => (bool?)report["sites"]![0]!["visitor"]?["isFailing"] == true);
+
+        await Lab.DoAsync(Requests.Repair);
+
+        var ended = await Until.SeenAsync("the end of the run", ReportAsync, report => report.Status() == "ended");
+        Assert.False((bool)ended["sites"]![0]!["visitor"]!["isFailing"]!);
+        var markdown = await Lab.Http.GetStringAsync("/api/v1/report?format=md", TestContext.Current.CancellationToken);
+        Assert.Matches(@"demo-clustera was down for \d+ s", markdown);
+    }
+
+    private async Task<JsonNode> ReportAsync() =>
+        JsonNode.Parse(await Lab.Http.GetStringAsync("/api/v1/report", TestContext.Current.CancellationToken))!;
+
     private static JsonNode Read(string body) => JsonNode.Parse(body)!;
 
     private static async Task<(HttpStatusCode Status, string Body, string? Type, Uri? Location)> PostAsync(DemoProgram program, string path, string body, string? passcode)

@@ -8,74 +8,17 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>What is left of a story: its report in each form, kept over a restart, and told again where there is no cluster.</summary>
-[Long]
-public sealed class ReportTests : IDisposable
+/// <summary>What is left of a story: its report in each format, and its replay where there is no cluster.</summary>
+[Collection(typeof(RecordedStoryLab))]
+public sealed class ReportTests(RecordedStory story) : RecordedStoryTests(story)
 {
     private const string Latest = "/api/v1/report";
-    private readonly string kept = Directory.CreateTempSubdirectory("demoapp-kept-").FullName;
 
     [Fact]
-    public async Task Story_OfARealRun_IsReportedKeptAndReplayedWithoutACluster()
+    public async Task Report_OfTheStory_HasItsFigures()
     {
-        string id;
-        await using (var program = await DemoProgram.StartAsync("0.1", $"--Report:Directory={kept}"))
-        {
-            await program.ReadyToReportAsync();
-            await TellAsync(program);
-            var listed = await Until.SeenAsync(
-                "the ended run", () => program.Http.GetStringAsync("/api/v1/reports"),
-                list => JsonNode.Parse(list)!.AsArray() is [{ } run] && run.Status() == "ended");
-            id = JsonNode.Parse(listed)![0]!["id"]!.GetValue<string>();
-            CheckFigures(JsonNode.Parse((await FormAsync(program, Latest, "application/json")).Body)!);
-            await CheckFormsAsync(program);
-        }
-        await using var away = DemoProgram.Host(
-            "0.1", $"--Report:Directory={kept}", "--Clusters:0:Name=demo-clustera", "--Clusters:0:Testdb=127.0.0.1:1",
-            $"--Clusters:0:Kubeconfig={Unreachable()}");
-        await away.BannerAsync();
-        Assert.Contains(id, (await FormAsync(away, "/api/v1/reports", "*/*")).Body, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.NotFound,
-            (await away.Http.GetAsync("/report/20200101-000000-nobody", TestContext.Current.CancellationToken)).StatusCode);
-        await ReplayAsync(away, id);
-    }
+        var report = JsonNode.Parse((await FormAsync(Lab, Latest, "application/json")).Body)!;
 
-    public void Dispose() => Directory.Delete(kept, recursive: true);
-
-    private static async Task TellAsync(DemoProgram program)
-    {
-        using var attendee = new HttpClient { BaseAddress = program.Address };
-        using var left = new CancellationTokenSource();
-        var refreshing = RefreshAsync(attendee, left.Token);
-        await using var cordon = await Cordon.CreateAsync(program);
-        var broken = await program.BeginAsync(Requests.Break);
-        await program.StatusBecomesAsync("/", 500);
-        // The clicker of a replay stops only at a state that lasted a second.
-        await Task.Delay(TimeSpan.FromSeconds(1.5), TimeProvider.System, TestContext.Current.CancellationToken);
-        await cordon.LiftAsync();
-        await Until.SeenAsync("the silence", () => program.StatusAsync("/"), status => status == 504);
-        await program.DoAsync("""{"kind":"federate"}""");
-        await program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""");
-        await Until.SeenAsync("the page by the other cluster", () => program.StatusAsync("/"), status => status == 200);
-        await program.EndedAsync(broken);
-        await program.DoAsync(Requests.Repair);
-        await program.DoAsync("""{"kind":"reset"}""");
-        await left.CancelAsync();
-        await refreshing;
-    }
-
-    private static async Task RefreshAsync(HttpClient attendee, CancellationToken left)
-    {
-        while (!left.IsCancellationRequested)
-        {
-            using var answer = await attendee.GetAsync("/", CancellationToken.None);
-            await Task.Delay(TimeSpan.FromMilliseconds(40), TimeProvider.System,
-                left).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private static void CheckFigures(JsonNode report)
-    {
         Assert.Equal(("ended", "lab", "presenter"), (Text(report, "status"), Text(report, "mode"), Text(report, "by")));
         var site = report["sites"]![0]!;
         Assert.All(["toFirstFailure", "toNotice", "toFailOver", "toRepair", "unserved"],
@@ -93,7 +36,8 @@ public sealed class ReportTests : IDisposable
         Assert.Contains(report["seconds"]!["sites"]![0]!["lagMs"]!.AsArray(), lag => lag is not null);
     }
 
-    private static async Task CheckFormsAsync(DemoProgram program)
+    [Fact]
+    public async Task Report_OfTheStory_ComesInEachFormat()
     {
         const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         foreach (var (accept, type, words) in new[]
@@ -103,12 +47,26 @@ public sealed class ReportTests : IDisposable
             ("*/*", "application/json", "\"beganAt\""), (Workbook, Workbook, "xl/workbook.xml"),
         })
         {
-            var (status, body, media) = await FormAsync(program, Latest, accept);
+            var (status, body, media) = await FormAsync(Lab, Latest, accept);
             Assert.Equal((HttpStatusCode.OK, type), (status, media));
             Assert.Contains(words, body, StringComparison.Ordinal);
         }
-        Assert.Equal(HttpStatusCode.NotAcceptable, (await FormAsync(program, Latest, "image/png")).Status);
-        Assert.Equal(HttpStatusCode.BadRequest, (await FormAsync(program, $"{Latest}?format=pdf", "*/*")).Status);
+        Assert.Equal(HttpStatusCode.NotAcceptable, (await FormAsync(Lab, Latest, "image/png")).Status);
+        Assert.Equal(HttpStatusCode.BadRequest, (await FormAsync(Lab, $"{Latest}?format=pdf", "*/*")).Status);
+    }
+
+    [Fact]
+    public async Task Report_InAProgramWithoutACluster_IsListedAndReplayed()
+    {
+        var id = JsonNode.Parse((await FormAsync(Lab, Latest, "application/json")).Body)!.Id();
+        await using var away = DemoProgram.Host(
+            "0.1", $"--Report:Directory={Story.ReportDirectory}", "--Clusters:0:Name=demo-clustera", "--Clusters:0:Testdb=127.0.0.1:1",
+            $"--Clusters:0:Kubeconfig={Unreachable()}");
+        await away.BannerAsync();
+
+        Assert.Contains(id, (await FormAsync(away, "/api/v1/reports", "*/*")).Body, StringComparison.Ordinal);
+        Assert.Equal(404, await away.StatusAsync("/report/20200101-000000-nobody"));
+        await ReplayAsync(away, id);
     }
 
     private static async Task ReplayAsync(DemoProgram away, string id)
@@ -176,7 +134,7 @@ public sealed class ReportTests : IDisposable
     /// <summary>A kubeconfig of an API server that is not there.</summary>
     private string Unreachable()
     {
-        var path = Path.Combine(kept, "kubeconfig");
+        var path = Path.Combine(Lab.Folder, "unreachable.kubeconfig");
         File.WriteAllText(path, """
             apiVersion: v1
             kind: Config
