@@ -8,6 +8,7 @@ internal sealed class Axe
 {
     private const string Rules = """["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]""";
     private const string Colours = """{ type: "rule", values: ["color-contrast", "link-in-text-block"] }""";
+    private const string NotLoaded = "not loaded";
     private static readonly string File = Path.Combine(Repository.Root, "tests", "js-axe", "node_modules", "axe-core", "axe.min.js");
     private readonly string source;
 
@@ -41,15 +42,18 @@ internal sealed class Axe
 
     private async Task RunAsync(Func<string, Task<string>> read, string where, string rules)
     {
-        // In one go: a fail page may load itself anew between two.
-        var found = await read($$"""
-            (() => {
-              if (typeof axe !== "object") { {{source}} }
-              return axe.run(document, { resultTypes: ["violations"], runOnly: {{rules}} }).then(result => result.violations.flatMap(rule =>
-                rule.nodes.map(node => `${rule.id}: ${rule.help}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ""}`
-                  .replaceAll("\n", " "))).join("\n"));
-            })()
-            """);
+        var run = $$"""
+            axe.run(document, { resultTypes: ["violations"], runOnly: {{rules}} }).then(result => result.violations.flatMap(rule =>
+              rule.nodes.map(node => `${rule.id}: ${rule.help}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ""}`
+                .replaceAll("\n", " "))).join("\n"))
+            """;
+
+        // The source has 500 kB, so it is sent only to a page that lacks it. A fail page may reload between any two scripts.
+        var found = await read($"typeof axe === 'object' ? {run} : '{NotLoaded}'");
+        if (found == NotLoaded)
+        {
+            found = await read($"(() => {{ {source}\n return {run}; }})()");
+        }
         Violations.AddRange(found.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(each => $"{where}: {each}"));
     }
 }

@@ -3,52 +3,54 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>
-/// The story in Firefox: a phone, a laptop and a projector, each living from the feed, dark as its user prefers them and light.
-/// </summary>
-[Collection(Labs.Console)]
-public sealed class FirefoxTests(SharedLab shared) : SharedLabTests(shared)
+/// <summary>Checks a phone, a laptop and a projector in Firefox, in each state of the story, dark and light.</summary>
+internal sealed class FirefoxPages(Axe axe, FirefoxPage attendee, FirefoxPage console, FirefoxPage stage)
 {
-    [Fact]
-    public async Task Story_InFirefox_IsSeenOnPhoneLaptopAndProjector()
-    {
-        var axe = await Axe.LoadAsync();
-        await using var firefox = await Firefox.StartAsync();
-        var attendee = await firefox.OpenAsync($"{Lab.Address}", 390, 844);
-        var console = await firefox.OpenAsync(Lab.SignInLink, 1440, 900);
-        var stage = await firefox.OpenAsync($"{Lab.Address}stage", 1920, 1080);
-        await attendee.SeesAsync("#served", "Serving");
-        await SeesDatabaseAsync(console, "Serving");
-        await stage.SeesAsync("[data-cluster]", "200 OK");
-        // Neither a socket nor an event stream is held back by the policy.
-        await console.SeesAsync("[data-part=link]", "live");
-        await KeepAsync(axe, "1-healthy", attendee, console, stage);
+    public IEnumerable<string> Findings => axe.Violations;
 
-        await using var cordon = await Cordon.CreateAsync(Lab);
-        await Lab.BeginAsync(Requests.Break);
-        await SeesDatabaseAsync(console, "Down");
+    public static async Task<FirefoxPages> OpenAsync(Firefox firefox, DemoProgram program) => new(
+        await Axe.LoadAsync(),
+        attendee: await firefox.OpenAsync($"{program.Address}", 390, 844),
+        console: await firefox.OpenAsync(program.SignInLink, 1440, 900),
+        stage: await firefox.OpenAsync($"{program.Address}stage", 1920, 1080));
+
+    public async Task CheckHealthyAsync()
+    {
+        await attendee.SeesAsync("#served", "Serving");
+        await SeesDatabaseAsync("Serving");
+        await stage.SeesAsync("[data-cluster]", "200 OK");
+        // The content security policy must allow the feed's connection.
+        await console.SeesAsync("[data-part=link]", "live");
+        await CheckAsync("1-healthy");
+    }
+
+    public async Task CheckDownAsync()
+    {
+        await SeesDatabaseAsync("Down");
         await attendee.ReloadAsync();
         await attendee.SeesAsync("main", "500");
         await attendee.SeesAsync("#pods-note", "of 3 ready");
-        await KeepAsync(axe, "2-down", attendee, console, stage);
-
-        await cordon.LiftAsync();
-        await SeesDatabaseAsync(console, "Silent");
-        await stage.SeesAsync("[data-cluster]", "504");
-        await attendee.SeesAsync("main", "504");
-        await KeepAsync(axe, "3-silent", attendee, console, stage);
-
-        await Lab.DoAsync("""{"kind":"federate"}""");
-        await Lab.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"testdb-federated"}""");
-        await attendee.SeesAsync("#served", "testdb-federated");
-        await KeepAsync(axe, "4-federated", attendee, console, stage);
-        Assert.True(axe.Violations.Count == 0, string.Join('\n', axe.Violations));
+        await CheckAsync("2-down");
     }
 
-    private static Task SeesDatabaseAsync(FirefoxPage console, string state) =>
+    public async Task CheckSilentAsync()
+    {
+        await SeesDatabaseAsync("Silent");
+        await stage.SeesAsync("[data-cluster]", "504");
+        await attendee.SeesAsync("main", "504");
+        await CheckAsync("3-silent");
+    }
+
+    public async Task CheckFederatedAsync()
+    {
+        await attendee.SeesAsync("#served", "testdb-federated");
+        await CheckAsync("4-federated");
+    }
+
+    private Task SeesDatabaseAsync(string state) =>
         console.SeesAsync($"[data-cluster=demo-clustera][data-database={state}]", "demo-clustera");
 
-    private static async Task KeepAsync(Axe axe, string moment, FirefoxPage attendee, FirefoxPage console, FirefoxPage stage)
+    private async Task CheckAsync(string moment)
     {
         foreach (var (page, who) in new[] { (attendee, "phone"), (console, "console"), (stage, "stage") })
         {
