@@ -11,6 +11,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
 # Compilers and tested programs live for seconds, so collecting profiles for the JIT costs more time than it saves.
 export DOTNET_TieredPGO=0
+export DEMOAPP_ARCHIVE
 units=(DemoApp.Tests DemoApp.Tester.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
 longest=300s # without a sign of life from any test of a project
@@ -63,10 +64,12 @@ javascript() {
   [ "$code" = 0 ] || [ "${f:-0}" != 0 ] || { cat "$results/js.log"; fail "node ended with code $code"; }
 }
 
-checks() { # counts as one test
+checks() { # the process id of tests/checks/run.sh -> counts as one test
+  wait "$1"
+  local code=$?
   if ! command -v shellcheck >/dev/null || ! command -v npm >/dev/null; then
     if [ "${CI:-}" = true ]; then fail "shellcheck or npm is missing, the checks did not run"; else skipped=$((skipped + 1)); fi
-  elif tests/checks/run.sh >"$results/checks.log" 2>&1; then
+  elif [ "$code" = 0 ]; then
     passed=$((passed + 1))
   else
     cat "$results/checks.log"
@@ -117,15 +120,11 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   clients
 }
 
-archive() { # builds this machine's Linux archive for ArchiveTests, from the libraries of the Release build
-  local runtime
+archive() { # builds this machine's Linux archive for ArchiveTests from the libraries of the Release build, and prints its path
   case $(uname -sm) in
-    "Linux x86_64") runtime=linux-x64 ;;
-    "Linux aarch64") runtime=linux-arm64 ;;
-    *) return ;;
+    "Linux x86_64") nice -n 19 ./release.sh linux-x64 ;;
+    "Linux aarch64") nice -n 19 ./release.sh linux-arm64 ;;
   esac
-  DEMOAPP_ARCHIVE=$(./release.sh "$runtime") || fail "the archive could not be built"
-  export DEMOAPP_ARCHIVE
 }
 
 run() { # project, filter (none: all)
@@ -167,7 +166,7 @@ area() { # name -> runs its tests and ends
     exit 2
   fi
   [ "$name" = "$1" ] || { clients; conda_tools; }
-  [ "$1" != EndToEnd/Installation ] || archive
+  [ "$1" != EndToEnd/Installation ] || DEMOAPP_ARCHIVE=$(archive) || fail "the archive could not be built"
   for project in "${found[@]}"; do
     build "tests/$project" || { fail "the build failed"; finish; }
     if [[ $project == *".$name.Tests" ]]; then run "$project"; else run "$project" "FullyQualifiedName~.$name."; fi
@@ -188,14 +187,21 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   configuration=Release
   need node nodejs
   tools &
-  { build DemoApp.sln && ./bench.sh --build; } || fail "the build failed"
+  build DemoApp.sln || fail "the build failed"
   wait
   [ "$failed" = 0 ] || finish
-  archive
+
+  # The tests run one project at a time, and leave a quarter of the CPU idle. Other work uses that, at the lowest priority.
+  { nice -n 19 ./bench.sh --build >&2 && archive; } >"$results/archive" 2>"$results/builds.log" &
   javascript
-  checks
-  # One project at a time: each of them keeps two cores busy.
-  for project in "${units[@]}" "$stories"; do run "$project"; report "$project"; done
+  for project in "${units[@]}"; do run "$project"; report "$project"; done
+  wait $! || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
+  DEMOAPP_ARCHIVE=$(cat "$results/archive")
+
+  nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
+  run "$stories"
+  report "$stories"
+  checks $!
   finish
 }
 

@@ -25,7 +25,7 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
 /// <summary>Starts all runs of a table when its first row asks, several at a time, because each one mostly waits.</summary>
 internal sealed class SideBySide(string table, IEnumerable<string> rows, Func<string, AppTestCommand, string, string[]> getArguments)
 {
-    private static readonly SemaphoreSlim Slots = new(6);
+    private static readonly SemaphoreSlim Slots = new(8);
 
     private readonly Lazy<Dictionary<string, Task<TestRun>>> runs =
         new(() => rows.ToDictionary(row => row, row => RunAsync(Repository.Output(table, row, "junit.xml"), row, getArguments)));
