@@ -177,7 +177,9 @@ public sealed class DrillTests
             await ShellAsync(lab, $"{command}");
         }
 
-        var debrief = (await DrillAsync(lab, drill => drill.Status() == "solved"))["debrief"]!;
+        var solved = await DrillAsync(lab, drill => drill.Status() == "solved");
+        var debrief = solved["debrief"]!;
+        Assert.NotNull(solved["incidents"]![incident.Number - 1]!["bestSeconds"]);
         Assert.Equal($"{hints[2]!["commands"]}", $"{debrief["fix"]}");
         Assert.Equal((incident.Number, 3, 0), ((int)debrief["incident"]!, (int)debrief["hintsUsed"]!, (int?)debrief["lostWrites"] ?? 0));
         Assert.Equal((incident.Workaround is null ? "workedAround" : "repaired", "[]"), ($"{debrief["outcome"]}", $"{debrief["damage"]}"));

@@ -137,7 +137,8 @@ internal static class Incidents
                     RouteKind.Steps(s.Broken, ClusterConfig.Federated).First().Command!),
                 $"The only node of {s.Broken.Name} was cordoned and drained of its database pods, which then stayed Pending. "
                     + $"The same data was available in {s.Other.Name} all along, but the shop had no route to it.",
-                "Restore the service first, and repair later. Set up the failover before the outage, so that it is one switch."),
+                "Only the platform team may repair the node, so a workaround is the best result here. Restore the service first, "
+                    + "and repair later. Set up the failover before the outage, so that it is one switch."),
         },
         new(8, "All green")
         {
@@ -165,8 +166,8 @@ internal static class Incidents
         },
     ];
 
-    /// <summary>The incidents' numbers from easy to hard.</summary>
-    private static ImmutableArray<int> Course => [6, 3, 8, 1, 2, 4, 7, 5];
+    /// <summary>The incidents' numbers from easy to hard. The fix of 7 includes that of 5, so it comes last.</summary>
+    private static ImmutableArray<int> Course => [6, 3, 8, 1, 2, 4, 5, 7];
 
     private static string NoHelp => "The platform team is away until tomorrow, and you must not undo its maintenance.";
 
