@@ -7,9 +7,6 @@ public sealed class LabControl
 
     internal LabControl(LabClusters clusters) => this.clusters = clusters;
 
-    /// <summary>False with <c>Lab:Kubeconfig</c>. The lab sees no writes there, and takes no checkpoint.</summary>
-    public bool OwnsApiServers => clusters.All.All(cluster => cluster.Checkpoint is not null);
-
     /// <summary>Adds a line to what <c>kubectl logs deploy/demoapp</c> shows.</summary>
     public void WriteShopLog(string cluster, string line) => clusters.All.FirstOrDefault(known => known.Name == cluster)
         ?.Logs.WriteByPrefix(KubeconfigFile.Namespace, "demoapp-", "demoapp", line);
@@ -19,13 +16,16 @@ public sealed class LabControl
         [.. clusters.All.SelectMany(cluster => cluster.Audit.Take()).OrderBy(write => write.At)];
 
     /// <summary>Saves the objects of every cluster, in place of the previous checkpoint.</summary>
+    /// <returns>False with <c>Lab:Kubeconfig</c>. The lab takes no checkpoint there, and sees no writes.</returns>
     /// <exception cref="IOException">A file cannot be written.</exception>
-    public void SaveCheckpoint(string id)
+    public bool SaveCheckpoint(string id)
     {
         foreach (var cluster in clusters.All)
         {
             cluster.Checkpoint?.Save(id);
         }
+
+        return clusters.All.All(cluster => cluster.Checkpoint is not null);
     }
 
     /// <summary>Moves the objects towards the checkpoint. Call it until nothing is pending.</summary>

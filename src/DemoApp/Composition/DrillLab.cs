@@ -9,12 +9,10 @@ internal sealed class DrillLab(LabControl? control = null) : IDrillLab
 {
     private LabControl Lab => control ?? throw new InvalidOperationException(Incidents.LabOnly);
 
-    public bool IsAudited => Lab.OwnsApiServers;
-
     public IEnumerable<ClusterWrite> TakeWrites() => Lab.TakeWrites().Select(write =>
         new ClusterWrite(write.At, write.Cluster, write.Verb, write.Kind, write.Namespace, write.Name, write.Fields, write.Command));
 
-    public void SaveCheckpoint(string id) => Lab.SaveCheckpoint(id);
+    public bool SaveCheckpoint(string id) => Lab.SaveCheckpoint(id);
 
     public Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct) => Lab.RestoreCheckpointAsync(id, ct);
 

@@ -48,11 +48,7 @@ internal sealed class DrillCommands(ApiCalls calls)
     public Task SetSelectorAsync(bool isWrong, CancellationToken ct)
     {
         var selector = new Dictionary<string, string?> { [EndpointLabel] = isWrong ? null : "2", [WrongLabel] = isWrong ? "1" : null };
-        return calls.AskAsync(
-            $"the patch of Service {config.Service}",
-            timeout => Core.PatchNamespacedServiceAsync(
-                Merge(new { spec = new { selector } }), config.Service, config.Namespace, cancellationToken: timeout),
-            ct);
+        return PatchServiceAsync(config.Service, new { spec = new { selector } }, ct);
     }
 
     public Task DeleteEndpointPodAsync(CancellationToken ct) => calls.AskAsync(
@@ -64,10 +60,7 @@ internal sealed class DrillCommands(ApiCalls calls)
     public async Task UndoAsync(string? memorySize, bool wasCordoned, CancellationToken ct)
     {
         var now = await ReadAsync(ct);
-        if (now.MemorySize != memorySize)
-        {
-            await SetMemoryAsync(memorySize, ct);
-        }
+        await SetMemoryAsync(memorySize, ct);
         if (now.IsCordoned && !wasCordoned)
         {
             await CordonAsync(null, ct);
@@ -77,26 +70,16 @@ internal sealed class DrillCommands(ApiCalls calls)
             await SetSelectorAsync(isWrong: false, ct);
         }
 
-        await AdoptFederationAsync(ct);
-    }
-
-    /// <summary>Marks a federation that was made by hand as DemoApp's, so that a reset removes it.</summary>
-    public Task AdoptFederationAsync(CancellationToken ct) => calls.AskAsync(
-        "the patch of the federation",
-        async timeout =>
+        // A reset removes a federation that was made by hand only if it is marked as DemoApp's.
+        if (now.HasFederationLabel)
         {
-            if ((await ReadAsync(timeout)).ServiceLabels.ContainsKey(FederationLabel))
-            {
-                var annotations = new Dictionary<string, string> { [FederationCommands.Signature] = FederationLabel };
-                await Core.PatchNamespacedServiceAsync(
-                    Merge(new { metadata = new { annotations } }), config.Service, config.Namespace, cancellationToken: timeout);
-            }
+            var annotations = new Dictionary<string, string> { [FederationCommands.Signature] = FederationLabel };
+            await PatchServiceAsync(config.Service, new { metadata = new { annotations } }, ct);
+        }
 
-            var labels = new Dictionary<string, string> { [ManagedByLabel.Key] = ManagedByLabel.Value };
-            return await ApiCalls.FoundAsync(() => Core.PatchNamespacedServiceAsync(
-                Merge(new { metadata = new { labels } }), ClusterConfig.Federated, config.Namespace, cancellationToken: timeout));
-        },
-        ct);
+        var labels = new Dictionary<string, string> { [ManagedByLabel.Key] = ManagedByLabel.Value };
+        await PatchServiceAsync(ClusterConfig.Federated, new { metadata = new { labels } }, ct);
+    }
 
     public Task<UnwatchedFields> ReadAsync(CancellationToken ct) => calls.AskAsync(
         "to read the database's objects",
@@ -110,14 +93,18 @@ internal sealed class DrillCommands(ApiCalls calls)
             await ApiCalls.FoundAsync(async () => found.Node = await Core.ReadNodeAsync(Node, cancellationToken: timeout));
             return new UnwatchedFields(
                 KubernetesRow.Text(found.Redb, "spec", "memorySize"), found.Service?.Spec.Selector?.ContainsKey(WrongLabel) == true,
-                found.Service?.Metadata.Labels ?? new Dictionary<string, string>(), found.Node?.Spec?.Unschedulable == true);
+                found.Service?.Metadata.Labels?.ContainsKey(FederationLabel) == true, found.Node?.Spec?.Unschedulable == true);
         },
+        ct);
+
+    private Task<bool> PatchServiceAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
+        $"the patch of Service {name}",
+        timeout => ApiCalls.FoundAsync(() => Core.PatchNamespacedServiceAsync(
+            Merge(patch), name, config.Namespace, cancellationToken: timeout)),
         ct);
 
     private static V1Patch Merge(object patch) => new(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch);
 }
 
 /// <summary>The fields that matter in a drill and that a <see cref="ClusterSnapshot"/> lacks.</summary>
-/// <param name="ServiceLabels">The labels of the database's Service.</param>
-internal sealed record UnwatchedFields(
-    string? MemorySize, bool HasWrongSelector, IDictionary<string, string> ServiceLabels, bool IsCordoned);
+internal sealed record UnwatchedFields(string? MemorySize, bool HasWrongSelector, bool HasFederationLabel, bool IsCordoned);

@@ -68,7 +68,7 @@ public sealed class LabControlTests : IAsyncLifetime
     public async Task Checkpoint_UndoesChangesAdditionsAndDeletions()
     {
         var before = await DescribeAsync();
-        Control.SaveCheckpoint("one");
+        Assert.True(Control.SaveCheckpoint("one"));
         await client.CoreV1.PatchNodeAsync(Merge("""{"spec":{"unschedulable":true}}"""), "lab-node", cancellationToken: Ct);
         await client.CoreV1.PatchNamespacedServiceAsync(
             Merge("""{"spec":{"selector":{"a":"b"}}}"""), "testdb", Namespace, cancellationToken: Ct);

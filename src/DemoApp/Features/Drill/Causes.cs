@@ -24,8 +24,6 @@ internal static class Causes
     public const string Node = "nodeDown";
     public const string Selector = "serviceSelector";
 
-    public static string Recovery => BreakKind.Id;
-
     public static string Pods { get; } = new KillPodsKind().Name;
 
     public static string Network { get; } = new FaultKind().Name;

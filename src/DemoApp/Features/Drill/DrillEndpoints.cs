@@ -65,16 +65,9 @@ internal static class DrillEndpoints
     private static RouteHandlerBuilder RequireLearner(this RouteHandlerBuilder endpoint) =>
         endpoint.RequireSameOrigin().ProducesProblem(StatusCodes.Status409Conflict).AddEndpointFilter(async (context, next) =>
         {
-            try
-            {
-                return MayControl(context.HttpContext) ? await next(context) : TypedResults.Problem(
-                    "Only the presenter, or someone at the lab's machine, can do this. Sign in with the link from the terminal.",
-                    statusCode: StatusCodes.Status403Forbidden);
-            }
-            catch (OperationRefusedException e)
-            {
-                return TypedResults.Problem(e.Refusal.Detail, statusCode: e.Refusal.Status, title: e.Refusal.Title);
-            }
+            return MayControl(context.HttpContext) ? await OperationEndpoints.RefusedAsync(context, next) : TypedResults.Problem(
+                "Only the presenter, or someone at the lab's machine, can do this. Sign in with the link from the terminal.",
+                statusCode: StatusCodes.Status403Forbidden);
         });
 }
 

@@ -45,7 +45,7 @@ internal sealed class DrillJudge(DrillStore store, IDrillLab lab, ObservedStates
 
         var faults = await FindFaultsAsync(drill, world, canary, ct);
         var isFailoverRepaired =
-            Incidents.Find(drill.Incident).BreaksFailover && world.Route(drill.Setup.Cluster).Service == ClusterConfig.Federated;
+            drill.Round.Causes[0].Kind == Causes.Label && world.Route(drill.Setup.Cluster).Service == ClusterConfig.Federated;
         var detours = world.Routes.Where(route => route.Service != ClusterConfig.Own)
             .Select(route => $"The shop in {route.Site} uses the route {route.Service}.");
         return now => now with

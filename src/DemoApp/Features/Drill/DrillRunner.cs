@@ -27,7 +27,6 @@ internal sealed class DrillRunner(
             }
 
             await lab.ClearHistoryAsync(ct);
-            lab.SaveCheckpoint(OperationId);
             store.Begin(await CreateAsync(OperationId, asked, ct));
         }
 
@@ -107,7 +106,7 @@ internal sealed class DrillRunner(
         var setup = new Setup(clusters[0], clusters[^1], name, IsSlow: Random.Shared.Next(2) == 0, before);
         return new(id, incident.Number, setup, incident.Script(new(setup, world)), new(id, incident.Causes(setup)))
         {
-            IsAudited = lab.IsAudited,
+            IsAudited = lab.SaveCheckpoint(id),
         };
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Platform;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Drill;
@@ -18,11 +19,10 @@ internal sealed class DrillSteps(
     {
         ImmutableArray<OperationStep> steps = [.. source];
         var run = new OperationRun(steps, [.. steps.Select(step => step.Pending)], again: false, states, (_, _, _) => { }, time);
-        using var deadline = new CancellationTokenSource(options.Deadline, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, deadline.Token);
+        using var deadline = new LinkedTimeout(options.Deadline, time, ct);
         try
         {
-            if (await run.RunAsync(either.Token) is [var failure, ..])
+            if (await run.RunAsync(deadline.Token) is [var failure, ..])
             {
                 throw new InvalidOperationException(failure);
             }

@@ -35,7 +35,7 @@ internal sealed partial class DrillStore
         {
             // Saving would overwrite times that a person or a newer release can still read.
             Problem = $"Cannot read {path}, so drills are not saved until it is removed: {e.Message}";
-            Log.NotRead(logger, Problem);
+            Log.NotSaved(logger, Problem);
             path = null;
         }
     }
@@ -90,7 +90,7 @@ internal sealed partial class DrillStore
             {
                 if (!isFailing)
                 {
-                    Log.NotSaved(logger, e.Message);
+                    Log.NotSaved(logger, $"Cannot save the drill, so it may not survive a restart: {e.Message}");
                 }
                 isFailing = true;
             }
@@ -102,9 +102,6 @@ internal sealed partial class DrillStore
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem}")]
-        public static partial void NotRead(ILogger logger, string problem);
-
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save the drill, so it may not survive a restart: {Reason}")]
-        public static partial void NotSaved(ILogger logger, string reason);
+        public static partial void NotSaved(ILogger logger, string problem);
     }
 }

@@ -3,13 +3,11 @@ namespace DemoApp.Features.Drill;
 /// <summary>What a drill needs from the lab beyond the Kubernetes API. This part may not name the lab's types.</summary>
 internal interface IDrillLab
 {
-    /// <summary>False on API servers that are not the lab's own, which report no writes and get no checkpoint.</summary>
-    bool IsAudited { get; }
-
     /// <summary>Returns what clients have written since the last call.</summary>
     IEnumerable<ClusterWrite> TakeWrites();
 
-    void SaveCheckpoint(string id);
+    /// <returns>False on API servers that are not the lab's own, which get no checkpoint and report no writes.</returns>
+    bool SaveCheckpoint(string id);
 
     /// <returns>The objects that need another call; null if there is no such checkpoint.</returns>
     Task<IReadOnlyList<string>?> RestoreCheckpointAsync(string id, CancellationToken ct);

@@ -21,17 +21,13 @@ internal sealed record Incident(int Number, string Title)
     /// <summary>The names for the object or key that it creates, of which one is chosen at random.</summary>
     public ImmutableArray<string> Names { get; init; } = ["gameday", "resilience-check", "soak-test", "canary-eval", "quarterly-review"];
 
-    public bool NeedsCalico { get; init; }
-
     /// <summary>Whether the broken cluster's database is down already, so that restarting its pods does no harm.</summary>
     public bool StopsDatabase { get; init; }
 
-    /// <summary>Whether the task forbids uncordoning the broken cluster's node.</summary>
+    /// <summary>Whether the task forbids uncordoning the broken cluster's node. Only a failover helps then, with Calico.</summary>
     public bool IsNodeOffLimits { get; init; }
 
-    /// <summary>Whether the cause is in the federation, so that a failover through it is the repair.</summary>
-    public bool BreaksFailover { get; init; }
-
-    public string? WhyUnavailable(ObservedState world) => NeedsCalico && FederationProviders.Of(world)?.Product != FederationProduct.Calico
-        ? $"Incident {Number} needs the default of Lab:Federation." : null;
+    public string? WhyUnavailable(ObservedState world) =>
+        IsNodeOffLimits && FederationProviders.Of(world)?.Product != FederationProduct.Calico
+            ? $"Incident {Number} needs the default of Lab:Federation." : null;
 }

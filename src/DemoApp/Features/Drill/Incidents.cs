@@ -18,7 +18,7 @@ internal static class Incidents
         new(1, "The morning after")
         {
             StopsDatabase = true,
-            Causes = setup => [new(Causes.Recovery, setup.Cluster)],
+            Causes = setup => [new(BreakKind.Id, setup.Cluster)],
             Steps = s => s.StepsOf(new BreakRequest([s.Broken.Name])),
             Script = s => new(
                 Timeouts(s),
@@ -78,8 +78,6 @@ internal static class Incidents
         },
         new(5, "It worked in the review")
         {
-            BreaksFailover = true,
-            NeedsCalico = true,
             StopsDatabase = true,
             IsNodeOffLimits = true,
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
@@ -118,7 +116,6 @@ internal static class Incidents
         },
         new(7, "On your own")
         {
-            NeedsCalico = true,
             StopsDatabase = true,
             IsNodeOffLimits = true,
             Causes = setup => [new(Causes.Node, setup.Cluster)],

@@ -126,7 +126,7 @@ internal static class OperationEndpoints
     private static string Who(HttpContext http) => http.User.Identity?.Name ?? Presenter.AnyName;
 
     /// <summary>Turns a refusal from any of the endpoints into a problem response.</summary>
-    private static async ValueTask<object?> RefusedAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    public static async ValueTask<object?> RefusedAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         var http = context.HttpContext;
         object? result;
