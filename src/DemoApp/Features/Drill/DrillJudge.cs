@@ -6,7 +6,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Drill;
 
 /// <summary>Records what the learner changes, and decides what the fix has achieved.</summary>
-internal sealed class DrillJudge(DrillStore store, IDrillLab lab, ObservedStates states)
+internal sealed class DrillJudge(DrillStore store, IDrillLab lab, OperationLog log, ObservedStates states)
 {
     private const int MaxEvents = 200;
 
@@ -31,9 +31,8 @@ internal sealed class DrillJudge(DrillStore store, IDrillLab lab, ObservedStates
         return drill with { Events = [.. drill.Events.Concat(events).TakeLast(MaxEvents)] };
     });
 
-    /// <summary>Judges a drill whose shops work again.</summary>
-    /// <returns>The change that adds the verdict to its record.</returns>
-    public async Task<Func<DrillRecord, DrillRecord>> JudgeAsync(DrillRecord drill, DrillCheck check, Canary canary, CancellationToken ct)
+    /// <summary>Ends a drill whose shops work again, with the verdict on its fix.</summary>
+    public async Task SolveAsync(DrillRecord drill, DateTimeOffset at, DrillCheck check, Canary canary, CancellationToken ct)
     {
         var world = states.Current;
         ImmutableArray<string> down = [.. world.Names.Where(name => !world.Answers(name))];
@@ -48,14 +47,16 @@ internal sealed class DrillJudge(DrillStore store, IDrillLab lab, ObservedStates
             drill.Round.Causes[0].Kind == Causes.Label && world.Route(drill.Setup.Cluster).Service == ClusterConfig.Federated;
         var detours = world.Routes.Where(route => route.Service != ClusterConfig.Own)
             .Select(route => $"The shop in {route.Site} uses the route {route.Service}.");
-        return now => now with
+
+        // A reset cancels the operation before it changes anything.
+        store.Update(drill.Id, now => now.IsOver || log.Find(now.Id) is not { IsRunning: true } ? now : now.End(DrillStatus.Solved, at) with
         {
             LostWrites = lost?.Values.Sum(),
             StillDown = down,
             Damage = now.Damage.AddRange(dataLoss),
             Remaining = [.. faults, .. detours],
             IsRepaired = faults.Count == 0 || isFailoverRepaired,
-        };
+        });
     }
 
     private async Task<List<string>> FindFaultsAsync(DrillRecord drill, ObservedState world, Canary canary, CancellationToken ct)

@@ -55,7 +55,8 @@ internal sealed class DrillRestore(
 
                 resets++;
                 var inventory = await new ResetKind().InspectAsync(states, ct);
-                await steps.RunAsync(new ResetKind().Draft(ResetKind.Request, states.Current with { Inventory = inventory }).Steps, ct);
+                var reset = new ResetKind().Draft(ResetKind.Request, states.Current with { Inventory = inventory });
+                await steps.RunAsync(reset.Steps, "the reset did not finish", ct);
             }
             catch (Exception e) when (e is not OperationCanceledException || !ct.IsCancellationRequested)
             {

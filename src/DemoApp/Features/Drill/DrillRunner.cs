@@ -6,7 +6,7 @@ namespace DemoApp.Features.Drill;
 /// <summary>Carries out the steps of a <see cref="DrillKind"/>. Each can run again after a restart.</summary>
 internal sealed class DrillRunner(
     DrillStore store, DrillSteps steps, DrillJudge judge, DrillRestore restore, IDrillLab lab, OperationLog log, ObservedStates states,
-    OperationOptions options, TimeProvider time)
+    TimeProvider time)
 {
     /// <summary>A drill is solved by this many good checks in a row.</summary>
     private const int ChecksToSolve = 5;
@@ -37,8 +37,9 @@ internal sealed class DrillRunner(
             await using var canary = steps.CreateCanary(drill);
             var check = new DrillCheck(canary, drill.Writes);
             await check.RunAsync(states.Current, ct);
-            await steps.RunAsync(Incidents.Find(drill.Incident).Steps(new(drill.Setup, states.Current)), ct);
-            await WaitForSymptomAsync(drill, check, ct);
+            var scene = new Scene(drill.Setup, states.Current);
+            var symptom = scene.Do((_, token) => WaitForSymptomAsync(drill, check, token));
+            await steps.RunAsync([.. Incidents.Find(drill.Incident).Steps(scene), symptom], "the incident had no effect on the shop", ct);
             store.Update(drill.Id, now => now.IsOver ? now
                 : now with { Status = DrillStatus.Running, StartedAt = time.GetUtcNow(), Writes = check.Writes });
         }
@@ -63,11 +64,7 @@ internal sealed class DrillRunner(
             good = shops.Values.All(shop => shop == ShopState.Serving) ? [.. good, at] : [];
             if (good.Count >= ChecksToSolve)
             {
-                var addVerdict = await judge.JudgeAsync(drill, check, canary, ct);
-
-                // A reset cancels the operation before it changes anything.
-                store.Update(drill.Id, now => now.IsOver || log.Find(now.Id) is not { IsRunning: true } ? now
-                    : addVerdict(now.End(DrillStatus.Solved, good[0])));
+                await judge.SolveAsync(drill, good[0], check, canary, ct);
             }
 
             await Task.Delay(steps.Interval, time, ct);
@@ -112,13 +109,8 @@ internal sealed class DrillRunner(
 
     private async Task WaitForSymptomAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)
     {
-        var started = time.GetTimestamp();
         while ((await check.RunAsync(states.Current, ct))[drill.Setup.Cluster] == ShopState.Serving)
         {
-            if (time.GetElapsedTime(started) > options.Deadline)
-            {
-                throw new TimeoutException("the incident had no effect on the shop");
-            }
             await Task.Delay(steps.Interval, time, ct);
         }
     }

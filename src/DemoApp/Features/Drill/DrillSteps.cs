@@ -15,7 +15,8 @@ internal sealed class DrillSteps(
     public Canary CreateCanary(DrillRecord drill) => new($"demoapp:canary:{drill.Id}", sites, testdb, time, logger);
 
     /// <summary>Runs steps without publishing them, because their names would give the incident away.</summary>
-    public async Task RunAsync(IEnumerable<OperationStep> source, CancellationToken ct)
+    /// <param name="timeoutReason">What it means if they do not end by the deadline.</param>
+    public async Task RunAsync(IEnumerable<OperationStep> source, string timeoutReason, CancellationToken ct)
     {
         ImmutableArray<OperationStep> steps = [.. source];
         var run = new OperationRun(steps, [.. steps.Select(step => step.Pending)], again: false, states, (_, _, _) => { }, time);
@@ -29,7 +30,7 @@ internal sealed class DrillSteps(
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            throw new TimeoutException($"timed out after {Wording.Duration(options.Deadline)}");
+            throw new TimeoutException($"{timeoutReason} within {Wording.Duration(options.Deadline)}");
         }
     }
 }
