@@ -77,7 +77,7 @@ internal sealed class DrillService(
             HintsLeft = script.Hints.Length - drill.HintsUsed,
             Restoring = isRestoring,
             NeedsReset = drill is { IsOver: true, IsCleanedUp: false } && operation is not null && !isRestoring,
-            Error = drill is { Status: DrillStatus.Solved, IsCleanedUp: true } ? null : error,
+            Error = operation is null || drill is { Status: DrillStatus.Solved, IsCleanedUp: true } ? null : error,
             Debrief = !drill.IsOver || drill.StartedAt is null ? null : new(
                 drill.Incident, Incidents.All.FirstOrDefault(one => one.Number == drill.Incident)?.Title ?? "", script.Cause,
                 drill.HintsUsed, [.. drill.Events.OrderBy(one => one.Seconds)], script.Fix.Commands, script.Lesson,
