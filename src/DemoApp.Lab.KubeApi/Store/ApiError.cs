@@ -112,6 +112,16 @@ internal sealed class ApiError(int code, string? reason, string message, JsonObj
 
     public static ApiError Unsupported(string message) => new(415, "UnsupportedMediaType", message);
 
+    /// <summary>403 for a new object in a namespace that is being deleted. Controllers recognize it by its cause.</summary>
+    public static ApiError NamespaceTerminating(ResourceType type, string name, string space)
+    {
+        var cause = new FieldError("NamespaceTerminating", "metadata.namespace", $"namespace {space} is being terminated");
+        var details = Details(type, name, type.Plural);
+        details["causes"] = new JsonArray(cause.ToCause());
+        var why = $"unable to create new content in namespace {space} because it is being terminated";
+        return new(403, "Forbidden", $"{type.QualifiedPlural} \"{name}\" is forbidden: {why}", details);
+    }
+
     /// <summary>422 with every cause listed, as validation answers.</summary>
     public static ApiError Invalid(ResourceType type, string name, IReadOnlyList<FieldError> causes)
     {

@@ -105,9 +105,7 @@ internal static partial class Identity
             ?? throw ApiError.NotFound(BuiltInTypes.Namespaces, path.Namespace);
         if (home.IsDeleting())
         {
-            throw new ApiError(403, "Forbidden",
-                $"{path.Type.QualifiedPlural} \"{obj.Name()}\" is forbidden: "
-                + $"unable to create new content in namespace {path.Namespace} because it is being terminated");
+            throw ApiError.NamespaceTerminating(path.Type, obj.Name(), path.Namespace);
         }
     }
 

@@ -56,7 +56,7 @@ internal sealed partial class EventRecorder(IKubernetes client, TimeProvider tim
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            if (!e.IsDiskFull())
+            if (!e.IsDiskFull() && !e.IsTargetDeleted())
             {
                 Log.NotWritten(logger, key.Reason, about.Metadata.Name, e.Message, e);
             }

@@ -17,18 +17,16 @@ internal static class Patches
         (e as HttpOperationException)?.Is(HttpStatusCode.InsufficientStorage) == true
         || e is HttpRequestException { StatusCode: HttpStatusCode.InsufficientStorage };
 
-    /// <summary>The server's own words, where it had some.</summary>
-    public static string Said(this HttpOperationException e)
+    /// <summary>Returns whether a write was refused because somebody deleted its object or namespace, which is no defect.</summary>
+    public static bool IsTargetDeleted(this Exception e) => e is HttpOperationException refused && refused.ReadStatus() switch
     {
-        try
-        {
-            return KubernetesJson.Deserialize<V1Status>(e.Response?.Content ?? "")?.Message ?? e.Message;
-        }
-        catch (JsonException)
-        {
-            return e.Message;
-        }
-    }
+        { Reason: "NotFound", Details.Name: not null } => true,
+        { Details.Causes: { } causes } => causes.Any(cause => cause.Reason == "NamespaceTerminating"),
+        _ => false,
+    };
+
+    /// <summary>The server's own words, where it had some.</summary>
+    public static string Said(this HttpOperationException e) => e.ReadStatus()?.Message ?? e.Message;
 
     /// <summary>The object is gone, or already there: what was wanted holds.</summary>
     public static async Task Unless(this Task call, HttpStatusCode expected)
@@ -40,6 +38,18 @@ internal static class Patches
         catch (HttpOperationException e) when (e.Is(expected))
         {
             // Somebody else was faster.
+        }
+    }
+
+    private static V1Status? ReadStatus(this HttpOperationException e)
+    {
+        try
+        {
+            return KubernetesJson.Deserialize<V1Status>(e.Response?.Content ?? "");
+        }
+        catch (JsonException)
+        {
+            return null;
         }
     }
 }

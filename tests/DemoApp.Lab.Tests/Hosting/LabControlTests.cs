@@ -1,10 +1,12 @@
 using DemoApp.Lab.Hosting;
+using DemoApp.Lab.Tests.Database;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting;
@@ -15,6 +17,7 @@ public sealed class LabControlTests : IAsyncLifetime
     private const string Namespace = "redis";
 
     private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-control-");
+    private readonly LogLines logs = new();
     private IHost host = null!;
     private Kubernetes client = null!;
 
@@ -27,6 +30,7 @@ public sealed class LabControlTests : IAsyncLifetime
         var builder = Host.CreateEmptyApplicationBuilder(new() { ContentRootPath = directory.FullName });
         builder.Configuration.AddInMemoryCollection(
             [new("Lab:KubernetesPort", "0"), new("Lab:TestdbPort", "0"), new("Lab:Pace", "0.02")]);
+        builder.Services.AddSingleton<ILoggerFactory>(logs);
         var lab = builder.AddLab();
         host = builder.Build();
         await host.StartAsync(Ct);
@@ -38,6 +42,7 @@ public sealed class LabControlTests : IAsyncLifetime
         client.Dispose();
         await host.StopAsync(CancellationToken.None);
         host.Dispose();
+        logs.Dispose();
         directory.Delete(recursive: true);
     }
 
@@ -62,6 +67,9 @@ public sealed class LabControlTests : IAsyncLifetime
             ],
             Control.TakeWrites().Select(write => $"{write.Verb} {write.Kind} {write.Name} {string.Join(' ', write.Fields)}"));
         Assert.Empty(Control.TakeWrites());
+
+        // The controllers tried to create objects in the deleted namespace, which must not reach the user's terminal.
+        Assert.Empty(logs.With("HttpOperationException"));
     }
 
     [Fact]

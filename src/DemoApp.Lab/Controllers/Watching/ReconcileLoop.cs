@@ -68,7 +68,7 @@ internal sealed partial class ReconcileLoop(string name, TimeProvider time, ILog
             }
             catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
             {
-                if (!e.IsDiskFull() && e.Message != logged)
+                if (!e.IsDiskFull() && !e.IsTargetDeleted() && e.Message != logged)
                 {
                     Log.Failed(logger, name, e.Message, e);
                     logged = e.Message;
