@@ -163,11 +163,12 @@ public sealed class DrillTests
     {
         var (id, broken) = await BeginAsync(lab, incident.Number);
         await KubectlAsync(lab, broken, incident.WrongFix);
+        var unsolved = StaysUnsolvedAsync(lab);
         await AssertHiddenAsync(lab, id, incident.Cause);
         var cluster = incident.Cause == "linkCut" ? Clusters.First(other => other != broken) : broken;
         await PostAsync(lab, "findings", new { cluster, kind = incident.Cause, cause = "Seen with kubectl.", by = "one", device = "a" });
         await PostAsync(lab, "findings", new { cluster, cause = "The moon is made of cheese.", by = "one", device = "b" });
-        await StaysUnsolvedAsync(lab);
+        await unsolved;
 
         await PostAsync(lab, "drill/hints");
         await PostAsync(lab, "drill/hints");

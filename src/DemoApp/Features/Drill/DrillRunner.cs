@@ -11,6 +11,9 @@ internal sealed class DrillRunner(
     /// <summary>A drill is solved by this many good checks in a row.</summary>
     private const int ChecksToSolve = 5;
 
+    /// <summary>One check a second; more in a faster lab.</summary>
+    private TimeSpan CheckInterval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.1, 1));
+
     private string OperationId => log.Current.First(view => view is { Kind: DrillKind, IsRunning: true }).Id;
 
     private DrillRecord Current => store.Last is { } drill && drill.Id == OperationId
@@ -67,7 +70,7 @@ internal sealed class DrillRunner(
                 await judge.SolveAsync(drill, good[0], check, canary, ct);
             }
 
-            await Task.Delay(steps.Interval, time, ct);
+            await Task.Delay(CheckInterval, time, ct);
             drill = Current;
         }
 
@@ -111,7 +114,7 @@ internal sealed class DrillRunner(
     {
         while ((await check.RunAsync(states.Current, ct))[drill.Setup.Cluster] == ShopState.Serving)
         {
-            await Task.Delay(steps.Interval, time, ct);
+            await Task.Delay(CheckInterval, time, ct);
         }
     }
 }

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Drill;
 internal sealed class DrillSteps(
     ObservedStates states, TestdbSites sites, TestdbOptions testdb, OperationOptions options, TimeProvider time, ILogger<DrillSteps> logger)
 {
-    /// <summary>One check a second; more in a faster lab.</summary>
+    /// <summary>The time that the watches get to see a change: a second, and less in a faster lab.</summary>
     public TimeSpan Interval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.2, 1));
 
     public Canary CreateCanary(DrillRecord drill) => new($"demoapp:canary:{drill.Id}", sites, testdb, time, logger);
