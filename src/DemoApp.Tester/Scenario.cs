@@ -30,7 +30,6 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
         new("readonly", "open connections reach a replica, and new ones the primary", _ => [(ProxyMode.ReadOnly, default)])
         {
             IsPermanent = true,
-            NeedsCommandFlags = true,
         },
         new("restart", "Redis restarts, loads its data, and has lost its scripts",
             _ => [(ProxyMode.Refusing, Second / 2), (ProxyMode.Loading, Second)])
@@ -60,7 +59,6 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
         new("out-of-memory", "commands that need memory get OOM for a while", options => [(ProxyMode.OutOfMemory, GetHoldTime(options))])
         {
             RunsOnlyByName = true,
-            NeedsCommandFlags = true,
         },
     ];
 
@@ -87,9 +85,6 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
     public bool StartsApplication { get; private init; }
 
     public bool NeedsSecondCluster { get; private init; }
-
-    /// <summary>Whether the proxy must know from the server which commands to refuse.</summary>
-    public bool NeedsCommandFlags { get; private init; }
 
     /// <summary>A fault outlasts <c>--max-wait</c>, so that a request without a timeout must exceed that limit.</summary>
     private static TimeSpan GetHoldTime(AppTestOptions options) => options.MaxWait + Second;

@@ -24,7 +24,8 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             return [.. StatusRules.FindUrlsWithoutRedis(baseline)];
         }
-        if (scenario.NeedsCommandFlags && !lab.First.Scripts.Flags.AreKnown)
+        var refusesByFlag = scenario.Steps(Options).Any(step => step.Mode is ProxyMode.ReadOnly or ProxyMode.OutOfMemory);
+        if (refusesByFlag && !lab.First.Scripts.Flags.AreKnown)
         {
             return [$"COMMAND is not allowed on {lab.Server.Name}, so the test cannot tell which commands to refuse."];
         }

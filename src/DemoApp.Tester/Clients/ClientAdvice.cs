@@ -13,8 +13,6 @@ internal static class ClientAdvice
 
     public static string ForLateReturn(ClientLibrary library) => Use(library, library.Reconnect);
 
-    public static string ForDeadConnections(ClientLibrary library) => Use(library, library.DeadConnections);
-
     public static string ForFailover(ClientLibrary library) => Use(library, library.Failover is { } client
         ? $"{client} with all addresses of REDIS_URLS, and a health check every second"
         : "one client for each address of REDIS_URLS, and switch when a PING fails");

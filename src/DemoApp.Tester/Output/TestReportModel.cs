@@ -15,12 +15,6 @@ public sealed class TestReportModel
 
     internal string Styles { get; }
 
-    internal string Name =>
-        Report.Options.Name ?? (Report.Options.Requests.Urls is [var url, ..] ? url : Command);
-
-    internal string Command =>
-        Report.Options.Attaches ? $"attached at port {Report.Options.Port}" : string.Join(' ', Report.Options.Command);
-
     /// <param name="webRoot">The folder wwwroot.</param>
     internal static async Task<string> RenderAsync(TestReport report, string webRoot)
     {

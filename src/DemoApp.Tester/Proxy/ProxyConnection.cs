@@ -16,8 +16,8 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
     private readonly CancellationTokenSource stop = new();
     private readonly NetworkStream client = new(socket);
     private readonly bool isSilent = proxy.Mode == ProxyMode.Silent;
-    private volatile bool isDead, isReplica, isUnblocked, hasSentFin;
-    private Task? hangingUp;
+    private volatile bool isDead, isReplica, isUnblocked;
+    private ITimer? hangUpTimer;
 
     /// <summary>A dead connection has stopped forwarding, and its socket must stay open.</summary>
     public bool IsDead => isDead;
@@ -47,7 +47,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         conversation.Close(byClient: false);
     }
 
-    /// <summary>Applies a change of the proxy's mode to this connection.</summary>
+    /// <summary>Applies a change of the proxy's mode to this connection. A silent one hangs up.</summary>
     public void Enter(ProxyMode mode)
     {
         isReplica = mode == ProxyMode.ReadOnly;
@@ -60,7 +60,9 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
             }
             else if (isSilent)
             {
-                HangUp();
+                // A client that closes the connection in response was still waiting for its reply.
+                conversation.HungUpAt ??= log.Now;
+                socket.Shutdown(SocketShutdown.Send);
             }
             else if (mode == ProxyMode.DeadConnections)
             {
@@ -83,6 +85,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
 
     public void Dispose()
     {
+        hangUpTimer?.Dispose();
         client.Dispose();
         socket.Dispose();
         stop.Dispose();
@@ -98,43 +101,20 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         _ = stop.CancelAsync();
     }
 
-    /// <summary>A client that closes the connection in response was still waiting for its reply.</summary>
-    private void HangUp()
-    {
-        if (!Interlocked.Exchange(ref hasSentFin, true))
-        {
-            conversation.OnHangUp();
-            socket.Shutdown(SocketShutdown.Send);
-        }
-    }
-
-    private async Task HangUpAsync(TimeSpan delay)
-    {
-        try
-        {
-            await Task.Delay(delay, time);
-            HangUp();
-        }
-        catch (Exception e) when (IsConnectionError(e))
-        {
-            // The client has closed the connection meanwhile.
-        }
-    }
-
     private async Task ForwardRequestsAsync(Stream? server)
     {
         try
         {
             await foreach (var (request, frame) in RespValue.ReadAllAsync(client, areRequests: true, stop.Token))
             {
-                if (hasSentFin)
+                if (conversation.HungUpAt is not null)
                 {
                     conversation.Close(byClient: false);
                     return;
                 }
                 if (isSilent && proxy.HangUpAfter is { } delay)
                 {
-                    hangingUp ??= HangUpAsync(delay);
+                    hangUpTimer ??= time.CreateTimer(_ => Enter(ProxyMode.Silent), null, delay, Timeout.InfiniteTimeSpan);
                 }
                 var forwarded = request.Items is [] ? frame : Inspect(new(request), frame);
                 await (server?.WriteAsync(forwarded, stop.Token) ?? default);

@@ -45,7 +45,7 @@ internal sealed class Advice(Observation seen)
         {
             return framework.Advise(framework.Timeout);
         }
-        return Guard(AreConnectionsDead ? ClientAdvice.ForDeadConnections(Library) : ClientAdvice.ForLongWait(Library));
+        return Guard(AreConnectionsDead ? Library.DeadConnections : Library.Timeout);
     }
 
     public string? ForLateReturn(Recovery late)
@@ -96,7 +96,7 @@ internal sealed class Advice(Observation seen)
         _ when HasReplacedConnections() => null,
         _ when Library.DeadConnections == Library.Timeout && FindTimeout() is not null =>
             "A timeout acts already, but the client keeps using a dead connection. Close the connection when a command times out.",
-        _ => Guard(ClientAdvice.ForDeadConnections(Library)),
+        _ => Guard(Library.DeadConnections),
     };
 
     private bool HasReplacedConnections()
@@ -116,13 +116,13 @@ internal sealed class Advice(Observation seen)
     private string? Use(string? setting) => setting is null ? null : $"In {Library.Name}, use {setting}.";
 
     /// <summary>The client's timeouts would also cut off a blocking read, and in some clients an idle subscription.</summary>
-    private string Guard(string advice)
+    private string? Guard(string setting)
     {
         var expectations = seen.Baseline.Expectations;
         if (expectations.MaxBy(expected => expected.BlocksFor) is not { BlocksFor: { } timeout } read)
         {
             var subscribes = !Library.Multiplexes && expectations.Any(expected => expected.Kind == ActivityKind.Subscription);
-            return subscribes ? $"{advice} Do not use that for the subscriber's connection." : advice;
+            return subscribes ? $"{Use(setting)} Do not use that for the subscriber's connection." : Use(setting);
         }
         var isShared = seen.Exchanges.GroupBy(exchange => exchange.Connection)
             .Any(connection => connection.Any(read.Matches) && connection.Any(exchange => exchange.Activity.Kind == ActivityKind.Command));

@@ -18,10 +18,12 @@ internal sealed class Conversation(WireLog log, int cluster)
     private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
     private int? missingConfirmations;
     private long? tracking;
-    private TimeSpan? hungUpAt;
     private bool isResp3, areRepliesOff, skipsReply, isClosed;
 
     public bool IsInTransaction { get; private set; }
+
+    /// <inheritdoc cref="Exchange.HungUpAt"/>
+    public TimeSpan? HungUpAt { get; set; }
 
     public bool IsBlocked
     {
@@ -100,15 +102,6 @@ internal sealed class Conversation(WireLog log, int cluster)
         }
     }
 
-    /// <summary>Notes that the proxy has closed its side of the connection.</summary>
-    public void OnHangUp()
-    {
-        lock (gate)
-        {
-            hungUpAt = log.Now;
-        }
-    }
-
     /// <summary>Ends everything that is open. Later calls have no effect.</summary>
     public void Close(bool byClient)
     {
@@ -118,7 +111,7 @@ internal sealed class Conversation(WireLog log, int cluster)
             EndTracking(isOnPurpose: false);
             foreach (var id in queued.Concat(pending.Select(request => request.Id)).Concat(subscriptions.Values))
             {
-                log.End(id, exchange => exchange with { IsEndedByClient = byClient, HungUpAt = hungUpAt });
+                log.End(id, exchange => exchange with { IsEndedByClient = byClient, HungUpAt = HungUpAt });
             }
         }
     }
