@@ -35,9 +35,7 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
         }
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);
-        ProcessFamily.AdoptOrphans();
         Process = lab.Start(lab.Options.Command);
-        Process.AdoptsOrphans = true;
     }
 
     public async ValueTask DisposeAsync()

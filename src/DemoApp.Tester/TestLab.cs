@@ -21,6 +21,7 @@ internal sealed record TestLab(
     public string Host => $"{(Options.Listen.Equals(IPAddress.Any) ? IPAddress.Loopback : Options.Listen)}";
 
     /// <summary>Starts a command with the lab's addresses in its environment.</summary>
+    /// <param name="scenario">The scenario of a check; null for the application.</param>
     public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null)
     {
         var url = Options.Redis ?? new(Host, First.Port);
@@ -35,10 +36,7 @@ internal sealed record TestLab(
             ["ConnectionStrings__redis"] = url.ToConnectionString(Host, First.Port),
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
         };
-        return new(command, environment.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!), Time)
-        {
-            Secret = url.Password,
-        };
+        return new(command, environment, adoptsOrphans: scenario is null, Time) { Secret = url.Password };
     }
 
     /// <returns>Whether the condition came true before the timeout.</returns>

@@ -15,22 +15,24 @@ internal sealed class ChildProcess : IAsyncDisposable
     private readonly OutputTail output = new();
     private readonly Task reading;
     private readonly TimeProvider time;
+    private readonly bool adoptsOrphans;
 
+    /// <param name="adoptsOrphans">Whether the processes whose parent has exited are stopped with this one.</param>
     /// <exception cref="AppTestException">The program cannot be started.</exception>
-    public ChildProcess(IReadOnlyList<string> command, IReadOnlyDictionary<string, string> environment, TimeProvider time)
+    public ChildProcess(IReadOnlyList<string> command, Dictionary<string, string?> environment, bool adoptsOrphans, TimeProvider time)
     {
-        this.time = time;
+        (this.time, this.adoptsOrphans) = (time, adoptsOrphans);
         // On Windows, commands such as npm are scripts that only cmd finds.
         var start = process.StartInfo = OperatingSystem.IsWindows() ? new("cmd", ["/c", .. command]) : new(command[0], command.Skip(1));
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
-        foreach (var (name, value) in environment)
+        foreach (var (name, value) in environment.Where(variable => variable.Value is not null))
         {
             start.Environment[name] = value;
         }
         try
         {
-            ProcessFamily.Start(process);
+            ProcessFamily.Start(process, adoptsOrphans);
         }
         catch (Win32Exception e)
         {
@@ -43,9 +45,6 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     /// <summary>A password to leave out of the output.</summary>
     public string? Secret { get; init; }
-
-    /// <summary>Whether the processes whose parent has exited are stopped with this one.</summary>
-    public bool AdoptsOrphans { get; set; }
 
     /// <summary>Null while it runs.</summary>
     public int? ExitCode => process.HasExited ? process.ExitCode : null;
@@ -69,7 +68,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     {
         if (!OperatingSystem.IsWindows())
         {
-            await ProcessFamily.StopAsync(process, AdoptsOrphans, GracePeriod, time);
+            await ProcessFamily.StopAsync(process, adoptsOrphans, GracePeriod, time);
         }
         try
         {

@@ -14,17 +14,13 @@ internal static class ProcessFamily
     /// <summary>Any other child of this process is an orphan that it has adopted.</summary>
     private static readonly ConcurrentDictionary<int, bool> Started = new();
 
-    /// <summary>Makes Linux hand a descendant whose parent exits to this process instead of init, so that it can still be found.</summary>
-    public static void AdoptOrphans()
+    public static void Start(Process process, bool adoptsOrphans)
     {
-        if (OperatingSystem.IsLinux())
+        if (adoptsOrphans && OperatingSystem.IsLinux())
         {
+            // Linux then hands a descendant whose parent exits to this process instead of init, so that it can still be found.
             _ = Prctl(SetChildSubreaper, 1, 0, 0, 0);
         }
-    }
-
-    public static void Start(Process process)
-    {
         process.Start();
         Started[process.Id] = true;
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using DemoApp.Tester.Wire;
 
@@ -8,7 +9,7 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
-    private readonly SortedDictionary<long, RequestSample> samples = [];
+    private readonly ConcurrentQueue<(RequestSample Open, Task<RequestSample> Ended)> sent = new();
     private readonly CookieContainer cookies = new();
     private HttpClient? sharedClient;
     private bool isHttp10;
@@ -44,13 +45,11 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
     public Task<RequestSample> ProbeAsync(string url, CancellationToken ct) => SendAsync(new(url, template.NextNumber(), log.Now), ct);
 
     /// <summary>Returns the requests that had not ended by then, in the order in which they started.</summary>
-    public IReadOnlyList<RequestSample> Read(TimeSpan since)
-    {
-        lock (samples)
-        {
-            return [.. samples.Values.Where(sample => sample.LastedUntil(since))];
-        }
-    }
+    public IReadOnlyList<RequestSample> Read(TimeSpan since) =>
+    [
+        .. sent.Select(request => request.Ended.IsCompletedSuccessfully ? request.Ended.Result : request.Open)
+            .Where(sample => sample.LastedUntil(since)),
+    ];
 
     public async ValueTask DisposeAsync()
     {
@@ -60,33 +59,12 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
 
     private async Task RunAsync(PeriodicTimer timer, CancellationToken ct)
     {
-        List<Task> requests = [];
         while (template.Urls.Count > 0 && await timer.WaitForNextTickAsync(CancellationToken.None))
         {
-            requests.Add(SampleAsync(new(template.Urls[requests.Count % template.Urls.Count], template.NextNumber(), log.Now), ct));
+            var sample = new RequestSample(template.Urls[sent.Count % template.Urls.Count], template.NextNumber(), log.Now);
+            sent.Enqueue((sample, SendAsync(sample, ct)));
         }
-        await Task.WhenAll(requests);
-    }
-
-    private async Task SampleAsync(RequestSample sample, CancellationToken ct)
-    {
-        Store(sample);
-        try
-        {
-            Store(await SendAsync(sample, ct));
-        }
-        catch (OperationCanceledException)
-        {
-            Store(sample with { EndedAt = log.Now });
-        }
-    }
-
-    private void Store(RequestSample sample)
-    {
-        lock (samples)
-        {
-            samples[sample.Number] = sample;
-        }
+        await Task.WhenAll(sent.Select(request => request.Ended));
     }
 
     private async Task<RequestSample> SendAsync(RequestSample sample, CancellationToken ct)
@@ -104,6 +82,10 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
         catch (HttpRequestException e)
         {
             return sample with { EndedAt = log.Now, NetworkError = e.GetBaseException().Message.TrimEnd('.') };
+        }
+        catch (OperationCanceledException)
+        {
+            return sample with { EndedAt = log.Now };
         }
     }
 

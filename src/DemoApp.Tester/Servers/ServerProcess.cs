@@ -18,7 +18,7 @@ internal sealed class ServerProcess(string program, int port, string directory, 
     {
         Directory.CreateDirectory(directory);
         string[] command = [program, "--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", ""];
-        process = new(command, new Dictionary<string, string>(), time);
+        process = new(command, [], adoptsOrphans: false, time);
         for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
         {
             if (process.ExitCode is not null || time.GetElapsedTime(began) > StartTimeout)
