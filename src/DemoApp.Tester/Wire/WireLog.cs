@@ -3,7 +3,7 @@ namespace DemoApp.Tester.Wire;
 /// <summary>Stores the exchanges of all connections, and is the test's monotonic clock.</summary>
 internal sealed class WireLog(TimeProvider time)
 {
-    /// <summary>Equal exchanges within this time are stored as one, which bounds the memory for a busy connection.</summary>
+    /// <summary>A connection's equal exchanges within this time are stored as one, because the log is never pruned.</summary>
     public static readonly TimeSpan Resolution = TimeSpan.FromMilliseconds(10);
 
     private readonly long startedAt = time.GetTimestamp();
