@@ -29,7 +29,8 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         if (!IPAddress.IsLoopback(Options.Listen))
         {
             var who = Options.Redis?.Password is null ? "anybody" : "anybody with its password";
-            output.WriteLine($"Warning: {who} who can reach {Options.Listen}:{lab.First.Port} can run any command on {lab.Server.Name}.");
+            var addresses = string.Join(" or ", lab.Proxies.Select(proxy => $"{Options.Listen}:{proxy.Port}"));
+            output.WriteLine($"Warning: {who} who can reach {addresses} can run any command on {lab.Server.Name}.");
         }
         if (Options.Attaches)
         {

@@ -127,12 +127,27 @@ public sealed class BaselineTests
     [InlineData("WRONGTYPE Operation against a key holding the wrong kind of value", 1, false)]
     [InlineData("BUSYGROUP Consumer Group name already exists", 5, false)]
     [InlineData("ERR no such key", 5, false)]
-    public void Work_ThatOnlyGetsErrors_IsNoBasis_UnlessItHadNothingToDo(string error, int count, bool isFound) => Assert.Equal(
-        isFound, Refusals.FindAlwaysFailing(Enumerable.Range(0, count).Select(i => Command("k", i) with { Error = error })) is not null);
+    public void Work_ThatOnlyGetsErrors_IsNoBasis_UnlessItHadNothingToDo(string error, int count, bool isFound)
+    {
+        var attempts = Enumerable.Range(0, count).Select(i => Command("k", i) with { Error = error });
+
+        Assert.Equal(isFound, Refusals.FindAlwaysFailing(attempts, Now) is not null);
+    }
+
+    [Theory]
+    [InlineData(0.001, "NOGROUP")]
+    [InlineData(1.0, null)]
+    public void Read_ThatIsRetriedAtOnce_IsNoBasis_UntilItBlocks(double openFor, string? error)
+    {
+        var read = new Exchange(new(ActivityKind.BlockingRead, "XREADGROUP", "orders"), 0, 1, Now - TimeSpan.FromSeconds(openFor));
+        var failed = read with { SentAt = From, RepliedAt = From, EndedAt = From, Error = "NOGROUP" };
+
+        Assert.Equal(error, Refusals.FindAlwaysFailing([failed, read], Now)?.Error);
+    }
 
     [Fact]
     public void BlockingRead_ThatTheClientAlwaysGaveUp_IsNoBasis() => Assert.NotNull(Refusals.FindAlwaysFailing(
-        [new(new(ActivityKind.BlockingRead, "BLPOP", "jobs"), 0, 1, From) { EndedAt = Now, IsEndedByClient = true }]));
+        [new(new(ActivityKind.BlockingRead, "BLPOP", "jobs"), 0, 1, From) { EndedAt = Now, IsEndedByClient = true }], Now));
 
     [Theory]
     [InlineData("MAINT_NOTIFICATIONS", false)]

@@ -10,6 +10,9 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <summary>A pool may succeed on one connection and fail on the next, so one success does not count.</summary>
     public static readonly TimeSpan MinStreak = TimeSpan.FromSeconds(1);
 
+    /// <summary>An error reply to a blocking read comes at once, so a read that has blocked for this long works.</summary>
+    public static readonly TimeSpan MinBlock = TimeSpan.FromMilliseconds(300);
+
     /// <summary>The test does not wait for the end of a read that blocks for longer than this.</summary>
     public static readonly TimeSpan MaxAwaitedBlock = TimeSpan.FromSeconds(5);
 

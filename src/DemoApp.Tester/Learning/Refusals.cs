@@ -34,7 +34,9 @@ internal static partial class Refusals
     }
 
     /// <summary>Returns the last attempt of a blocking read or of recurring work that has always failed.</summary>
-    public static Exchange? FindAlwaysFailing(IEnumerable<Exchange> exchanges) => exchanges
+    /// <remarks>A client that retries without a pause nearly always has an attempt under way, which is no success.</remarks>
+    public static Exchange? FindAlwaysFailing(IEnumerable<Exchange> exchanges, TimeSpan now) => exchanges
+        .Where(exchange => !exchange.IsOpen || now - exchange.SentAt >= Expectation.MinBlock)
         .Where(exchange => exchange.IsWork && !IsRefused(exchange)).GroupBy(exchange => exchange.Activity)
         .Where(work => work.All(HasFailed))
         .FirstOrDefault(work => work.Key.Kind == ActivityKind.BlockingRead || work.Count() > MaxProbes || new Rhythm(work).Rounds.Count > 2)

@@ -56,7 +56,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         {
             Baseline = Baseline.Learn(exchanges, requests, readyAt, now);
         }
-        if (Refusals.FindAlwaysFailing(exchanges) is { } failing)
+        if (Refusals.FindAlwaysFailing(exchanges, now) is { } failing)
         {
             return Retry($"{failing.Activity} fails without any fault: {failing.Error ?? "the client gave up before the reply."}");
         }

@@ -7,9 +7,6 @@ namespace DemoApp.Tester.Verdicts;
 /// <param name="exchanges">In the order in which they were sent.</param>
 internal sealed class ReturnRules(IReadOnlyList<Exchange> exchanges, TimeSpan beganAt, TimeSpan returnedAt, TimeSpan now)
 {
-    /// <summary>An error reply to a blocking read comes at once, so a read that has blocked for this long works.</summary>
-    private static readonly TimeSpan MinBlock = TimeSpan.FromMilliseconds(300);
-
     private readonly List<Exchange> sinceReturn =
         [.. exchanges.Where(exchange => exchange.IsForwarded && exchange.LastedUntil(returnedAt))];
 
@@ -46,7 +43,7 @@ internal sealed class ReturnRules(IReadOnlyList<Exchange> exchanges, TimeSpan be
     private TimeSpan? ReadsAgain(List<Exchange> own)
     {
         var reads = own.FindAll(read => read.Error is null);
-        if (reads.Find(read => read.Succeeded || (read.EndedAt ?? now) - read.SentAt >= MinBlock) is not { } first)
+        if (reads.Find(read => read.Succeeded || (read.EndedAt ?? now) - read.SentAt >= Expectation.MinBlock) is not { } first)
         {
             return null;
         }

@@ -109,6 +109,16 @@ internal sealed class Conversation(WireLog log, int cluster)
         {
             isClosed = true;
             EndTracking(isOnPurpose: false);
+            if (!pending.Any(request => request.Command.Name is "EXEC"))
+            {
+                // The server discards a transaction whose EXEC it never got.
+                EndTransaction([], error: null);
+            }
+            foreach (var refused in pending.Where(request => request.Error is { OnlyIfScriptWrites: false }))
+            {
+                // The server never got the command, although the client has not read the error.
+                Complete(refused.Id, refused.Error!.Text);
+            }
             foreach (var id in queued.Concat(pending.Select(request => request.Id)).Concat(subscriptions.Values))
             {
                 log.End(id, exchange => exchange with { IsEndedByClient = byClient, HungUpAt = HungUpAt });

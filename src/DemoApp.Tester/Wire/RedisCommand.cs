@@ -77,7 +77,8 @@ internal sealed class RedisCommand
             return (Activity.Create(ActivityKind.BlockingRead, Name, keys.Select(key => key.Text)), timeout);
         }
         var command = Digest is null ? Name : $"script {string.Concat(Digest.Take(8))}";
-        return (Activity.Create(ActivityKind.Command, command, FindKeys().Take(1).Select(key => key.Text)), null);
+        var kind = IsSubscribe ? ActivityKind.Subscription : ActivityKind.Command;
+        return (Activity.Create(kind, command, FindKeys().Take(1).Select(key => key.Text)), null);
     }
 
     /// <summary>Returns the patterns of the keys from which it may take a job.</summary>
