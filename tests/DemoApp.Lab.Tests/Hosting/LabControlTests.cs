@@ -69,7 +69,7 @@ public sealed class LabControlTests : IAsyncLifetime
         Assert.Empty(Control.TakeWrites());
 
         // The controllers tried to create objects in the deleted namespace, which must not reach the user's terminal.
-        Assert.Empty(logs.With("HttpOperationException"));
+        Assert.Empty(logs.With("being terminated"));
     }
 
     [Fact]

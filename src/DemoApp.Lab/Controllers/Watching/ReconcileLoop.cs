@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using k8s.Autorest;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Controllers.Watching;
@@ -70,7 +71,8 @@ internal sealed partial class ReconcileLoop(string name, TimeProvider time, ILog
             {
                 if (!e.IsDiskFull() && !e.IsTargetDeleted() && e.Message != logged)
                 {
-                    Log.Failed(logger, name, e.Message, e);
+                    // The message of a refusal has the server's answer, and its stack trace adds nothing.
+                    Log.Failed(logger, name, e.Message, e is HttpOperationException ? null : e);
                     logged = e.Message;
                 }
                 await Task.Delay(backoff, time, cancellationToken);
@@ -81,6 +83,6 @@ internal sealed partial class ReconcileLoop(string name, TimeProvider time, ILog
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Warning, Message = "Controller {Name} failed: {Why}; retrying")]
-        public static partial void Failed(ILogger logger, string name, string why, Exception error);
+        public static partial void Failed(ILogger logger, string name, string why, Exception? error);
     }
 }
