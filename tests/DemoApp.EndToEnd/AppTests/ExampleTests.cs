@@ -5,13 +5,9 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Runs the services of <c>examples/</c> through <c>demoapp test</c>, on testdb and at the default limits.</summary>
 [Collection(typeof(DefaultLimits))]
-public sealed class ExampleTests
+public sealed class ExampleTests(SideBySide runs)
 {
-    private static readonly SideBySide Runs = new(
-        "examples", ["csharp-resilient", "node-resilient", "python-resilient", "csharp", "node", "python"],
-        (row, test, _) => row.Split('-') is [var language, _]
-            ? ["--url", test.Url, "--scenario", "all", "--", .. GetCommand(language), "--resilient"]
-            : ["--url", test.Url, "--scenario", row is "csharp" ? "outage,cold-start" : "outage,readonly", "--", .. GetCommand(row)]);
+    internal static IEnumerable<string> Rows => ["csharp-resilient", "node-resilient", "python-resilient", "csharp", "node", "python"];
 
     [Theory]
     [InlineData("csharp")]
@@ -19,7 +15,7 @@ public sealed class ExampleTests
     [InlineData("python")]
     public async Task Resilient_PassesEveryScenario(string language)
     {
-        var run = await Runs[$"{language}-resilient"];
+        var run = await runs[$"{language}-resilient"];
 
         Assert.True(run.Answer.ExitCode == 0, run.Text);
         Assert.Equal(["outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start"], run.Passed);
@@ -32,7 +28,7 @@ public sealed class ExampleTests
     [InlineData("python", "socket_timeout", @"FAIL  readonly .*\n.*HINCRBY cart before the fault, and now gets READONLY\.")]
     public async Task Fragile_Fails_AndIsToldTheSetting(string language, string setting, string secondFailure)
     {
-        var run = await Runs[language];
+        var run = await runs[language];
 
         Assert.True(run.Answer.ExitCode == 1, run.Text);
         Assert.Empty(run.Passed);
@@ -41,6 +37,15 @@ public sealed class ExampleTests
         var report = await File.ReadAllTextAsync(Path.Combine(run.Folder, "report.html"), TestContext.Current.CancellationToken);
         Assert.Matches($"(?s)/cart.*{setting}.*HINCRBY cart", report);
         Assert.DoesNotMatch("<link|<script|attendee", report);
+    }
+
+    internal static string[] GetArguments(string row, AppTestCommand test, string folder)
+    {
+        if (row.Split('-') is [var language, "resilient"])
+        {
+            return ["--url", test.Url, "--scenario", "all", "--", .. GetCommand(language), "--resilient"];
+        }
+        return ["--url", test.Url, "--scenario", row is "csharp" ? "outage,cold-start" : "outage,readonly", "--", .. GetCommand(row)];
     }
 
     private static string[] GetCommand(string language) => language switch

@@ -6,7 +6,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Holds the verdicts on real frameworks and a real Redis against what each application logs itself.</summary>
 [Collection(typeof(DefaultLimits))]
-public sealed class FrameworkTests
+public sealed class FrameworkTests(SideBySide runs)
 {
     /// <summary>Each scenario, with the seconds for which it takes Redis away.</summary>
     private static readonly (string Name, double Seconds)[] Scenarios = [("outage", 4), ("dead-connections", 0)];
@@ -16,8 +16,8 @@ public sealed class FrameworkTests
     private static readonly string DotNetFrameworks =
         Path.Combine(Repository.Root, "tests", "DemoApp.Frameworks", "bin", Repository.Configuration, "net10.0", "DemoApp.Frameworks.dll");
 
-    private static readonly SideBySide Runs = new(
-        "frameworks", Frameworks.SelectMany(name => new[] { name, $"{name}-advised" }).Append("hybridcache-cached"), GetArguments);
+    internal static IEnumerable<string> Rows =>
+        Frameworks.SelectMany(name => new[] { name, $"{name}-advised" }).Append("hybridcache-cached");
 
     [Theory]
     [InlineData("bullmq", "In BullMQ, use commandTimeout: 1000, socketTimeout: 1000 for the Queue, but not for the Worker.")]
@@ -29,7 +29,7 @@ public sealed class FrameworkTests
     [InlineData("socket.io", "and never again. In socket.io, use", "outage")]
     public async Task Framework_WithItsDefaults_GetsTheTrueVerdict(string framework, string failure, params string[] passes)
     {
-        var run = await Runs[framework];
+        var run = await runs[framework];
 
         AssertVerdictsAreTrue(run);
         Assert.True(passes.SequenceEqual(run.Passed), run.Text);
@@ -47,7 +47,7 @@ public sealed class FrameworkTests
     [InlineData("socket.io", "outage", "dead-connections")]
     public async Task Framework_WithTheAdvice_Works_AndGetsTheTrueVerdict(string framework, params string[] passes)
     {
-        var run = await Runs[$"{framework}-advised"];
+        var run = await runs[$"{framework}-advised"];
 
         AssertVerdictsAreTrue(run);
         Assert.True(passes.SequenceEqual(run.Passed), run.Text);
@@ -56,7 +56,7 @@ public sealed class FrameworkTests
     [Fact]
     public async Task HybridCache_ThatServesFromMemory_IsNotJudged()
     {
-        var run = await Runs["hybridcache-cached"];
+        var run = await runs["hybridcache-cached"];
 
         Assert.True(run.Answer.ExitCode == 2, run.Text);
         Assert.Matches(@"NOT JUDGED  outage .*\n.*is served without Redis\..*\{n\}", run.Text);
@@ -88,7 +88,7 @@ public sealed class FrameworkTests
         }
     }
 
-    private static string[] GetArguments(string row, AppTestCommand test, string folder)
+    internal static string[] GetArguments(string row, AppTestCommand test, string folder)
     {
         var (name, variant) = (row.Split('-')[0], row.Split('-').ElementAtOrDefault(1));
         test.Environment["TRUTH"] = Path.Combine(folder, "truth.log");

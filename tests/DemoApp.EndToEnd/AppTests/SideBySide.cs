@@ -6,7 +6,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>These tests keep the default limits of <c>demoapp test</c>, so no lab runs beside them.</summary>
 [CollectionDefinition(DisableParallelization = true)]
-public sealed class DefaultLimits;
+public sealed class DefaultLimits : ICollectionFixture<SideBySide>;
 
 /// <summary>One run of <c>demoapp test</c>.</summary>
 /// <param name="Folder">Has the application's log and the reports.</param>
@@ -22,19 +22,37 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
     ];
 }
 
-/// <summary>Starts all runs of a table when its first row asks, several at a time, because each one mostly waits.</summary>
-internal sealed class SideBySide(string table, IEnumerable<string> rows, Func<string, AppTestCommand, string, string[]> getArguments)
+/// <summary>Starts the runs of all tables, several at a time, because each one mostly waits.</summary>
+public sealed class SideBySide : IAsyncDisposable
 {
-    private static readonly SemaphoreSlim Slots = new(8);
+    private readonly SemaphoreSlim slots = new(8);
+    private readonly Dictionary<string, Task<TestRun>> runs = [];
 
-    private readonly Lazy<Dictionary<string, Task<TestRun>>> runs =
-        new(() => rows.ToDictionary(row => row, row => RunAsync(Repository.Output(table, row, "junit.xml"), row, getArguments)));
-
-    public Task<TestRun> this[string row] => runs.Value[row];
-
-    private static async Task<TestRun> RunAsync(string junit, string row, Func<string, AppTestCommand, string, string[]> getArguments)
+    public SideBySide()
     {
-        await Slots.WaitAsync();
+        // The longest runs come first.
+        foreach (var row in ExampleTests.Rows)
+        {
+            runs[row] = RunAsync(Repository.Output("examples", row, "junit.xml"), row, ExampleTests.GetArguments);
+        }
+        foreach (var row in FrameworkTests.Rows)
+        {
+            runs[row] = RunAsync(Repository.Output("frameworks", row, "junit.xml"), row, FrameworkTests.GetArguments);
+        }
+    }
+
+    internal Task<TestRun> this[string row] => runs[row];
+
+    /// <summary>Waits for the runs of tests that were filtered out. A run's error belongs to its test.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await Task.WhenAll(runs.Values.ToArray<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        slots.Dispose();
+    }
+
+    private async Task<TestRun> RunAsync(string junit, string row, Func<string, AppTestCommand, string, string[]> getArguments)
+    {
+        await slots.WaitAsync();
         try
         {
             var (test, folder) = (new AppTestCommand(), Path.GetDirectoryName(junit)!);
@@ -44,7 +62,7 @@ internal sealed class SideBySide(string table, IEnumerable<string> rows, Func<st
         }
         finally
         {
-            Slots.Release();
+            slots.Release();
         }
     }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using DemoApp.EndToEnd.AppTests;
 using DemoApp.EndToEnd.Running;
 using DemoApp.EndToEnd.Stories.Clients;
 using Microsoft.Playwright;
@@ -12,9 +11,10 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>
 /// Takes real clients through one outage and one dead-connections fault. Their own measurements prove DemoApp's advice, and the API, the
-/// console, the stage and the report must agree with them.
+/// console, the stage and the report must agree with them. Nothing runs beside it, because it measures against the default limits.
 /// </summary>
-[Collection(typeof(DefaultLimits))]
+[CollectionDefinition(nameof(YourApplicationTests), DisableParallelization = true)]
+[Collection(nameof(YourApplicationTests))]
 public sealed class YourApplicationTests
 {
     private static readonly string[] FailOver = ["se-redis-failover", "node-redis-failover"];
