@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>Plays the drills with kubectl. The tests wait for a number of checks, never for a time.</summary>
-[Long]
+[Collection(typeof(MostlyWaiting))]
 public sealed class DrillTests
 {
     /// <summary>Five good checks in a row solve a drill.</summary>

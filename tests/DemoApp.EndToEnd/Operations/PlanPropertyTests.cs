@@ -13,7 +13,7 @@ namespace DemoApp.EndToEnd.Operations;
 /// plan listed, after a cancel or a stop only to take back, and a reset that succeeded leaves nothing of DemoApp's and everything of
 /// others. Seeds from 1 on run for a minute; DEMOAPP_SEEDS names others, such as "4,5,6".
 /// </summary>
-[Long]
+[Collection(typeof(MostlyWaiting))]
 public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IClassFixture<PlanPropertyTests.RecordedLab>
 {
     private const int Moves = 3;

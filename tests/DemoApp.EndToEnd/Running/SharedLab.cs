@@ -84,7 +84,7 @@ public sealed class OperationsLab : ICollectionFixture<SharedLab>;
 [CollectionDefinition(Labs.Clients)]
 public sealed class ClientsLab : ICollectionFixture<SharedLab>;
 
-[Long]
+[Long(Minutes = 5)]
 [CollectionDefinition(Labs.Clusters)]
 public sealed class ClustersLab : ICollectionFixture<SharedLab>;
 

@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Runs the fenced commands of docs/terminal.md at the default pace. Only the ports and the kubeconfig's path differ.</summary>
-[Long]
+[Collection(typeof(MostlyWaiting))]
 public sealed partial class TerminalDocumentTests
 {
     [Fact]

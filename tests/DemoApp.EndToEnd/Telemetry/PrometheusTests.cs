@@ -4,7 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Telemetry;
 
 /// <summary>The rules and the metrics, judged by Prometheus itself during a break.</summary>
-[Long]
+[Collection(typeof(MostlyWaiting))]
 public sealed class PrometheusTests
 {
     private const string Site = "demo-clustera";

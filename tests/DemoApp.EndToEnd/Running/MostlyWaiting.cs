@@ -1,0 +1,8 @@
+using Xunit;
+
+namespace DemoApp.EndToEnd.Running;
+
+/// <summary>These long tests run one after another, because several of them at a time would leave the CPU idle.</summary>
+[Long(Minutes = 5)]
+[CollectionDefinition]
+public sealed class MostlyWaiting;
