@@ -11,8 +11,6 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
 # Compilers and tested programs live for seconds, so collecting profiles for the JIT costs more time than it saves.
 export DOTNET_TieredPGO=0
-# Several programs share the cores, so an idle thread of one must not spin while another has work.
-export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 export DEMOAPP_ARCHIVE
 units=(DemoApp.Tests DemoApp.Tester.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
