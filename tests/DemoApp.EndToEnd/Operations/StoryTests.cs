@@ -19,6 +19,7 @@ public sealed class StoryTests
         await using var program = await DemoProgram.StartAsync("0.05");
         await using var browsers = await Browsers.StartAsync();
         var stage = await browsers.OpenAsync($"{program.Address}stage", 1920, 1080);
+        await stage.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
         var console = await browsers.OpenAsync(program.SignInLink);
         var bar = console.Locator(".story-bar");
         await console.GetByRole(AriaRole.Tab, new() { Name = "Play all" }).ClickAsync();

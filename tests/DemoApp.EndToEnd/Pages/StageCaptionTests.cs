@@ -13,7 +13,6 @@ public sealed class StageCaptionTests(SharedLab shared) : SharedLabTests(shared)
     public async Task Stage_AfterAKilledPodAndEachNetworkFault_NamesThemAndClaimsNoRepair()
     {
         var stage = await (await BrowsersAsync()).OpenAsync(new Uri(Lab.Address, "/stage").ToString(), 1920, 1080);
-        await stage.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
         var (caption, diagram) = (stage.Locator("#act-words"), stage.Locator("#diagram svg"));
         await stage.ShopsAreAsync("Serving", "Serving");
 

@@ -32,8 +32,14 @@ internal sealed class Browsers : IAsyncDisposable
         return new(playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = path, Args = ["--no-sandbox", "--disable-gpu"] }));
     }
 
+    /// <summary>Opens a page without motion, because without a GPU the diagram's animation takes a fifth of a core.</summary>
     public Task<IPage> OpenAsync(string address, int width = 1440, int height = 1000, ColorScheme colours = ColorScheme.Light) =>
-        OpenAsync(address, new BrowserNewContextOptions { ViewportSize = new() { Width = width, Height = height }, ColorScheme = colours });
+        OpenAsync(address, new BrowserNewContextOptions
+        {
+            ViewportSize = new() { Width = width, Height = height },
+            ColorScheme = colours,
+            ReducedMotion = ReducedMotion.Reduce,
+        });
 
     /// <param name="prepare">What has to be there before the page is asked for.</param>
     public async Task<IPage> OpenAsync(string address, BrowserNewContextOptions how, Func<IBrowserContext, Task>? prepare = null)
