@@ -1,3 +1,4 @@
+using System.Net;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
@@ -30,7 +31,12 @@ public class SharedLab : IAsyncLifetime
     {
         await (browsers?.ClosePagesAsync() ?? Task.CompletedTask);
         await Program.AskAsync("", "/stop", HttpMethod.Delete);
-        await Program.DoAsync(Requests.Reset);
+
+        // This program learns only a moment later that another replica's reset has ended.
+        var begun = await Until.SeenAsync(
+            "the reset to be accepted", () => Program.AskAsync(Requests.Reset), answer => answer.Status == HttpStatusCode.Accepted);
+        var reset = await Program.EndedAsync(begun.Body.Id());
+        Assert.True(reset.Status() == "succeeded", $"{reset}");
         await Program.HealthyAsync();
     }
 }
