@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using DemoApp.Features.Live;
 using DemoApp.Platform;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -13,6 +14,8 @@ internal static class ProbeEndpoints
     private static readonly JsonSerializerOptions Web = new(JsonSerializerDefaults.Web)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        // TypedResults.Json would set a missing resolver, which throws if another request has just used the options.
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
     };
 
     public static void AddProbes(this IServiceCollection services)

@@ -1,12 +1,18 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 
 namespace DemoApp.Features.Live;
 
 /// <summary>One message of the feed, written once and sent to all as the same bytes; not written while nobody reads.</summary>
 internal sealed class LiveMessage
 {
-    public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web) { Converters = { new JsonStringEnumConverter() } };
+    public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new JsonStringEnumConverter() },
+        // TypedResults.Json would set a missing resolver, which throws if the feed has just used the options.
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
     private readonly Lazy<byte[]> json;
 
     private LiveMessage(string id, long sequence, Func<byte[]> write) => (Id, Sequence, json) = (id, sequence, new(write));
