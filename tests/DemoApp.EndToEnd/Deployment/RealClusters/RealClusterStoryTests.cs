@@ -114,8 +114,9 @@ public sealed class RealClusterStoryTests
 
         var slow = await demo.BeginAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"slow","timeLimit":8}""");
         Assert.Equal("succeeded", (await demo.EndedAsync(slow)).Status());
-        await demo.OperationAsync(
+        var limited = await demo.OperationAsync(
             slow, "ended by its limit", fault => fault["timeLimit"]!.Status() == "started" && !(bool)fault["timeLimit"]!["inProgress"]!);
+        Assert.Equal("succeeded", (await demo.EndedAsync($"{limited["timeLimit"]!["operations"]!.AsArray()[^1]}")).Status());
 
         await demo.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"linkCut"}""");
         (await lab.RedisAsync(0, "SET", "behind-the-cut", "kept")).Succeeded();

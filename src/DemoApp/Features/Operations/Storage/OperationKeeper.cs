@@ -67,6 +67,13 @@ internal sealed partial class OperationKeeper(
     public async Task NoteAsync(string id, TimeLimitView limit, CancellationToken ct)
     {
         log.Note(id, view => view with { TimeLimit = limit });
+
+        // Other replicas must see the end of the limit's operations before they see the limit close.
+        foreach (var attempt in limit.Operations.Where(book.IsMine))
+        {
+            await WriteAsync(attempt, ct);
+        }
+
         try
         {
             await Records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.Of(limit), ct);
