@@ -59,8 +59,8 @@ internal sealed class ApiRecorder : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await end.CancelAsync();
-        listener.Stop();
         await accepting;
+        listener.Stop();
         certificate.Dispose();
         end.Dispose();
     }
