@@ -36,7 +36,7 @@ internal sealed class ConnectProxy : IAsyncDisposable
                 _ = ServeAsync(await listener.AcceptTcpClientAsync());
             }
         }
-        catch (Exception e) when (e is SocketException or ObjectDisposedException)
+        catch (Exception e) when (e is SocketException or InvalidOperationException)
         {
             // It was stopped.
         }
