@@ -79,7 +79,7 @@ public sealed class RecordedStory : SharedLab
     /// <summary>A break starts a comparison: the requests that fail on the own service succeed with a client that knows both sites.</summary>
     private static bool ShowsFailoverGain(JsonArray strategies)
     {
-        int Count(string strategy, string field) => (int)strategies.First(one => $"{one!["name"]}" == strategy)![field]!;
+        int Count(string strategy, string field) => (int)strategies.First(entry => $"{entry!["name"]}" == strategy)![field]!;
 
         return strategies.Count == 4 && Count("testdb", "failed") > 5
             && Count("group", "requests") > 10 && Count("group", "failed") * 5 < Count("group", "requests");
