@@ -19,6 +19,9 @@ internal sealed record ObservedState(
     /// <summary>The factor by which the lab scales its delays; 1 for real clusters.</summary>
     public double Pace { get; init; } = 1;
 
+    /// <summary>The longest pause between two probes of a database that serves.</summary>
+    public TimeSpan MaxProbeInterval { get; init; }
+
     /// <summary>Whether the clusters are the lab's. Those heal from more failures than real ones, and hold no valuable data.</summary>
     public bool IsLab { get; init; }
 

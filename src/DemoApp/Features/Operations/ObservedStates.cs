@@ -8,7 +8,7 @@ namespace DemoApp.Features.Operations;
 /// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication, ClusterHistories histories,
-    OperationOptions options, IServiceProvider services, bool isLab, double pace = 1)
+    OperationOptions options, TestdbOptions probes, IServiceProvider services, bool isLab, double pace = 1)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => isLab;
@@ -22,6 +22,7 @@ internal sealed class ObservedStates(
     {
         IsLab = isLab,
         Pace = pace,
+        MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
         Histories = histories.Current,
         CanRemoveNodes = options.RemoveNodes,
         Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],

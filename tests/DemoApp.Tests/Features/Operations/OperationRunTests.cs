@@ -83,7 +83,8 @@ public sealed class OperationRunTests
         File.Delete(kubeconfig);
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
-        var states = new ObservedStates(clusters, monitor, sites, replication, new(clusters, monitor), new(), services: null!, isLab: true);
+        var states = new ObservedStates(
+            clusters, monitor, sites, replication, new(clusters, monitor), new(), options, services: null!, isLab: true);
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,

@@ -17,15 +17,15 @@ internal static class FaultEffects
     /// <summary>The delay of the fault slow, less its jitter.</summary>
     private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(80);
 
-    /// <summary>This allows for three probes of a shop without visitors, which are 2 s apart.</summary>
-    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(8);
+    /// <summary>The time that the slow probes themselves may take, on top of the pauses between them.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
     /// <summary>Fails without the effect, because the plan has promised an outage.</summary>
-    public static OperationStep Silence(ClusterSnapshot cluster, string fault) =>
+    public static OperationStep Silence(ClusterSnapshot cluster, string fault, TimeSpan probeInterval) =>
         new(cluster.Name, StepId, $"{cluster.Name}: {cluster.Database} stops responding")
         {
             Timeout = new(
-                FaultKind.Timeout,
+                FaultKind.Timeout + probeInterval,
                 $"the fault was injected, but {cluster.Database} still responded. It only affects DemoApp's pods in {cluster.Name}"),
             Check = (world, _) => world.Cluster(cluster.Name).Chaos.Find(fault) switch
             {
@@ -36,14 +36,17 @@ internal static class FaultEffects
         };
 
     /// <summary>Waits for several slow probes in a row, because a busy machine delays a single one just as much.</summary>
-    public static OperationStep Delay(ClusterSnapshot cluster, string fault) =>
-        Watch(cluster, fault, $"{cluster.Database} responds slowly", ProbeTimeout, world => world.Health(cluster.Name) switch
+    public static OperationStep Delay(ClusterSnapshot cluster, string fault, TimeSpan probeInterval)
+    {
+        var timeout = ProbeTimeout + (TestdbHealth.RecentPings * probeInterval);
+        return Watch(cluster, fault, $"{cluster.Database} responds slowly", timeout, world => world.Health(cluster.Name) switch
         {
             { RecentLatencies: { Length: TestdbHealth.RecentPings } latencies } when latencies.Min() >= MinDelay =>
                 Observed($"{Wording.Database(cluster)} responds in {latencies.Min().TotalMilliseconds:0} ms."),
             { Status: TestdbStatus.Serving } => StepProgress.Waits($"{Wording.Database(cluster)} still responds without the delay"),
             _ => StepProgress.Waits($"{Wording.Database(cluster)} is not serving"),
         });
+    }
 
     /// <summary>Leaves the fault in place without the effect, because an operator may report a cut link late.</summary>
     public static OperationStep LinkDown(ClusterSnapshot cluster, string fault) =>

@@ -151,7 +151,7 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
         };
         if (type.Verify is { } verify)
         {
-            yield return verify(cluster, type.Name);
+            yield return verify(cluster, type.Name, world.MaxProbeInterval);
         }
     }
 }

@@ -38,8 +38,11 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
     /// <summary>Labels the affected connection in the diagram. Its argument is the delay.</summary>
     public required Func<string?, string> Label { get; init; }
 
-    /// <summary>Returns the step that looks for the effect, given the object's name; null if the lab itself reports the effect.</summary>
-    public Func<ClusterSnapshot, string, OperationStep>? Verify { get; init; }
+    /// <summary>
+    /// Returns the step that looks for the effect, given the object's name and the max pause between two probes. It is null if the lab
+    /// itself reports the effect.
+    /// </summary>
+    public Func<ClusterSnapshot, string, TimeSpan, OperationStep>? Verify { get; init; }
 
     /// <summary>Whether it acts on the link to the other clusters. Otherwise it acts between DemoApp and the database.</summary>
     public bool TargetsPeers { get; init; }

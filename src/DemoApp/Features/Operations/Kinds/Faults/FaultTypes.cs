@@ -58,7 +58,7 @@ internal static class FaultTypes
                 + "On real clusters, replication stops in both directions.",
             Caption = (cluster, peers, _) => $"Replication between {cluster} and {peers} is cut. The shops work, but their data diverges.",
             Label = _ => "link cut",
-            Verify = FaultEffects.LinkDown,
+            Verify = (cluster, fault, _) => FaultEffects.LinkDown(cluster, fault),
             TargetsPeers = true,
             Explanation = new("fault.linkCut", "replication link cut")
             {

@@ -102,6 +102,19 @@ public sealed class FaultKindTests
     }
 
     [Theory]
+    [InlineData("slow", 2, 3)]
+    [InlineData("slow", 60, 3)]
+    [InlineData("silent", 60, 1)]
+    public void Fault_InAShopWithoutVisitors_WaitsForTheProbesThatShowItsEffect(string fault, int intervalSeconds, int probes)
+    {
+        var interval = TimeSpan.FromSeconds(intervalSeconds);
+
+        var draft = Draft(Fault(fault), Healthy with { MaxProbeInterval = interval });
+
+        Assert.True(draft.Steps[^1].Timeout!.Limit > probes * (interval + new TestdbOptions().ProbeLimit));
+    }
+
+    [Theory]
     [InlineData(true, "but the database still reports its replication as up.")]
     [InlineData(false, "their data diverges.")]
     public void LinkCut_OnTheStage_DivergesOnlyIfReplicationIsNotUp(bool isUp, string caption)
