@@ -19,7 +19,8 @@ need() {
   exit 2
 }
 
-for project in src/DemoApp tests/DemoApp.Lab.Site bench/DemoApp.Bench bench/peers/NaiveShop bench/peers/ShopWithoutRedis; do
+# ShopWithoutRedis references the program, so that is built too.
+for project in tests/DemoApp.Lab.Site bench/DemoApp.Bench bench/peers/NaiveShop bench/peers/ShopWithoutRedis; do
   dotnet build "$project" --configuration Release --verbosity quiet -clp:NoSummary
 done
 case "${1:-}" in
