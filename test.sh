@@ -14,7 +14,6 @@ export DOTNET_TieredPGO=0
 export DEMOAPP_ARCHIVE
 units=(DemoApp.Tests DemoApp.Tester.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
-longest=300s # without a sign of life from any test of a project
 results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
@@ -127,11 +126,22 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
-run() { # project, filter (none: all)
-  dotnet test "tests/$1" -p:Tier="$tier" --configuration "$configuration" --no-build ${2:+--filter "$2"} --logger "trx;LogFileName=$1.trx" \
-    --logger "console;verbosity=minimal" --blame-hang-timeout "$longest" --blame-hang-dump-type none --results-directory "$results" \
-    >"$results/$1.log" 2>&1
-  echo $? >"$results/$1.exit"
+run() { # project, filters of xunit. Each project is a program; "dotnet test" would start three more around it.
+  local project=$1
+  shift
+  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning 300 "$@")
+  [ "$tier" = Full ] || command+=(-trait- Tier=Full)
+  # xunit names a test that hangs, but does not end it. macOS has no timeout command.
+  ! command -v timeout >/dev/null || command=(timeout --foreground --verbose --kill-after 30s 30m "${command[@]}")
+  "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1
+  echo $? >"$results/$project.exit"
+}
+
+unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
+  { run DemoApp.Lab.Tests; run DemoApp.Lab.KubeApi.Tests; } &
+  run DemoApp.Tests; run DemoApp.Tester.Tests; run DemoApp.Lab.Database.Tests
+  wait $!
+  for project in "${units[@]}"; do report "$project"; done
 }
 
 counter() { # project, counter of its trx -> number
@@ -139,14 +149,16 @@ counter() { # project, counter of its trx -> number
 }
 
 report() { # project
-  local p f s code
+  local p f s code log
   p=$(counter "$1" passed) f=$(counter "$1" failed) s=$(($(counter "$1" total) - $(counter "$1" executed))) code=$(cat "$results/$1.exit")
   passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
   echo "$1: $p passed, $f failed, $s skipped"
+  log=$(sed $'s/\e\\[[0-9;]*m//g' "$results/$1.log") # without colours
   if [ "$f" != 0 ] || [ "$code" != 0 ]; then
-    grep -vE '^(Test run for|A total of|Starting test|Data collector|VSTest|Results File|Attachments)|xUnit.net v|^$' "$results/$1.log" | tail -n 400
+    grep -E -m 20 -A 60 '\[FAIL\]|Cleanup Failure|FATAL ERROR|Long Running Test|^Unhandled exception|^Process terminated' <<<"$log" \
+      || tail -n 40 <<<"$log"
   elif [ "$s" != 0 ]; then
-    grep -E -A 3 '^ +Skipped ' "$results/$1.log" | head -n 60
+    grep -F -A 1 '[SKIP]' <<<"$log" | head -n 60
   fi
   # A runner that died, or found nothing to run, must not pass in silence.
   [ "$code" = 0 ] || [ "$f" != 0 ] || fail "$1 ended with code $code"
@@ -169,7 +181,7 @@ area() { # name -> runs its tests and ends
   [ "$1" != EndToEnd/Installation ] || DEMOAPP_ARCHIVE=$(archive) || fail "the archive could not be built"
   for project in "${found[@]}"; do
     build "tests/$project" || { fail "the build failed"; finish; }
-    if [[ $project == *".$name.Tests" ]]; then run "$project"; else run "$project" "FullyQualifiedName~.$name."; fi
+    if [[ $project == *".$name.Tests" ]]; then run "$project"; else run "$project" -class "*.$name.*"; fi
     report "$project"
   done
   finish
@@ -179,7 +191,7 @@ quick() {
   tier=Quick
   build DemoApp.sln || { fail "the build failed"; finish; }
   javascript
-  for project in "${units[@]}"; do run "$project"; report "$project"; done
+  unit_tests
   finish
 }
 
@@ -191,13 +203,20 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   wait
   [ "$failed" = 0 ] || finish
 
-  # The tests run one project at a time, and leave a quarter of the CPU idle. Other work uses that, at the lowest priority.
+  # The other builds and the linters use the CPU that the tests leave idle.
   { nice -n 19 ./bench.sh --build >&2 && archive; } >"$results/archive" 2>"$results/builds.log" &
+  local builds=$!
   javascript
-  for project in "${units[@]}"; do run "$project"; report "$project"; done
-  wait $! || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
+  unit_tests
+  wait "$builds" || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
   DEMOAPP_ARCHIVE=$(cat "$results/archive")
 
+  # The archive's program is precompiled, so the tests that need a process start it with a quarter less CPU.
+  if [ -n "$DEMOAPP_ARCHIVE" ]; then
+    mkdir "$results/program"
+    tar --extract --file "$DEMOAPP_ARCHIVE" --directory "$results/program" --strip-components 1
+    export DEMOAPP_PROGRAM=${DEMOAPP_PROGRAM:-$results/program/demoapp}
+  fi
   nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
   run "$stories"
   report "$stories"

@@ -77,9 +77,8 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         return await after.DisposeOnFailureAsync(after.BannerAsync);
     }
 
-    /// <summary>Starts the program inside the test process, and waits for nothing. A published program always gets a process.</summary>
-    public static DemoProgram Host(string pace, params string[] settings) =>
-        Repository.TestsPublishedProgram ? Launch(pace, settings) : new(pace, settings, surroundings: null);
+    /// <summary>Starts the program inside the test process, and waits for nothing.</summary>
+    public static DemoProgram Host(string pace, params string[] settings) => new(pace, settings, surroundings: null);
 
     /// <summary>Starts a process, and waits for nothing. That is slow: use it for signals, kills, commands and the console log.</summary>
     public static DemoProgram Launch(string pace = "0.1", params string[] settings) => new(pace, settings, []);

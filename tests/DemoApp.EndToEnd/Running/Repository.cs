@@ -8,11 +8,9 @@ internal static class Repository
     /// <summary>Debug or Release, as these tests were built.</summary>
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
-    /// <summary>The program of the same configuration as these tests, or the published one that <c>DEMOAPP_PROGRAM</c> names.</summary>
+    /// <summary>What tests start as a process: the program that <c>DEMOAPP_PROGRAM</c> names, or the one built with them.</summary>
     public static string Program { get; } = Environment.GetEnvironmentVariable("DEMOAPP_PROGRAM") ?? Path.Combine(
         Root, "src", "DemoApp", "bin", Configuration, "net10.0", "DemoApp.dll");
-
-    public static bool TestsPublishedProgram { get; } = Environment.GetEnvironmentVariable("DEMOAPP_PROGRAM") is not null;
 
     /// <summary>Screenshots are for people to look at. No test compares them, and they cost a minute of processor time.</summary>
     public static bool KeepsScreenshots { get; } = Environment.GetEnvironmentVariable("SCREENSHOTS") == "1";
