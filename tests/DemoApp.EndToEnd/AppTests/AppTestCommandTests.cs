@@ -4,6 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary><c>demoapp test</c> with a worker, and when there is no verdict. <see cref="ExampleTests"/> has the services.</summary>
+[Long]
 public sealed class AppTestCommandTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-apptest-");
