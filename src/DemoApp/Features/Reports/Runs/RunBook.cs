@@ -8,7 +8,7 @@ using DemoApp.Features.Reports.Requests;
 
 namespace DemoApp.Features.Reports.Runs;
 
-/// <summary>Holds the run that goes on, with what must be counted from its begin. Raises <see cref="Ended"/> outside the lock.</summary>
+/// <summary>Holds the run that goes on, with what must be counted from its begin.</summary>
 internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
 {
     private readonly Lock gate = new();
@@ -16,7 +16,10 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     private RunPage? page;
     private Report? interrupted;
 
-    /// <summary>Handlers must be quick and must not throw.</summary>
+    /// <summary>
+    /// Raised inside the lock while the run is still current, so that a reader finds the run or its report. Handlers must be quick and must
+    /// not throw.
+    /// </summary>
     public event Action<RunPage, RunEnd>? Ended;
 
     /// <summary>Everything was seen to be well since the start: any failure would begin a run.</summary>
@@ -58,22 +61,17 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     /// <param name="known">The clusters as they were before what the input tells of.</param>
     public void Step(RunInput input, IEnumerable<ClusterStart> known)
     {
-        (RunPage Page, RunEnd End)? ended = null;
         lock (gate)
         {
             (state, var end) = RunMachine.Step(state, input);
             if (end is not null && page is not null)
             {
-                ended = (page with { Run = end.Run }, end);
+                Ended?.Invoke(page with { Run = end.Run }, end);
             }
             page = state.Run is not { } run ? null
                 : page?.Run.Id == run.Id ? page with { Run = run }
                 : Open(run, known);
             interrupted = state.Interrupted is null ? null : interrupted;
-        }
-        if (ended is { } over)
-        {
-            Ended?.Invoke(over.Page, over.End);
         }
     }
 
@@ -98,14 +96,13 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     /// <summary>The application stops: what was seen so far is the record.</summary>
     public void Stop(DateTimeOffset at)
     {
-        RunPage? open;
         lock (gate)
         {
-            (open, page, state) = (page, null, RunState.Start);
-        }
-        if (open is { Run.Hurt: true })
-        {
-            Ended?.Invoke(open, new(open.Run, at, EndReason.Stopped));
+            if (page is { Run.Hurt: true })
+            {
+                Ended?.Invoke(page, new(page.Run, at, EndReason.Stopped));
+            }
+            (page, state) = (null, RunState.Start);
         }
     }
 
