@@ -142,7 +142,10 @@ internal sealed class TimelineRecorder(
     private WorldHealth World(DateTimeOffset at) => new(
         at, [.. clusters.Current.Select(cluster => ClusterHealth.From(cluster, testdb[cluster.Name].Status))],
         WorldHealth.RoutesOf(clusters.Current.Select(one => (one.Name, views.RouteOf(one.Name).Service, one.Federated is not null))),
-        operations.Current.Any(operation => operation.Status == OperationStatus.Running));
+        operations.Current.Any(operation => operation.Status == OperationStatus.Running))
+    {
+        IsShopFailing = seconds.IsShopFailing,
+    };
 
     private IEnumerable<ClusterStart> Known() => known.Select(cluster => new ClusterStart(cluster.Key, cluster.Value));
 

@@ -22,9 +22,8 @@ internal sealed class ReportBuilder(
         var run = end?.Run ?? page.Run;
         var until = end?.At ?? time.GetUtcNow();
         var began = run.BeganAt.ToUnixTimeSeconds();
-        // The visitor's result appears a second or two late, so without these seconds a repaired shop would end on an error.
-        var lastSecond = end is { Reason: EndReason.Healthy or EndReason.Reset } ? until + RunMachine.Hold : until;
-        var rows = seconds.Between(began - Before - 1, lastSecond.ToUnixTimeSeconds());
+        var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
+        var rows = seconds.Between(began - Before - 1, isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds());
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
         var during = rows.Where(row => row.At >= began).ToArray();
         var report = new Report(
@@ -69,6 +68,13 @@ internal sealed class ReportBuilder(
 
     /// <inheritdoc cref="ReportApplications.Follow"/>
     public Report? Follow(Report ended) => ReportApplications.Follow(ended, applications.Current, time.GetUtcNow());
+
+    /// <summary>The visitor's result is recorded a few seconds late, so a report that ended at the repair would end on an error.</summary>
+    private long LastSecondAfter(DateTimeOffset repaired)
+    {
+        var (earliest, latest) = ((repaired + RunMachine.Hold).ToUnixTimeSeconds(), (repaired + RunMachine.Apart).ToUnixTimeSeconds());
+        return seconds.Between(earliest - 1, latest).Where(row => !row.IsShopFailing).Select(row => row.At).FirstOrDefault(latest);
+    }
 
     private static SiteReport SiteOf(string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
     {

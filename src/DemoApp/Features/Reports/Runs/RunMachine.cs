@@ -135,7 +135,9 @@ internal static class RunMachine
         var isOver = world is { IsWell: true, Busy: false }
             && (world.Routes == run.RoutesBefore || world.HasInitialRoutes || run.LastOperation is ResetKind);
         state = state with { OverSince = isOver ? state.OverSince ?? world.At : null };
-        if (state.OverSince is { } over && world.At - over >= Hold)
+        // The visitor's first success can arrive after the hold time, and a report without it says that the shop is still down.
+        var wait = world.IsShopFailing ? Apart : Hold;
+        if (state.OverSince is { } over && world.At - over >= wait)
         {
             var rest = state with { Run = null, OverSince = null, Routes = world.Routes };
             return (rest, run.Hurt ? new(run, over, run.LastOperation is ResetKind ? EndReason.Reset : EndReason.Healthy) : end);

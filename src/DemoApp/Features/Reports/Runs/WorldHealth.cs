@@ -8,6 +8,9 @@ namespace DemoApp.Features.Reports.Runs;
 /// <param name="Busy">An operation is running.</param>
 internal sealed record WorldHealth(DateTimeOffset At, ImmutableArray<ClusterHealth> Clusters, string Routes, bool Busy)
 {
+    /// <summary>Whether the built-in visitor's latest result is an error. It can be a few seconds older than the rest.</summary>
+    public bool IsShopFailing { get; init; }
+
     public bool IsWell => Clusters.Length > 0 && Clusters.All(cluster => cluster.Health == Health.Healthy);
 
     /// <summary>Whether every shop uses its own database, and nothing is federated.</summary>

@@ -7,13 +7,19 @@ namespace DemoApp.Features.Reports.Seconds;
 internal sealed class SecondCloser(RequestTallies tallies, ReplicationWatch replication, BuiltInVisitor visitor, SecondLog log)
 {
     private long last;
+    private volatile bool isShopFailing;
+
+    /// <summary>Whether the built-in visitor got an error in the last closed second.</summary>
+    public bool IsShopFailing => isShopFailing;
 
     /// <param name="now">The end of the second, give or take what the timer was early or late.</param>
     /// <param name="latencies">Told each site's durations of that second, by its place.</param>
     public void Close(DateTimeOffset now, Action<int, LatencyHistogram> latencies, CancellationToken cancellationToken)
     {
         last = Next(last, now);
-        log.Add(new(last, [.. tallies.All.Select((tally, n) => SecondOf(n, tally, latencies, visitor.Next(n, cancellationToken)))]));
+        Second second = new(last, [.. tallies.All.Select((tally, n) => SecondOf(n, tally, latencies, visitor.Next(n, cancellationToken)))]);
+        log.Add(second);
+        isShopFailing = second.IsShopFailing;
     }
 
     /// <summary>

@@ -47,6 +47,12 @@ public sealed class RunMachineTests
             """),
         StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("22 see a b failing\n23 see a b\n24 see a b", "23 over at 20: ")]
+    [InlineData("29 see a b failing\n30 see a b failing\n31 see a b failing", "30 over at 20: ")]
+    public void Run_WhoseVisitorStillFails_WaitsForItUpToTenSeconds(string script, string end) => Assert.Contains(
+        end, RunPlay.Play($"{Verified}10 see a!Silent b failing\n20 see a b failing\n{script}"), StringComparison.Ordinal);
+
     [Fact]
     public void Error_ThatEverythingWasWellAfter_IsNoPartOfALaterRun() => Assert.DoesNotContain(
         "504", RunPlay.Play(Verified + "3 turn a 504 testdb\n6 see a b\n10 see a!recovering b\n15 see a b\n17 see a b"),

@@ -9,8 +9,9 @@ namespace DemoApp.Tests.Features.Reports.Runs;
 
 /// <summary>
 /// Plays a script to the machine and writes down what came of it. Of a line the first word is the second, then: <c>see a b</c> (two sites
-/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>route X</c> and <c>busy</c> at the end of the
-/// same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an unfinished run of a was stored).
+/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>route X</c>, <c>busy</c> and <c>failing</c>
+/// (the built-in visitor) at the end of the same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an
+/// unfinished run of a was stored).
 /// </summary>
 internal static class RunPlay
 {
@@ -62,8 +63,11 @@ internal static class RunPlay
     {
         var route = Array.IndexOf(words, "route");
         return new(
-            at, [.. words.TakeWhile(word => word is not ("route" or "busy")).Select(Cluster)], route < 0
-            ? "testdb" : words[route + 1], words.Contains("busy"));
+            at, [.. words.TakeWhile(word => word is not ("route" or "busy" or "failing")).Select(Cluster)], route < 0
+            ? "testdb" : words[route + 1], words.Contains("busy"))
+        {
+            IsShopFailing = words.Contains("failing"),
+        };
     }
 
     private static ClusterHealth Cluster(string word)

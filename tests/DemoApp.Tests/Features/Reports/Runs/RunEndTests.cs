@@ -1,0 +1,79 @@
+using DemoApp.Features.Audience;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
+using DemoApp.Redis;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Runs;
+
+/// <summary>Each test starts in a run of one site, which broke at second 100 and was repaired at second 105.</summary>
+public sealed class RunEndTests : IDisposable
+{
+    private readonly TestdbSites sites;
+    private readonly SecondLog seconds = new();
+    private readonly RunBook runs;
+    private readonly ReportBuilder builder;
+
+    public RunEndTests()
+    {
+        var (time, options) = (new FakeTimeProvider(), new TestdbOptions { Sites = [new("a", "a:6379", null, null)] });
+        var monitor = new TestdbMonitor(options, time, NullLogger<TestdbMonitor>.Instance);
+        sites = new(options, monitor, time, NullLoggerFactory.Instance);
+        var (tallies, audience) = (new RequestTallies(sites, time), new AudienceView(new(new(), time), time));
+        runs = new(tallies, audience);
+        builder = new(new(), seconds, tallies, new(), audience, new(monitor, options, time), time, new());
+        Look(90, Health.Healthy);
+        Look(99, Health.Healthy);
+        Look(100, Health.Broken);
+        Look(105, Health.Healthy);
+    }
+
+    [Fact]
+    public void Run_StaysCurrentUntilItsReportIsBuilt()
+    {
+        RunPage? whileBuilding = null;
+        runs.Ended += (_, _) => whileBuilding = runs.Current;
+
+        Look(107, Health.Healthy);
+
+        Assert.Equal(At(100), whileBuilding?.Run.BeganAt);
+        Assert.Null(runs.Current);
+    }
+
+    [Theory]
+    [InlineData("Healthy", 106, 107, false)]
+    [InlineData("Reset", 109, 109, false)]
+    [InlineData("NextBreak", 108, 108, false)]
+    [InlineData("Healthy", 120, 115, true)]
+    [InlineData("Stopped", 108, 105, true)]
+    public void Report_OfARepairedRun_IncludesTheVisitorsLateSuccess(string reason, int firstSuccess, long lastSecond, bool isFailing)
+    {
+        for (var at = 100; at < 130; at++)
+        {
+            seconds.Add(new(at, [new(default, null, null, null, null, new(at < firstSuccess ? 504 : 200, null, TestdbStatus.Serving))]));
+        }
+        var page = runs.Current!;
+
+        var report = builder.Build(page, new(page.Run, At(105), Enum.Parse<EndReason>(reason)));
+
+        Assert.Equal(lastSecond, report.Seconds.At[^1]);
+        Assert.Equal(new VisitorReport(5, null, isFailing), report.Sites[0].Visitor);
+    }
+
+    public void Dispose() => sites.Dispose();
+
+    private static DateTimeOffset At(int second) => DateTimeOffset.FromUnixTimeSeconds(second);
+
+    private void Look(int second, Health health)
+    {
+        var cluster = health is Health.Broken
+            ? new ClusterHealth("a", health, Symptom.RecState, "recovering", Serves: false)
+            : new ClusterHealth("a", health, null, null, Serves: true);
+        runs.Step(new RunInput.Looked(new(At(second), [cluster], "testdb", Busy: false), 0), []);
+    }
+}
