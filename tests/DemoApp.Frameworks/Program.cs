@@ -7,10 +7,15 @@ using StackExchange.Redis;
 
 var builder = WebApplication.CreateBuilder();
 var address = $"http://127.0.0.1:{builder.Configuration["PORT"]}";
-var (isSignalR, isAdvised) = (args[0] is "signalr", builder.Configuration["ADVISED"] is not null);
-var settings = !isAdvised ? "" : isSignalR ? "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400"
-    : "syncTimeout=400,asyncTimeout=400";
-var options = ConfigurationOptions.Parse($"{builder.Configuration.GetConnectionString("redis")},{settings}");
+var isSignalR = args[0] is "signalr";
+var connection = builder.Configuration.GetConnectionString("redis")!;
+var options = ConfigurationOptions.Parse(connection);
+if (builder.Configuration["ADVISED"] is not null)
+{
+    var subscriber = isSignalR ? "protocol=resp3,keepAlive=1" : "";
+    options = ConfigurationOptions.Parse($"{connection},syncTimeout=400,asyncTimeout=400,{subscriber}");
+    options.ReconnectRetryPolicy = new LinearRetry(500);
+}
 builder.Logging.ClearProviders();
 builder.Services.AddStackExchangeRedisCache(cache => cache.ConfigurationOptions = options).AddHybridCache();
 var signalR = builder.Services.AddSignalR();

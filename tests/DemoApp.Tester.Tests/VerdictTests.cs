@@ -108,6 +108,17 @@ public sealed class VerdictTests
         Assert.EndsWith(ending, Assert.Single(Decide(seen).Failures), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void DeadConnection_OfStackExchangeRedis_AlsoNeedsShortRetryDelays()
+    {
+        var seen = Observe("++|tttttttttttttt", (Incr, "|?"));
+        seen = seen with { Library = ClientLibrary.Find("SE.Redis"), Modes = [(seen.BeganAt, ProxyMode.DeadConnections)] };
+
+        Assert.Contains(
+            "use syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500).",
+            string.Join('\n', Decide(seen).Failures), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("+?....|+++", false, "In ioredis, use commandTimeout: 1000.")]
     [InlineData("+t?...|+++", false, "A timeout acts already: one request ended after 1.0 s.")]

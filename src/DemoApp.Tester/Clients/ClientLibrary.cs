@@ -27,15 +27,16 @@ internal sealed record ClientLibrary(
     public static readonly ImmutableArray<ClientLibrary> All =
     [
         // Commands that are queued while it is disconnected time out by syncTimeout, even asynchronous ones.
-        // It drops a connection after four timeouts without a response.
+        // It drops a connection after four timeouts without a response. Its first reconnect sometimes fails, and the retry policy then
+        // decides whether it is back in time.
         new("SE.Redis", "StackExchange.Redis",
             Timeout: "syncTimeout=400,asyncTimeout=400",
             Reconnect: "ReconnectRetryPolicy = new LinearRetry(500)",
-            DeadConnections: "syncTimeout=400,asyncTimeout=400",
+            DeadConnections: "syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             Failover: "ConnectionMultiplexer.ConnectGroupAsync")
         {
             Multiplexes = true,
-            Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400",
+            Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
         },
         new("ioredis", "ioredis",

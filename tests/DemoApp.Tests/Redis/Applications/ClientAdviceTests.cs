@@ -29,7 +29,7 @@ public sealed class ClientAdviceTests
     {
         var (library, code) = (ClientLibrary.Find(reported), Read(file));
         var settings = new[] { library.Timeout, library.Reconnect, library.DeadConnections }
-            .SelectMany(advice => advice.Split([',', '(', ')', '{', '}'], StringSplitOptions.TrimEntries));
+            .SelectMany(advice => advice.Split([",", "(", ")", "{", "}", " with "], StringSplitOptions.TrimEntries));
         Assert.All(settings, setting => Assert.Contains(setting, code, StringComparison.Ordinal));
     }
 
