@@ -20,7 +20,7 @@ export function causeOf(site, { clusters, operations, hiddenMode }, history) {
   if (operations.some((operation) => operation.kind === "repair" && operation.status === "running" && operation.clusters?.includes(site))) {
     return "The database is being repaired.";
   }
-  if (blockingFault(cluster)) return "A network fault is between the shop and its database. It has to end first.";
+  if (blockingFault(cluster)) return "A network fault is blocking the database. The presenter has to end it.";
   if (awaitsRepair(cluster, incident, operations)) {
     return `The pods are ${ready === total ? "back" : "coming back"}, but the database is not: a person has to repair it.`;
   }

@@ -37,7 +37,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         new($"{Name}.majority", "the quorum is lost")
         {
             Break = ActExplanation.Outage(
-                "The remaining pods are no majority, so the database stops.", "The shop fails until the quorum is back."),
+                "The remaining pods are not a majority, so the database stops.", "The shop fails until the quorum is back."),
             Watch = ActExplanation.Outage(
                 "A minority cannot rule out that the other nodes decide differently, so it waits for them to return.",
                 "The shop fails meanwhile."),

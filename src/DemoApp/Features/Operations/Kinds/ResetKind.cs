@@ -85,7 +85,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         var rerouted = world.Clusters.Where(cluster => IsRerouted(cluster, world)).ToArray();
         ImmutableArray<PlanLine> plan =
         [
-            .. PlanLine.If(!world.Running.IsEmpty, "Cancels the running operations, and takes back what they have changed by then."),
+            .. PlanLine.If(!world.Running.IsEmpty, "Cancels running operations and rolls back their changes."),
             .. FaultCleanup.Plan(world),
             .. world.Clusters.SelectMany(cluster => RecoverySteps.Plan(cluster, world)),
             .. RepairPlan(world),

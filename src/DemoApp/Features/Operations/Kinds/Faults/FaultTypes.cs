@@ -26,7 +26,7 @@ internal static class FaultTypes
             {
                 Break = ActExplanation.Outage("The network drops every packet, so no error arrives.", "The shop times out with 504."),
                 Watch = ActExplanation.Outage(
-                    "Every pod is ready and the database is well. Only a client's own timeout detects this failure.",
+                    "Every pod is ready and the database is healthy. Only a client's own timeout detects this failure.",
                     "The shop times out with 504."),
                 Federate = ActExplanation.FailOver,
                 Repair = new("End the fault. The database has lost nothing, so rladmin has nothing to recover."),
@@ -83,7 +83,7 @@ internal static class FaultTypes
             {
                 Break = new("Open connections hang without an error, as after a node has vanished. New connections work."),
                 Watch = new("The shop's probes time out, and it reconnects. A client without a timeout would hang; Apps shows yours."),
-                Federate = new("No failover is needed: the database is well, and a new connection reaches it."),
+                Federate = new("No failover is needed: the database is healthy, and a new connection reaches it."),
                 Repair = new("Ending the fault revives no connection. Each client has to replace its own."),
             },
         },
