@@ -2,6 +2,7 @@ using DemoApp.Auth;
 using DemoApp.Cli;
 using DemoApp.Composition;
 using DemoApp.Composition.Telemetry;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Console;
 using DemoApp.Features.Drill;
@@ -48,6 +49,7 @@ internal partial class Program
         builder.AddEdge();
         builder.Services.AddClusters(builder.Configuration);
         builder.Services.AddTestdb(builder.Configuration);
+        builder.Services.AddApplications();
         builder.Services.AddFailures();
         builder.Services.AddAudience(builder.Configuration);
         builder.Services.AddShop(builder.Configuration);
@@ -71,6 +73,7 @@ internal partial class Program
         app.MapCompressedAssets();
         app.MapShop();
         app.MapLive();
+        app.MapApplications();
         app.MapAudience();
         app.MapStage();
         app.MapSignIn();

@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Composition;
 using DemoApp.Composition.Telemetry;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
@@ -23,6 +24,7 @@ var builder = WebApplication.CreateBuilder(
 builder.AddEdge();
 builder.Services.AddClusters(builder.Configuration);
 builder.Services.AddTestdb(builder.Configuration);
+builder.Services.AddApplications();
 builder.Services.AddFailures();
 builder.Services.AddAudience(builder.Configuration);
 builder.Services.AddShop(builder.Configuration);

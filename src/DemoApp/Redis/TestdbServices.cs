@@ -1,6 +1,5 @@
 using DemoApp.Platform;
 using DemoApp.Platform.Settings;
-using DemoApp.Redis.Applications;
 using DemoApp.Redis.Probing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -27,7 +26,6 @@ internal static class TestdbServices
         services.AddHostedService(provider => provider.GetRequiredService<TestdbSites>());
         services.AddSingletonWithRunningClock<EndpointProbes>();
         services.AddHostedService(provider => provider.GetRequiredService<EndpointProbes>());
-        services.AddSingletonWithRunningClock<ApplicationRegistry>();
         services.AddSingletonWithRunningClock<ReplicationWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<ReplicationWatch>());
         return services;

@@ -72,7 +72,7 @@ public sealed class WhoMayReachWhomTests
     [Theory]
     [InlineData("using DemoApp.Auth;", "Auth")]
     [InlineData("endpoint.RequireAuthorization(Auth.Presenter.Policy);", "Auth")]
-    [InlineData("var own = Redis.Applications.ApplicationStatus.Own;", "Redis")]
+    [InlineData("var own = Redis.TestdbRoute.Own;", "Redis")]
     [InlineData("var first = Operations.First(); // Auth.Presenter", "")]
     public void Source_ThatUsesOnlyAConstant_IsSeen(string source, string parts) =>
         Assert.Equal(parts, string.Concat(SourceDependencies.UsedBy(source)));

@@ -63,7 +63,6 @@ internal static class LiveEndpoints
         var stream = api.MapGet("/live/stream", StreamAsync).WithSummary(
             "Streams the live feed as server-sent events: a snapshot, then changes. Resume with Last-Event-ID or ?after=.");
         ((IEndpointConventionBuilder)stream).Add(FeedSeats.Need);
-        app.MapApplications();
         var clusters = app.MapGroup("/api/v1/clusters").WithTags("Clusters");
         clusters.MapGet("/", (ClusterViews views, HiddenStory story, HttpContext http) => TypedResults.Json(views.Current, story.JsonFor(http.User)))
             .Produces<ClusterView[]>().WithSummary("Returns every cluster as last observed.");

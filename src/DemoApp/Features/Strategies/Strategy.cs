@@ -1,5 +1,5 @@
+using DemoApp.Features.Applications;
 using DemoApp.Redis;
-using DemoApp.Redis.Applications;
 using DemoApp.Redis.Connections;
 using StackExchange.Redis;
 

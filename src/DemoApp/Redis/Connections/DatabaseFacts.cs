@@ -1,4 +1,3 @@
-using DemoApp.Redis.Applications;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;
@@ -14,10 +13,6 @@ internal static class DatabaseFacts
 
     public static async Task<ReplicationFacts> ReplicationAsync(IDatabase database) =>
         ReplicationFacts.Parse(await InfoAsync(database, "active-active"));
-
-    /// <summary>What it saw of its applications in an outage; null: it does not tell.</summary>
-    public static async Task<ApplicationsInfo?> ApplicationsAsync(IDatabase database) =>
-        ApplicationsInfo.Parse(await InfoAsync(database, "applications"));
 
     /// <summary>CLIENT LIST; empty: it may not be asked.</summary>
     public static async Task<string> ClientsAsync(IDatabase database)
@@ -44,7 +39,7 @@ internal static class DatabaseFacts
         return null;
     }
 
-    private static async Task<string> InfoAsync(IDatabase database, string section)
+    public static async Task<string> InfoAsync(IDatabase database, string section)
     {
         try
         {

@@ -1,5 +1,4 @@
 using DemoApp.Platform;
-using DemoApp.Redis.Applications;
 using DemoApp.Redis.Probing;
 using Microsoft.Extensions.Logging;
 using StackExchange.Redis;
@@ -17,6 +16,8 @@ namespace DemoApp.Redis.Connections;
 internal sealed partial class TestdbConnection(
     TestdbAccess access, int tries, TestdbOptions options, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
+    public const string ShopClientName = "demoapp-shop";
+
     private readonly CancellationTokenSource closing = new();
     private volatile ConnectionMultiplexer? current;
     private ConfigurationOptions? settings;
@@ -26,7 +27,7 @@ internal sealed partial class TestdbConnection(
     public TestdbAccess Access => access;
 
     /// <summary>As CLIENT LIST shows it.</summary>
-    public string ClientName { get; init; } = ApplicationStatus.Own;
+    public string ClientName { get; init; } = ShopClientName;
 
     /// <summary>Raised by the library when it notices a broken socket, often long before a request does.</summary>
     public event Action? Broken;

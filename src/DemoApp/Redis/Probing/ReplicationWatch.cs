@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Redis.Applications;
 using DemoApp.Redis.Connections;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -13,10 +12,10 @@ namespace DemoApp.Redis.Probing;
 /// else uses the database.
 /// </summary>
 internal sealed partial class ReplicationWatch(
-    TestdbSites sites, TestdbMonitor monitor, ApplicationRegistry applications, TestdbOptions options, TimeProvider time, ILoggerFactory loggers) : BackgroundService
+    TestdbSites sites, TestdbMonitor monitor, IClientObserver applications, TestdbOptions options, TimeProvider time, ILoggerFactory loggers) : BackgroundService
 {
     /// <summary>As CLIENT LIST shows it: none of the shop's connections.</summary>
-    private const string Name = "demoapp-replication";
+    public const string Name = "demoapp-replication";
 
     /// <summary>After a quiet time whoever looks again waits no longer than this for new figures.</summary>
     private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(1);

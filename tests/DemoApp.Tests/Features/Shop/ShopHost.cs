@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
 using DemoApp.Platform.Edge;
@@ -58,6 +59,7 @@ internal sealed class ShopHost : IAsyncDisposable
             new("Clusters:1:Name", "site-b"), new("Clusters:1:Testdb", $"127.0.0.1:{port}")]);
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
         builder.Services.AddRouting();
+        builder.Services.AddApplications();
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
         var app = builder.Build();
         app.UseSecurityHeaders();

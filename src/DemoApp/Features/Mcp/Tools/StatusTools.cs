@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Security.Claims;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Storage;
-using DemoApp.Redis.Applications;
 using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp.Tools;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using DemoApp.Features.Live;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;

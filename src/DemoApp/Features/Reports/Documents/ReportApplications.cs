@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using DemoApp.Features.Live;
-using DemoApp.Redis.Applications;
+using DemoApp.Features.Applications;
 
 namespace DemoApp.Features.Reports.Documents;
 

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
-using DemoApp.Redis.Applications;
 
 namespace DemoApp.Features.Reports.Documents;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Storage;
-using DemoApp.Redis.Applications;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Documents;

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.Xml.Linq;
-using DemoApp.Features.Live;
+using DemoApp.Features.Applications;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using Microsoft.Net.Http.Headers;

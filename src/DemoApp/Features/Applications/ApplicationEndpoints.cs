@@ -1,12 +1,19 @@
-using DemoApp.Redis.Applications;
+using DemoApp.Platform;
+using DemoApp.Redis.Probing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace DemoApp.Features.Live;
+namespace DemoApp.Features.Applications;
 
 internal static class ApplicationEndpoints
 {
+    public static void AddApplications(this IServiceCollection services)
+    {
+        services.AddSingletonWithRunningClock<ApplicationRegistry>();
+        services.AddSingleton<IClientObserver>(provider => provider.GetRequiredService<ApplicationRegistry>());
+    }
+
     public static void MapApplications(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/v1/applications", (ApplicationRegistry registry, HttpContext http) =>
         {
@@ -33,7 +40,7 @@ internal sealed record ApplicationView(
         status.Site, status.Name, status.Library, status.Connections, status.CommandsPerSecond, status.GoneSince,
         status.Outage?.BackAfter?.TotalSeconds,
         status.Name == ApplicationStatus.Own, status.At, status.Outage is { } outage ? ApplicationOutageView.Of(outage) : null,
-        Redis.Applications.Finding.Of(status), status.Failover);
+        Applications.Finding.Of(status), status.Failover);
 }
 
 /// <summary>An application's outage, with durations in seconds. A value is null if the database cannot tell.</summary>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>One application's line of <see cref="ApplicationsInfo"/>.</summary>
 /// <param name="Name">The client name, or else the library name; empty if the connections set neither.</param>

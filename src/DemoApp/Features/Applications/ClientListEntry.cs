@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>A connection, parsed from a line of CLIENT LIST.</summary>
 /// <param name="Application">The client name, or else the library name, or else the host; empty for a new unnamed connection.</param>

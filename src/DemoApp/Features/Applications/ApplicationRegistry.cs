@@ -1,18 +1,20 @@
 using System.Collections.Immutable;
+using DemoApp.Redis;
 using DemoApp.Redis.Connections;
+using DemoApp.Redis.Probing;
 using StackExchange.Redis;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>
 /// Tracks the applications that use each site's testdb. It asks only the database, so it works with any Redis that has CLIENT LIST.
 /// </summary>
-internal sealed class ApplicationRegistry
+internal sealed class ApplicationRegistry : IClientObserver
 {
     /// <summary>The client name of the route comparison. Like the replication watch, it is not listed as an application.</summary>
     public const string Comparing = "demoapp-comparison";
 
-    private const string Watching = "demoapp-replication";
+    private const string Watching = ReplicationWatch.Name;
 
     private readonly TestdbMonitor monitor;
     private readonly TestdbOptions options;
@@ -45,7 +47,7 @@ internal sealed class ApplicationRegistry
         var list = await DatabaseFacts.ClientsAsync(database);
         if (list.Length > 0)
         {
-            var info = await DatabaseFacts.ApplicationsAsync(database);
+            var info = ApplicationsInfo.Parse(await DatabaseFacts.InfoAsync(database, "applications"));
             if (info is { IsComplete: false })
             {
                 return;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using DemoApp.Redis.Applications;
+using DemoApp.Features.Applications;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 public sealed class ApplicationStatusTests
 {

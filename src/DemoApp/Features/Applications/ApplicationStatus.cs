@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using DemoApp.Redis.Connections;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>The state of an application that uses a site's testdb, including its last outage.</summary>
 /// <param name="Name">The client name, or else the library name, or else the client's address.</param>
@@ -11,7 +12,7 @@ internal sealed record ApplicationStatus(
     string Site, string Name, string? Library, int Connections, double? CommandsPerSecond, DateTimeOffset? GoneSince, ApplicationOutage? Outage)
 {
     /// <summary>The shop's client name. The shop is the baseline for other applications.</summary>
-    public const string Own = "demoapp-shop";
+    public const string Own = TestdbConnection.ShopClientName;
 
     /// <summary>An application that has been disconnected for longer is removed.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(30);

@@ -1,4 +1,4 @@
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>The latest period in which an application sent its own commands to a site, without a pause of 10 s or an outage.</summary>
 internal sealed record ApplicationActivity(DateTimeOffset Since, DateTimeOffset Last);

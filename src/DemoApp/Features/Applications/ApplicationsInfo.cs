@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Redis.Connections;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>The <c>applications</c> section of INFO, which only the lab's testdb has.</summary>
 /// <param name="Answering">The time since the database last recovered.</param>

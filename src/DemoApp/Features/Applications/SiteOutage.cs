@@ -1,4 +1,6 @@
-namespace DemoApp.Redis.Applications;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Applications;
 
 /// <summary>The last outage of a site's testdb, as the probes observed it. It applies to all applications of the site.</summary>
 /// <param name="Refused">How long connections were refused. The operating system refuses them, so their clients are unknown.</param>

@@ -1,4 +1,4 @@
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>Describes how an outage of testdb affected one application. A value is null if the database cannot tell.</summary>
 /// <param name="Site">The site's outage, which all its applications share.</param>

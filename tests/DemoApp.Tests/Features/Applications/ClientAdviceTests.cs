@@ -3,7 +3,7 @@ using DemoApp.Tester.Clients;
 using DemoApp.Tester.Verdicts;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 /// <summary>Keeps the advice, the docs and the clients that prove it from drifting apart.</summary>
 public sealed class ClientAdviceTests

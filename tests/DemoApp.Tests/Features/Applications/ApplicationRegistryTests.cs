@@ -1,11 +1,11 @@
+using DemoApp.Features.Applications;
 using DemoApp.Redis;
-using DemoApp.Redis.Applications;
 using DemoApp.Tests.Features.Shop;
 using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 /// <summary>A real redis-server, which knows nothing of DemoApp.</summary>
 [FullTier]

@@ -1,8 +1,8 @@
+using DemoApp.Features.Applications;
 using DemoApp.Redis;
-using DemoApp.Redis.Applications;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 public sealed class SiteHistoryTests
 {

@@ -1,7 +1,7 @@
 using System.Globalization;
 using DemoApp.Tester.Clients;
 
-namespace DemoApp.Redis.Applications;
+namespace DemoApp.Features.Applications;
 
 /// <summary>Explains an application's behaviour during an outage, and adds the advice for its client.</summary>
 internal static class Finding

@@ -1,7 +1,7 @@
-using DemoApp.Redis.Applications;
+using DemoApp.Features.Applications;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 /// <summary>Site a is down from second 100 to 140. Each poll gives the application's latest period of activity in both sites.</summary>
 public sealed class ApplicationFailoverTests

@@ -1,7 +1,7 @@
-using DemoApp.Redis.Applications;
+using DemoApp.Features.Applications;
 using Xunit;
 
-namespace DemoApp.Tests.Redis.Applications;
+namespace DemoApp.Tests.Features.Applications;
 
 public sealed class FindingTests
 {
