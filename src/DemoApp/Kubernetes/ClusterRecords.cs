@@ -36,6 +36,10 @@ internal sealed class ClusterRecords
     public IEnumerable<ClusterRecord> Current =>
         watch.Current.Rows.Values.Select(row => new ClusterRecord(row.Name, row.Version, Data(row.Object)));
 
+    /// <summary>Returns one record as the watch saw it last, or null.</summary>
+    public ClusterRecord? Find(string name) =>
+        watch.Current.Rows.TryGetValue(name, out var row) ? new(row.Name, row.Version, Data(row.Object)) : null;
+
     public Task RunAsync(CancellationToken ct) => watch.RunAsync(ct);
 
     /// <returns>False: there is one of this name already.</returns>

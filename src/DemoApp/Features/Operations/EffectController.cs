@@ -1,5 +1,4 @@
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
@@ -19,13 +18,7 @@ internal sealed class EffectController(OperationLog log, OperationRegistry regis
         var isLatest = OperationOrder.IsLatest(view, log.Current);
         var outdated = OperationOrder.IsOutdated(view, log.Current, () => origin is null || view.Kind.IsInEffect(view, origin, world));
         var undo = isLatest && origin is not null && view.Kind.IsInEffect(view, origin, world) ? FindUndo(view, origin, world) : null;
-        var left = isLatest && view.Story is not null ? StateDrift.Of(world) : [];
-        log.Note(view.Id, known => known with
-        {
-            Undo = undo,
-            Outdated = outdated,
-            Story = known.Story is { } story && !story.Left.SequenceEqual(left) ? story with { Left = left } : known.Story,
-        });
+        log.Note(view.Id, known => known with { Undo = undo, Outdated = outdated });
         return Task.CompletedTask;
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -12,7 +11,10 @@ internal sealed record ObservedState(
     /// <summary>The clusters that an accepted operation is breaking. Their observed state may not show it yet.</summary>
     public ImmutableArray<string> Breaking { get; init; } = [];
 
-    public ImmutableArray<OperationView> Running { get; init; } = [];
+    /// <summary>The operations of all replicas, the newest first.</summary>
+    public ImmutableArray<OperationView> AllOperations { get; init; } = [];
+
+    public ImmutableArray<OperationView> Running => [.. AllOperations.Where(operation => operation.IsRunning)];
 
     public Inventory Inventory { get; init; } = Inventory.Empty;
 
@@ -33,9 +35,6 @@ internal sealed record ObservedState(
 
     /// <summary>The clusters whose database had unreplicated writes at the last poll.</summary>
     public ImmutableArray<string> Unsent { get; init; } = [];
-
-    /// <summary>The duration of each act in the last story; empty if no story has run.</summary>
-    public ImmutableArray<StoryTime> StoryTimes { get; init; } = [];
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
 

@@ -7,8 +7,8 @@ namespace DemoApp.Features.Operations;
 /// <param name="Token">Where it is let in by a token of a cluster: its own rights count too. Null: those of this program alone.</param>
 internal sealed record OperationCaller(string Name, ClusterToken? Token = null)
 {
-    /// <summary>The story that wants it, which a reset does not end then; null: a person, or a time limit.</summary>
-    public string? Story { get; init; }
+    /// <summary>The operation that starts this one. A reset does not cancel its parent.</summary>
+    public string? Parent { get; init; }
 
     /// <summary>Whether no person asks for it. During an emergency stop it is then refused, even if it heals.</summary>
     public bool IsAutomatic { get; init; }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Limits;
-using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
@@ -32,7 +31,8 @@ internal sealed record OperationDraft(
     /// <inheritdoc cref="OperationView.Fault"/>
     public string? Fault { get; init; }
 
-    public StorySettings? Story { get; init; }
+    /// <summary>Adds the kind's own state to the operation's first view.</summary>
+    public Func<OperationView, OperationView> Initialize { get; init; } = view => view;
 
     /// <summary>
     /// Returns the steps that continue a stored operation. Earlier releases stored no ids, so their steps match by name. A step that
@@ -49,17 +49,15 @@ internal sealed record OperationDraft(
     }
 
     /// <summary>Returns the operation's first view, in which no step has begun.</summary>
-    public OperationView Begin(string id, OperationKind kind, string by, string? undoes, DateTimeOffset now) => new(
-        id, kind, Story is null ? OperationStatus.Running : OperationStatus.Playing, Clusters, now, null, by,
-        [.. Steps.Select(step => step.Pending)], string.Join('\n', Kubectl))
+    public OperationView Begin(string id, OperationKind kind, string by, string? undoes, DateTimeOffset now) => Initialize(new(
+        id, kind, OperationStatus.Running, Clusters, now, null, by, [.. Steps.Select(step => step.Pending)], string.Join('\n', Kubectl))
     {
         Undoes = undoes,
-        Story = Story is null ? null : StoryMachine.Begin(Story, now),
         StopsTestdb = StopsTestdb,
         Fault = Fault,
         TraceId = OperationTrace.Id,
         TimeLimit = TimeLimit is { } limit ? new(now + limit.After, limit.Then, TimeLimitStatus.Waiting, []) : null,
-    };
+    });
 }
 
 /// <summary>One paragraph of a plan.</summary>

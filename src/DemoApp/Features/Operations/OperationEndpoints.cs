@@ -2,7 +2,6 @@ using DemoApp.Auth;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
-using DemoApp.Platform.Edge;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -26,9 +25,6 @@ internal static class OperationEndpoints
             .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(404);
         all.MapGet("/stop", GetStop).Produces<OperationStopAnswer>()
             .WithSummary("Returns the emergency stop, or null if there is none.");
-        all.MapPost("/{id}/stage", NoteStageAsync).RequireSameOrigin().Accepts<StageReport>("application/json")
-            .Produces<OperationView>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
-            .WithSummary("Notifies a rehearsal that the stage page is open. The page calls this itself.");
 
         var presenter = app.MapGroup(Address).WithTags("Operations").RequireAuthorization(Presenter.Policy).AddEndpointFilter(RefusedAsync)
             .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
@@ -37,18 +33,13 @@ internal static class OperationEndpoints
             .WithSummary("Starts an operation. With ?validateOnly=true, only returns its plan.");
         presenter.MapPost("/{id}/cancel", CancelAsync).Produces<OperationView>().ProducesProblem(404)
             .WithSummary("Cancels an operation: no further steps run, but clusters finish what they have started.");
-        presenter.MapPost("/{id}/pause", PauseAsync).Produces<OperationView>().ProducesProblem(404)
-            .WithSummary("Pauses a story until resume or next is called. A running act continues.");
-        presenter.MapPost("/{id}/resume", ResumeAsync).Produces<OperationView>().ProducesProblem(404)
-            .WithSummary("Resumes a paused story where it was, without skipping a pause between two acts.");
-        presenter.MapPost("/{id}/next", NextAsync).Produces<OperationView>().ProducesProblem(404)
-            .WithSummary("Resumes a story: the next act starts without a pause.");
         presenter.MapPost("/{id}/undo", UndoAsync).Produces<OperationView>(202).Produces<OperationPlan>().ProducesProblem(404)
             .WithSummary("Starts the operation that undoes this one. With ?validateOnly=true, only returns its plan.");
         presenter.MapPost("/stop", StopAsync).Accepts<OperationStopRequest>(isOptional: true, "application/json")
             .Produces<OperationStopAnswer>().ProducesProblem(400)
             .WithSummary($"Emergency stop: cancels running operations. Until it is lifted, only {OperationGuards.Healing} can start.");
         presenter.MapDelete("/stop", LiftAsync).Produces<OperationStopAnswer>().WithSummary("Lifts the emergency stop.");
+        StoryEndpoints.MapStories(all, presenter);
     }
 
     private static IResult List(OperationLog log, OperationRegistry registry) =>
@@ -84,26 +75,6 @@ internal static class OperationEndpoints
 
     private static async Task<IResult> CancelAsync(string id, HttpContext http, OperationEngine engine) =>
         Found(id, await engine.CancelAsync(id, Who(http), http.RequestAborted));
-
-    private static async Task<IResult> PauseAsync(string id, HttpContext http, OperationEngine engine) =>
-        Found(id, await engine.TellAsync(id, StoryCommand.Pause, http.RequestAborted));
-
-    private static async Task<IResult> ResumeAsync(string id, HttpContext http, OperationEngine engine) =>
-        Found(id, await engine.TellAsync(id, StoryCommand.Resume, http.RequestAborted));
-
-    private static async Task<IResult> NextAsync(string id, HttpContext http, OperationEngine engine) =>
-        Found(id, await engine.TellAsync(id, StoryCommand.Next, http.RequestAborted));
-
-    private static async Task<IResult> NoteStageAsync(string id, HttpContext http, OperationEngine engine, TimeProvider time)
-    {
-        var report = await http.Request.BodyAsync<StageReport>();
-        if (report is not { Width: > 0 and <= StageReport.Largest, Height: > 0 and <= StageReport.Largest })
-        {
-            return Problem(OperationRefusal.Malformed($"width and height must be whole numbers from 1 to {StageReport.Largest}."));
-        }
-        var sight = new StageSight(time.GetUtcNow(), report.Phones, report.Width, report.Height);
-        return Found(id, await engine.TellAsync(id, sight, http.RequestAborted));
-    }
 
     private static async Task<IResult> StopAsync(HttpContext http, EmergencyStop stop)
     {
@@ -158,12 +129,6 @@ internal static class OperationEndpoints
         }
         return TypedResults.Problem(refusal.Detail, statusCode: refusal.Status, title: refusal.Title, extensions: more);
     }
-}
-
-/// <param name="Phones">Whether phones can open the address on the stage.</param>
-internal sealed record StageReport(bool Phones, int Width, int Height)
-{
-    public const int Largest = 100_000;
 }
 
 /// <param name="Reason">Shown to all; null: none given.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations;
@@ -115,54 +113,12 @@ internal sealed class OperationEngine(
         }
     }
 
-    /// <summary>Tells a story to pause, or to go on with its next act.</summary>
-    /// <returns>As it is; while another replica tells it, that one is asked. Null when there is none.</returns>
-    /// <exception cref="OperationRefusedException">It is no story that runs, or its replica cannot be told.</exception>
-    public async Task<OperationView?> TellAsync(string id, StoryCommand word, CancellationToken ct) =>
-        await TellAsync(
-            id, view => StoryCommands.Obey(view, word, time.GetUtcNow()), () => OperationRecord.OfAsk(StoryCommands.Text(word)), ct);
-
-    /// <summary>Notes that the projector's page is open, for a rehearsal.</summary>
-    /// <inheritdoc cref="TellAsync(string, StoryCommand, CancellationToken)"/>
-    public async Task<OperationView?> TellAsync(string id, StageSight stage, CancellationToken ct) =>
-        // Anyone may say so: what is no news goes no further.
-        log.Find(id) is { Story: { } story } known && !(known.IsRunning && StoryCommands.IsNews(story, stage))
-            ? known : await TellAsync(id, view => StoryCommands.Note(view, stage), () => OperationRecord.Of(stage), ct);
-
     public void Dispose() => one.Dispose();
 
     private async Task<Inventory> InspectAsync(OperationKind kind, CancellationToken ct)
     {
         await worlds.Looked.WaitAsync(ct);
         return await kind.InspectAsync(worlds, ct);
-    }
-
-    private async Task<OperationView?> TellAsync(
-        string id, Func<OperationView, OperationView> here, Func<ImmutableDictionary<string, string>> elsewhere, CancellationToken ct)
-    {
-        if (log.Find(id) is not { } view)
-        {
-            return null;
-        }
-        if (view is not { IsRunning: true, Story: not null })
-        {
-            throw new OperationRefusedException(
-                OperationRefusal.Conflict("No story runs", $"Operation {id} is not a story that is running."));
-        }
-        if (book.IsMine(id))
-        {
-            return log.Change(id, here);
-        }
-        try
-        {
-            await keeper.TellAsync(id, elsewhere(), ct);
-            return view;
-        }
-        catch (ApiAnswerException e)
-        {
-            throw new OperationRefusedException(
-                OperationRefusal.Unreachable($"Story {id} runs on another replica, which could not be told: {e.Message}"));
-        }
     }
 
     /// <exception cref="OperationRefusedException">The id is of an operation that began with another request.</exception>
@@ -179,7 +135,7 @@ internal sealed class OperationEngine(
 
     private async Task StopOthersAsync(OperationKind kind, OperationCaller caller, CancellationToken ct)
     {
-        foreach (var other in log.Current.Where(o => o.IsRunning && o.Kind != kind && o.Id != caller.Story))
+        foreach (var other in log.Current.Where(o => o.IsRunning && o.Kind != kind && o.Id != caller.Parent))
         {
             await CancelAsync(other.Id, caller.Name, ct);
         }

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
@@ -17,12 +15,7 @@ internal sealed class OperationGuards(OperationLog log)
 
         // One whose clusters are still seen to be well: what was accepted counts as well as what is observed.
         var breaking = log.Current.Where(o => o is { IsRunning: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
-        var draft = kind.Draft(request, world with
-        {
-            Breaking = [.. breaking],
-            StoryTimes = StoryTimes,
-            Running = [.. log.Current.Where(o => o.IsRunning)],
-        });
+        var draft = kind.Draft(request, world with { Breaking = [.. breaking], AllOperations = log.Current });
         if (log.Stop is { } stop && !kind.Heals)
         {
             return draft with { Refusal = Stopped(stop) };
@@ -31,10 +24,6 @@ internal sealed class OperationGuards(OperationLog log)
         var busy = log.Current.FirstOrDefault(o => IsInTheWay(o, kind, draft));
         return busy is null ? draft : draft with { Refusal = Busy(busy, busy.Id) };
     }
-
-    /// <summary>How long the acts took when the story was told last.</summary>
-    private ImmutableArray<StoryTime> StoryTimes =>
-        log.Current.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
 
     /// <param name="busy">Null: nothing is known of it but its id.</param>
     public static OperationRefusal Busy(OperationView? busy, string id)

@@ -38,6 +38,9 @@ internal abstract record OperationKind(string Name)
     /// <summary>Whether it fails after <see cref="OperationOptions.Deadline"/>. One that waits for a person does not.</summary>
     public virtual bool HasDeadline => true;
 
+    /// <summary>Replaces the engine's run of the steps, for a kind that sets their status and ends the operation itself.</summary>
+    public virtual OperationDriver? Driver => null;
+
     /// <summary>Names the kind as the cause of an outage in a finding. It is null if the kind cannot cause one.</summary>
     public virtual string? Cause => null;
 
@@ -71,6 +74,9 @@ internal abstract record OperationKind(string Name)
 
     /// <summary>Returns the request as it is stored in the cluster, where anyone with kubectl can read it.</summary>
     public virtual OperationRequest Redact(OperationRequest request) => request;
+
+    /// <summary>Checks the kind's own part of a stored operation, which anyone with kubectl can edit.</summary>
+    public virtual bool IsValid(OperationView view) => view.Story is null;
 
     /// <summary>Returns whether the operation may take a database down, so that a report and a comparison of routes begin.</summary>
     public virtual bool Disrupts(OperationView view) => Cause is not null;
@@ -130,6 +136,9 @@ internal abstract record OperationKind<TRequest>(string Name) : OperationKind(Na
     /// <inheritdoc cref="OperationKind.Draft"/>
     public abstract OperationDraft Draft(TRequest request, ObservedState world);
 }
+
+/// <summary>Runs the operation with this id until it has ended or the token is cancelled.</summary>
+internal delegate Task OperationDriver(string id, IServiceProvider services, CancellationToken ct);
 
 /// <param name="Title">Such as "Repair a".</param>
 /// <param name="Doing">Such as "Repairing a".</param>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 

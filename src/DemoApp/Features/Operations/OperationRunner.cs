@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
@@ -131,9 +130,9 @@ internal sealed partial class OperationRunner(
         var run = new OperationRun(steps, view.Steps, again, states, (index, status, step) => Report(id, index, status, step), time);
         try
         {
-            if (view.Story is not null)
+            if (view.Kind.Driver is { } driver)
             {
-                await services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
+                await driver(id, services, ct);
             }
             else if (await run.RunAsync(ct) is [_, ..] failures)
             {

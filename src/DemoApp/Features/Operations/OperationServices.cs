@@ -31,7 +31,6 @@ internal static class OperationServices
         services.AddSingleton<OperationClaims>();
         services.AddSingleton<BreakLock>();
         services.AddSingleton<OperationEngine>();
-        services.AddSingleton<StoryRunner>();
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
         services.AddShared<OperationRegistry>();
@@ -43,7 +42,7 @@ internal static class OperationServices
         services.AddSingleton<IOperationController, TimeLimitController>();
         services.AddSingleton<Func<ObservedState>>(s => () => s.GetRequiredService<ObservedStates>().Current);
         services.AddHostedService<OperationReconciler>();
-        return services;
+        return services.AddStories();
     }
 
     private static void AddShared<T>(this IServiceCollection services) where T : class, IHostedService =>

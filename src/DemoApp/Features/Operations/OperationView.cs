@@ -95,6 +95,14 @@ internal sealed record OperationView(
     public string FailureReason =>
         ((Steps.FirstOrDefault(step => step.Status == StepStatus.Failed) ?? Steps.LastOrDefault(step => step.Status == StepStatus.Skipped))
             ?.Detail ?? "no reason was given").TrimEnd('.', ' ');
+
+    /// <summary>Copies the properties that each replica derives from its own observations. Null clears them, as in a record.</summary>
+    public OperationView WithObservationsOf(OperationView? other) => this with
+    {
+        Undo = other?.Undo,
+        Outdated = other?.Outdated ?? false,
+        Story = Story is null ? null : Story with { Left = other?.Story?.Left ?? [] },
+    };
 }
 
 /// <param name="Command">The equivalent kubectl line, if there is one.</param>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Threading.Channels;
 using DemoApp.Kubernetes;
 using Microsoft.Extensions.Hosting;
@@ -57,11 +56,6 @@ internal sealed partial class OperationKeeper(
     /// <exception cref="ApiAnswerException">The replica that runs it cannot be told.</exception>
     public Task<bool> AskToCancelAsync(string id, string by, CancellationToken ct) =>
         Records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
-
-    /// <summary>Tells the replica that runs an operation what somebody wants of it.</summary>
-    /// <exception cref="ApiAnswerException">It cannot be told.</exception>
-    public Task TellAsync(string id, ImmutableDictionary<string, string> data, CancellationToken ct) =>
-        Records.PatchAsync(OperationRecord.NameOf(id), data, ct);
 
     /// <summary>Notes what became of a time limit, for every replica.</summary>
     public async Task NoteAsync(string id, TimeLimitView limit, CancellationToken ct)

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Storage;
@@ -21,8 +19,6 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
     private const string OriginKey = "origin";
     private const string LimitKey = "timeLimit";
     private const string CancelKey = "cancel";
-    private const string AskKey = "ask";
-    private const string StageKey = "stage";
 
     /// <summary>
     /// Characters of one text: ten times what the longest operation has. All of it goes to everyone who follows the feed.
@@ -40,26 +36,13 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
     public static bool Is(string name) => name.StartsWith(Prefix, StringComparison.Ordinal)
         || (name.StartsWith(StoryPrefix, StringComparison.Ordinal) && IdempotencyKeys.IsStory(name[StoryPrefix.Length..]));
 
-    /// <summary>What a presenter wants of a story that another replica tells; null: nothing yet.</summary>
-    public string? Ask { get; init; }
-
-    /// <summary>The stage page that was opened at another replica; null: none was.</summary>
-    public StageSight? Stage { get; init; }
-
-    /// <summary>Whether it can be undone, and what a story has left, is for each replica to see.</summary>
-    public static ImmutableDictionary<string, string> Of(OperationView view) =>
-        Text(ViewKey, view with { Undo = null, Outdated = false, Story = view.Story is { } story ? story with { Left = [] } : null });
+    public static ImmutableDictionary<string, string> Of(OperationView view) => Text(ViewKey, view.WithObservationsOf(null));
 
     public static ImmutableDictionary<string, string> Of(OperationOrigin origin) => Text(OriginKey, origin);
 
     public static ImmutableDictionary<string, string> Of(TimeLimitView limit) => Text(LimitKey, limit);
 
     public static ImmutableDictionary<string, string> OfCancel(string by) => ImmutableDictionary<string, string>.Empty.Add(CancelKey, by);
-
-    /// <param name="ask">Each is another text, so that the same word can be said twice.</param>
-    public static ImmutableDictionary<string, string> OfAsk(string ask) => ImmutableDictionary<string, string>.Empty.Add(AskKey, ask);
-
-    public static ImmutableDictionary<string, string> Of(StageSight stage) => Text(StageKey, stage);
 
     /// <param name="error">Why the record is unreadable; null if it was read.</param>
     /// <returns>Null if a person or another version wrote something that this one cannot use.</returns>
@@ -104,17 +87,12 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
             throw new JsonException($"The key {OriginKey} is missing, incomplete or of another kind.");
         }
 
-        return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey))
-        {
-            Ask = record.Data.GetValueOrDefault(AskKey),
-            Stage = Read<StageSight>(record, StageKey),
-        };
+        return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey));
     }
 
     private static bool IsComplete(OperationView view) =>
         view is { Id: not null, Kind: not null, By: not null, Kubectl: not null, Clusters.IsDefault: false, Steps.IsDefault: false }
-        && (view.Story is null || (view is { Story.IsSound: true, Kind: StoryKind } && view.Steps.Length == StoryActs.All.Length))
-        && !view.Clusters.Contains(null!) && view.Steps.All(step => step is { Name: not null });
+        && !view.Clusters.Contains(null!) && view.Steps.All(step => step is { Name: not null }) && view.Kind.IsValid(view);
 
     private static T? Read<T>(ClusterRecord record, string key) where T : class =>
         record.Data.TryGetValue(key, out var text) && text.Length <= Longest ? JsonSerializer.Deserialize<T>(text, Options) : null;

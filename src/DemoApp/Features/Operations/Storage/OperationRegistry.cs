@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using Microsoft.Extensions.Hosting;
 
@@ -183,23 +182,13 @@ internal sealed partial class OperationRegistry(
         var limit = known?.TimeLimit?.Merge(record.View.TimeLimit) ?? record.View.TimeLimit;
         if (!IsMine(id))
         {
-            log.Learn(record.View with
-            {
-                TimeLimit = limit,
-                Undo = known?.Undo,
-                Outdated = known?.Outdated ?? false,
-                Story = record.View.Story is { } story ? story with { Left = known?.Story?.Left ?? [] } : null,
-            });
+            log.Learn(record.View.WithObservationsOf(known) with { TimeLimit = limit });
         }
         else if (log.Find(id) is { IsRunning: true })
         {
             if (record.Cancel is not null || !record.View.IsRunning)
             {
                 StopRequested?.Invoke(id, record.View.IsRunning ? record.Cancel : null);
-            }
-            if (record.View.Story is not null)
-            {
-                log.Change(id, view => StoryCommands.Hear(view, record.Ask, record.Stage, time.GetUtcNow()));
             }
             log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
                 ? view : view with { TimeLimit = limit });

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations.Storage;
 
@@ -66,11 +65,6 @@ internal sealed partial class TakeoverController(
         else if (log.Stop is { } stop && (stop.Since >= view.StartedAt || !view.Kind.Heals))
         {
             runner.Cancel(view.Id, stop.ToCancellation());
-        }
-        else if (view.Story is not null)
-        {
-            // A presenter may have pressed a key while nobody ran the story.
-            log.Change(view.Id, story => StoryCommands.Hear(story, record.Ask, record.Stage, time.GetUtcNow()));
         }
 
         ImmutableArray<OperationStep> steps = [];

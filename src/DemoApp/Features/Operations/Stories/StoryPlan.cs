@@ -62,9 +62,12 @@ internal static class StoryPlan
         }
     }
 
-    private static bool IsMeasured(string act, ObservedState world) => world.StoryTimes.Any(time => time.Act == act);
+    private static ImmutableArray<StoryTime> LastTimes(ObservedState world) =>
+        world.AllOperations.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
+
+    private static bool IsMeasured(string act, ObservedState world) => LastTimes(world).Any(time => time.Act == act);
 
     private static double Seconds(string act, ObservedState world) =>
-        world.StoryTimes.FirstOrDefault(time => time.Act == act)?.Seconds
+        LastTimes(world).FirstOrDefault(time => time.Act == act)?.Seconds
         ?? DefaultTimes.First(time => time.Act == act).Seconds * world.Pace;
 }

@@ -10,8 +10,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// </summary>
 internal sealed partial class StoryRunner(
     OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, OperationEngine engine,
-    OperationOptions options,
-    PresenterOptions presenter, TimeProvider time, ILogger<StoryRunner> logger)
+    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, TimeProvider time, ILogger<StoryRunner> logger)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -22,6 +21,7 @@ internal sealed partial class StoryRunner(
     {
         while (log.Find(id) is { IsRunning: true })
         {
+            mailbox.Receive(id);
             var world = states.Current;
             // The state is stale after a restart or while an API server is unreachable, so the story waits.
             if (world.Names.FirstOrDefault(name => !world.IsSeen(name)) is { } unseen)
@@ -64,7 +64,7 @@ internal sealed partial class StoryRunner(
         var key = $"{id}: round {story.Round}, {story.Next}, attempt {story.Attempt}";
         try
         {
-            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Story = id, IsAutomatic = true }, key, ct);
+            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Parent = id, IsAutomatic = true }, key, ct);
             if (log.Change(id, known => known with { Story = known.Story! with { Operation = begun.Id } }) is not { IsRunning: true })
             {
                 // The story was stopped meanwhile, so its new operation is cancelled too.

@@ -16,8 +16,9 @@ public sealed class StoryKindTests
     [Fact]
     public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
     {
-        var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true),
-            Well with { StoryTimes = [new("watch", 3.4)] }).WillHappen;
+        var last = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        last = last with { Story = last.Story! with { Took = [new("healthy", 0), new("watch", 3.4)] } };
+        var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true), Well with { AllOperations = [last] }).WillHappen;
         Assert.Equal(["Healthy", "Break", "Watch", "Federate", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
         Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
         Assert.EndsWith("Last time it took 4 s.", told[2], StringComparison.Ordinal);

@@ -1,7 +1,7 @@
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
 
-namespace DemoApp.Features.Operations.Kinds;
+namespace DemoApp.Features.Operations.Stories;
 
 /// <summary>Runs the whole demo. Each act starts an operation of another kind once the previous act's outcome is observed.</summary>
 internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
@@ -15,6 +15,8 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
     public override bool CanUndo => true;
 
     public override bool HasDeadline => false;
+
+    public override OperationDriver Driver => (id, services, ct) => services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
 
     public override OperationVerbs Verbs(string clusters) =>
         new($"Play all ({clusters})", $"Play all ({clusters})", $"Play all ({clusters}) finished");
@@ -40,9 +42,11 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
                 .. first.Steps,
                 .. later.OfType<OperationRequest>().SelectMany(next => next.Draft(world).Steps),
             ],
-            Story = story,
+            Initialize = view => view with { Status = OperationStatus.Playing, Story = StoryMachine.Begin(story, view.StartedAt) },
         };
     }
+
+    public override bool IsValid(OperationView view) => view.Story is { IsSound: true } && view.Steps.Length == StoryActs.All.Length;
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => !StateDrift.Of(world).IsEmpty;
 
