@@ -79,7 +79,7 @@ checks() { # the process id of tests/checks/run.sh -> counts as one test
 clients() { # what the tests of other languages' clients need, from their lock files
   command -v npm >/dev/null || { echo "test.sh: npm is missing; tests that need it skip, and fail where CI=true"; return; }
   local folder
-  for folder in tests/js-axe tests/js-client tests/js-redis tests/libraries examples/node; do
+  for folder in tests/js-axe tests/js-client tests/js-openapi tests/js-redis tests/libraries examples/node; do
     [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] && continue
     (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error) >"$results/npm.log" 2>&1 || tail -n 3 "$results/npm.log"
   done

@@ -36,6 +36,7 @@ internal static class LiveEndpoints
             s.GetRequiredService<LiveMode>(), s.GetRequiredService<HiddenStory>(), hidesCause: false));
         services.AddSingleton<LiveFeeds>();
         services.AddHostedService<LivePublisher>();
+        services.ConfigureSwaggerGen(options => options.DocumentFilter<LiveDocumentFilter>());
         return services;
     }
 
@@ -60,8 +61,9 @@ internal static class LiveEndpoints
         hub.Add(ReplicaNegotiation.Accept);
         var api = app.MapGroup("/api/v1").WithTags("Live");
         api.MapGet("/live", Snapshot).Produces<SnapshotMessage>().WithSummary("Returns the live feed's current snapshot.");
-        var stream = api.MapGet("/live/stream", StreamAsync).WithSummary(
-            "Streams the live feed as server-sent events: a snapshot, then changes. Resume with Last-Event-ID or ?after=.");
+        var stream = api.MapGet("/live/stream", StreamAsync).Produces<string>(200, "text/event-stream").ProducesProblem(400)
+            .WithSummary("Streams the live feed as server-sent events: a snapshot, then changes. Resume with Last-Event-ID or ?after=.")
+            .WithDescription("The stream ends after ?limit= messages, and otherwise never.");
         ((IEndpointConventionBuilder)stream).Add(FeedSeats.Need);
         var clusters = app.MapGroup("/api/v1/clusters").WithTags("Clusters");
         clusters.MapGet("/", (ClusterViews views, HiddenStory story, HttpContext http) => TypedResults.Json(views.Current, story.JsonFor(http.User)))
@@ -76,13 +78,18 @@ internal static class LiveEndpoints
         return TypedResults.Bytes(feeds.For(http.User).Snapshot().Json, "application/json; charset=utf-8");
     }
 
-    private static ServerSentEventsResult<byte[]> StreamAsync(
-        LiveFeeds feeds, LiveClients clients, HttpContext http, [FromHeader(Name = "Last-Event-ID")] string? last, string? after)
+    private static IResult StreamAsync(
+        LiveFeeds feeds, LiveClients clients, HttpContext http, [FromHeader(Name = "Last-Event-ID")] string? last, string? after, int? limit)
     {
+        if (limit < 1)
+        {
+            return TypedResults.Problem("limit must be at least 1.", statusCode: 400, title: "Invalid limit");
+        }
+
         http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers["X-Accel-Buffering"] = "no";
-        return TypedResults.ServerSentEvents(
-            http.IsHeadRequest() ? AsyncEnumerable.Empty<SseItem<byte[]>>() : Events(feeds.For(http.User), clients, last ?? after, http.RequestAborted));
+        var events = Events(feeds.For(http.User), clients, last ?? after, http.RequestAborted);
+        return TypedResults.ServerSentEvents(events.Take(http.IsHeadRequest() ? 0 : limit ?? int.MaxValue));
     }
 
     private static async IAsyncEnumerable<SseItem<byte[]>> Events(

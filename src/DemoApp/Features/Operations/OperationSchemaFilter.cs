@@ -9,15 +9,16 @@ internal sealed class OperationSchemaFilter : ISchemaFilter
 {
     public void Apply(IOpenApiSchema schema, SchemaFilterContext context)
     {
-        if (context.Type != typeof(OperationRequest) || schema is not OpenApiSchema { Properties: { } properties })
+        if (context.Type != typeof(OperationRequest) || schema is not OpenApiSchema { Properties: { } properties } request)
         {
             return;
         }
 
-        ((OpenApiSchema)schema).AdditionalPropertiesAllowed = true;
+        request.AdditionalPropertiesAllowed = true;
+        request.Required = new HashSet<string> { "kind" };
         properties["kind"] = new OpenApiSchema
         {
-            Type = JsonSchemaType.String | JsonSchemaType.Null,
+            Type = JsonSchemaType.String,
             Description = OperationKinds.Manual,
             Enum = [.. OperationKinds.All.Select(kind => JsonValue.Create(kind.Name))],
         };

@@ -21,6 +21,9 @@ internal static class OpenApiServices
                 Scheme = "bearer",
                 Description = "The presenter's passcode, or a cluster token if Presenter:ClusterTokens is true.",
             });
+            options.CustomOperationIds(OperationIds.From);
+            options.SupportNonNullableReferenceTypes();
+            options.SchemaFilter<NullabilityFilter>();
             options.OperationFilter<CommonResponsesFilter>();
         });
 

@@ -1,0 +1,45 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.OpenApi;
+using Swashbuckle.AspNetCore.SwaggerGen;
+
+namespace DemoApp.Platform.OpenApi;
+
+/// <summary>
+/// Derives <c>required</c> and <c>nullable</c> from the nullable annotations. Swashbuckle's own option requires no value types, and
+/// marks no referenced schema as nullable.
+/// </summary>
+internal sealed class NullabilityFilter : ISchemaFilter
+{
+    public void Apply(IOpenApiSchema schema, SchemaFilterContext context)
+    {
+        if (schema is not OpenApiSchema { Properties: { } properties } owner)
+        {
+            return;
+        }
+
+        foreach (var property in JsonSerializerOptions.Web.GetTypeInfo(context.Type).Properties)
+        {
+            if (!properties.TryGetValue(property.Name, out var described))
+            {
+                continue;
+            }
+
+            if (!property.IsGetNullable && !MayBeOmitted(property))
+            {
+                (owner.Required ??= new HashSet<string>()).Add(property.Name);
+            }
+            else if (property.IsGetNullable && described is OpenApiSchemaReference)
+            {
+                // OpenAPI 3.0 ignores the siblings of a reference, so the reference is wrapped.
+                properties[property.Name] = new OpenApiSchema { AllOf = [described], Type = JsonSchemaType.Null };
+            }
+        }
+    }
+
+    /// <summary>A caller may omit a parameter that has a default, and the serializer omits what it ignores under a condition.</summary>
+    private static bool MayBeOmitted(JsonPropertyInfo property) =>
+        property.AssociatedParameter is { HasDefaultValue: true }
+        || property.AttributeProvider?.IsDefined(typeof(JsonIgnoreAttribute), inherit: true) == true;
+}

@@ -1,0 +1,36 @@
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Stories;
+
+/// <summary>Generates a TypeScript client from the OpenAPI document, and runs tests/js-openapi with it.</summary>
+[Collection(Labs.Clients)]
+public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shared)
+{
+    private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-openapi");
+    private static readonly string Packages = Path.Combine(Folder, "node_modules");
+    private static readonly string Generated = Path.Combine(Folder, "generated");
+
+    [Fact]
+    public async Task Client_GeneratedFromTheDocument_CompilesUnderStrict_AndBreaksFederatesAndRepairs()
+    {
+        if (!Directory.Exists(Path.Combine(Packages, "openapi-typescript")))
+        {
+            Tool.Missing("openapi-typescript is not installed; run npm ci in tests/js-openapi");
+        }
+
+        await NodeAsync(
+            Path.Combine(Packages, "openapi-typescript", "bin", "cli.js"), $"{Lab.Address}swagger/v1/swagger.json",
+            "--output", Path.Combine(Generated, "api.d.ts"));
+        await NodeAsync(Path.Combine(Packages, "typescript", "bin", "tsc"), "--project", Folder);
+        var output = await NodeAsync("--test", "--test-reporter=tap", Path.Combine(Generated, "client.test.js"));
+
+        Assert.Matches(@"(?m)^# pass 1", output);
+    }
+
+    private async Task<string> NodeAsync(params string[] arguments)
+    {
+        var environment = new Dictionary<string, string> { ["DEMOAPP_URL"] = $"{Lab.Address}", ["DEMOAPP_PASSCODE"] = DemoProgram.Passcode };
+        return (await Tool.RunAsync("node", arguments, TimeSpan.FromMinutes(3), environment)).Succeeded().Output;
+    }
+}

@@ -1,0 +1,104 @@
+using System.Text.Json.Nodes;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Stories;
+
+/// <summary>Holds the OpenAPI document to what a generated client relies on.</summary>
+[Collection(typeof(RecordedStoryLab))]
+public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTests(story)
+{
+    private const string Document = "/swagger/v1/swagger.json";
+
+    [Fact]
+    public async Task Calls_EachHaveAnOperationIdOfTheirOwn()
+    {
+        var paths = (await GetAsync(Document))["paths"]!.AsObject();
+        string[] ids = [.. paths.SelectMany(path => path.Value!.AsObject()).Select(call => $"{call.Value!["operationId"]}")];
+
+        Assert.All(ids, id => Assert.Matches("^[a-z][A-Za-z]+$", id));
+        Assert.Distinct(ids);
+        Assert.Contains("postDrillGiveUp", ids);
+    }
+
+    [Theory]
+    [InlineData("OperationRequest", "kind", true)]
+    [InlineData("OperationView", "id", true)]
+    [InlineData("OperationView", "status", true)]
+    [InlineData("OperationView", "finishedAt", false)]
+    [InlineData("TimeLimitView", "cancelled", false)]
+    [InlineData("RecSnapshot", "clusterRecovery", false)]
+    public async Task Field_IsRequired_OnlyIfItIsAlwaysThere(string schema, string field, bool isRequired)
+    {
+        var required = (await GetAsync(Document))["components"]!["schemas"]![schema]!["required"]!.AsArray();
+
+        Assert.Equal(isRequired, required.GetValues<string>().Contains(field));
+    }
+
+    [Fact]
+    public async Task Responses_AfterAStory_HaveWhatIsRequired_AndNullOnlyWhereItIsAllowed()
+    {
+        var document = await GetAsync(Document);
+        var violations = new List<string>();
+        foreach (var (path, calls) in document["paths"]!.AsObject())
+        {
+            // The calls with an id return the same schemas as the lists.
+            if (calls!["get"]?["responses"]?["200"]?["content"]?["application/json"]?["schema"] is { } schema
+                && !path.Contains("{id}", StringComparison.Ordinal))
+            {
+                Check(await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal)), schema, path);
+            }
+        }
+
+        Assert.Empty(violations.Distinct());
+
+        void Check(JsonNode? value, JsonNode schema, string place)
+        {
+            if (schema is JsonObject { Count: 0 })
+            {
+                // An empty schema allows any value.
+                return;
+            }
+
+            if (value is null)
+            {
+                violations.AddRange(schema["nullable"] is null ? [$"{place} is null"] : []);
+                return;
+            }
+
+            if ((schema["allOf"]?[0] ?? schema)["$ref"] is { } reference)
+            {
+                schema = document["components"]!["schemas"]![$"{reference}".Split('/')[^1]]!;
+            }
+
+            foreach (var item in value as JsonArray ?? [])
+            {
+                Check(item, schema["items"]!, $"{place}[]");
+            }
+
+            var required = schema["required"]?.AsArray().GetValues<string>() ?? [];
+            violations.AddRange(required.Where(name => !value.AsObject().ContainsKey(name)).Select(name => $"{place}.{name} is missing"));
+            foreach (var (name, field) in value as JsonObject ?? [])
+            {
+                if ((schema["properties"]?[name] ?? schema["additionalProperties"]) is JsonObject described)
+                {
+                    Check(field, described, $"{place}.{name}");
+                }
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Stream_WithTheLimitThatSwaggerOffers_Ends()
+    {
+        var parameters = (await GetAsync(Document))["paths"]!["/api/v1/live/stream"]!["get"]!["parameters"]!.AsArray();
+        var limit = (int)parameters.Single(parameter => $"{parameter!["name"]}" == "limit")!["example"]!;
+
+        var events = await Lab.Http.GetStringAsync($"/api/v1/live/stream?limit={limit}", TestContext.Current.CancellationToken);
+
+        Assert.Equal(limit, events.Split('\n').Count(line => line.StartsWith("data:", StringComparison.Ordinal)));
+        Assert.Equal(400, await Lab.StatusAsync("/api/v1/live/stream?limit=0"));
+    }
+
+    private async Task<JsonNode> GetAsync(string path) =>
+        JsonNode.Parse(await Lab.Http.GetStringAsync(path, TestContext.Current.CancellationToken))!;
+}
