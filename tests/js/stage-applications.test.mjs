@@ -21,7 +21,7 @@ test("who is not back comes first, then the slowest; the rest is counted", () =>
 
 test("who waited for long is not hidden by being back at once", () => {
   const hung = one("queue", 0.2, { ...over, longestWaitSeconds: 118 });
-  assert.deepEqual(tilesOf([one("cart", 14), hung], now, 3).shown.map(({ words }) => words), ["hung 118 s", "recovered in 14 s"]);
+  assert.deepEqual(tilesOf([one("cart", 14), hung], now, 3).shown.map(({ words }) => words), ["hung 1 min 58 s", "recovered in 14 s"]);
 });
 
 test("another cluster's applications are not compared with those that met the outage", () => {

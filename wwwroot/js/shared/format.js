@@ -24,10 +24,16 @@ export function kubectlAge(ms) {
 /** A duration for people: 0.2 s, 14 s, 3 min 20 s, 2 h 5 min. */
 export function duration(ms) {
   if (ms < 1000) return `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
-  if (ms < 2 * MINUTE) return `${Math.floor(ms / SECOND)} s`;
+  if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`;
   if (ms < HOUR) return join(Math.floor(ms / MINUTE), "min", Math.floor((ms % MINUTE) / SECOND), "s");
   if (ms < 2 * DAY) return join(Math.floor(ms / HOUR), "h", Math.floor((ms % HOUR) / MINUTE), "min");
   return `${Math.floor(ms / DAY)} days`;
+}
+
+/** "0:07", "-0:12", "2:05": seconds as a clock shows them. */
+export function clockOf(seconds) {
+  const whole = Math.floor(Math.abs(seconds));
+  return `${seconds < 0 && whole > 0 ? "−" : ""}${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
 /** A round trip: 1.2 ms, 48 ms, 1.4 s; nothing where there is none. */

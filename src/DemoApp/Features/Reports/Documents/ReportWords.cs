@@ -68,14 +68,14 @@ internal static class ReportWords
     {
         null => NotSeen,
         < 10 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.00} s"),
-        < 120 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s"),
+        < 60 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s"),
         _ => WholeSeconds(seconds.Value),
     };
 
     public static string WholeSeconds(double seconds) => (long)Math.Round(seconds) switch
     {
         0 when seconds > 0 => "under 1 s",
-        < 120 and var whole => $"{whole} s",
+        < 60 and var whole => $"{whole} s",
         var whole => $"{whole / 60} min {whole % 60:00} s",
     };
 
