@@ -45,6 +45,11 @@ test("Replication shows its lag, and is not drawn between databases that have no
   assert.deepEqual([3, 12_000, 135_000, null].map(textOf), ["lag 3 ms", "lag 12 s", "lag 2 min", undefined]);
 });
 
+test("Replication_RightAfterARepair_DoesNotShowTheOutageAsLag", () => {
+  const history = record(STORY, { lagMs: 49_000 });
+  assert.deepEqual([72, 76].map((second) => sitesAt(history, second)[1].replication.text), ["active", "lag 49 s"]);
+});
+
 test("A fault is drawn where it acts", () => {
   const [silent] = sitesAt(record([[1, { Faults: fault("silent"), Database: "Silent" }]]), 5);
   assert.deepEqual([silent.fault.kind, silent.replication.state, silent.database.status[0]], ["silent", "active", "silent for 4 s"]);
