@@ -7,6 +7,12 @@ export async function whoAmI() {
   return answer.ok ? answer.body : null;
 }
 
+/** Returns the shop's address and the settings that phones still need, or null. With `toForm` it is the address of the form for findings. */
+export async function getInvitation(toForm = false) {
+  const answer = await call(`/stage/invitation${toForm ? "?form" : ""}`, {});
+  return answer.ok ? answer.body : null;
+}
+
 /** The plan of an operation: { ok, body: plan } or { ok: false, status, sentence }. */
 export function planOperation(request, signal) {
   return call("/api/v1/operations?validateOnly=true", { ...json(request), signal });

@@ -1,5 +1,6 @@
 // The shop's address as a QR code; or, where phones cannot open it, what to set. As large as the screen while people come in: the key q, or
 // a click on the code. The same again, or Escape, ends it.
+import { getInvitation } from "../shared/api.js";
 import { el } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
 import { rooted } from "../shared/root.js";
@@ -26,7 +27,7 @@ export function createInvitation(figure) {
   return {
     /** Asks anew: the application may have been started with another address. toForm: invites to the form for findings instead. */
     async ask(toForm = false) {
-      const answer = await fetch(rooted(`/stage/invitation${toForm ? "?form" : ""}`), { cache: "no-store" }).then((response) => (response.ok ? response.json() : null)).catch(() => null);
+      const answer = await getInvitation(toForm);
       const print = JSON.stringify(answer);
       if (answer === null || print === shown) return;
       shown = print;
@@ -39,14 +40,17 @@ export function createInvitation(figure) {
 function open({ address }, button, toForm) {
   const code = `${rooted("/stage/qr.svg")}?${toForm ? "form&" : ""}of=${encodeURIComponent(address)}`;  // another address is another picture
   button.replaceChildren(el("img", { src: code, alt: `QR code of the ${toForm ? "form" : "shop"}'s address`, width: 240, height: 240 }));
-  return [button, el("figcaption", {}, el("strong", {}, toForm ? "Your finding" : "Open the shop"), el("code", {}, plain(address)))];
+  return [button, el("figcaption", {}, el("strong", {}, toForm ? "Your finding" : "Open the shop"), addressCode(address))];
 }
 
 function closed({ address, startWith }) {
-  return [el("figcaption", {}, el("strong", {}, "Phones cannot reach this address: ", el("code", {}, plain(address))),
+  return [el("figcaption", {}, el("strong", {}, "Phones cannot reach this address: ", addressCode(address)),
     el("p", {}, "Restart with"), el("ul.stage-settings", {}, ...startWith.map((setting) => el("li", {}, el("code", {}, setting)))))];
 }
 
-function plain(address) {
-  return address.replace(/^https?:\/\//, "").replace(/\/$/, "");
+/** People type the address from the projector, so a line breaks only before its port or path, or else after a dot of its host. */
+function addressCode(address) {
+  const parts = address.replace(/^https?:\/\//, "").replace(/\/$/, "").split(/(?=:\d+(?:\/|$)|\/)/);
+  const withBreaks = (part) => part.split(/(?<=\.)/).flatMap((label) => [label, el("wbr")]);
+  return el("code", {}, ...parts.map((part) => el("span.whole", {}, ...withBreaks(part))));
 }
