@@ -1,8 +1,10 @@
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import {
-  answersAt, captionAt, clockOf, eventsAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf,
+  answersAt, captionAt, eventsAt, feedAt, hasWholeStory, historyOfRun, momentOf, momentsOf, spanOf, stopsOf,
 } from "../../wwwroot/js/report/replay-state.js";
+import { clockOf } from "../../wwwroot/js/shared/format.js";
 import { sitesOf } from "../../wwwroot/js/shared/diagram/model.js";
 import { refreshWords } from "../../wwwroot/js/shared/audience.js";
 
@@ -69,6 +71,51 @@ test("Replay_StopAtTheSecondLesson_IsBeforeAQuickRepair", () => {
   const stop = stopsOfBreak([event(8, 35, "Database", "Serving")], [repair])[3];
   assert.equal(stop.offset, 31.99);
   assert.match(stop.text, /The pods in a are back/);
+});
+
+/** A story in which the failover, the repair and the reset each begin `gap` seconds after the step before. */
+function hurriedStory(gap, acts = ["federate", "repair", "reset"]) {
+  const events = [event(1, 0, "Rec", "RecoveryReset"), event(2, 1, "Database", "Refused"), event(3, 10, "Database", "Silent")];
+  const effects = {
+    federate: [["Federated", "b/b-0 Serving"], ["Route", "testdb-federated"]],
+    repair: [["Rec", "Running"], ["Database", "Serving"]],
+    reset: [["Route", "testdb"], ["Federated", "none"], ["Rec", "Running"], ["Database", "Serving"]],
+  };
+  let offset = 20;
+  const operations = acts.map((kind) => {
+    const startedAt = time(offset += gap);
+    for (const [what, value] of effects[kind]) events.push(event(events.length + 1, offset += gap, what, value));
+    events.push(event(events.length + 1, offset += gap, "Operation", null));
+    return { kind, clusters: ["a"], status: "succeeded", startedAt, finishedAt: time(offset) };
+  });
+  return { ...report, start: ["a", "b"].map((name) => ({ name, values: well })), events, operations, endedAt: time(offset + gap) };
+}
+
+function stopsWithCaptions(run) {
+  const past = historyOfRun(run), moments = momentsOf(run, past);
+  return stopsOf(run, past).map((offset) => captionAt(run, past, moments, offset));
+}
+
+test("Replay_HoweverShortTheActsWere_StopsAtTheOutcomeOfEach", () => {
+  for (const gap of [0.002, 0.02, 0.3, 0.9, 1.1, 7]) {
+    const stops = stopsWithCaptions(hurriedStory(gap)), lastOf = (act) => stops.findLast((stop) => stop.act === act)?.text ?? "no stop";
+    assert.deepEqual([...new Set(stops.slice(1, -1).map(({ act }) => act))], ["break", "watch", "federate", "repair", "reset"], `${gap} s`);
+    assert.match(lastOf("federate"), /its shop works/, `${gap} s`);
+    assert.match(lastOf("repair"), /is serving again/, `${gap} s`);
+  }
+});
+
+test("WholeStory_NeedsTheFailoverAndTheRepair", () => {
+  const endings = [["federate", "repair", "reset"], ["reset"], ["federate", "reset"], ["repair"], []];
+  assert.deepEqual(endings.map((acts) => hasWholeStory(hurriedStory(0.3, acts))), [true, false, false, false, false]);
+});
+
+test("Sample_HasTheWholeStory_AndStopsAtBothLessons", () => {
+  const sample = JSON.parse(readFileSync(new URL("../../wwwroot/recordings/story.json", import.meta.url), "utf8"));
+  const stops = stopsWithCaptions(sample);
+  assert.ok(hasWholeStory(sample));
+  assert.deepEqual([...new Set(stops.map(({ title }) => title))], ["Healthy", "Break", "Watch", "Federate", "Repair", "Reset"]);
+  assert.match(stops.map(({ text }) => text).join(), /lost all 3 Redis pods.*are back, but the database is not/);
 });
 
 test("Replay_Stops_NeverRepeatACaption", () => {

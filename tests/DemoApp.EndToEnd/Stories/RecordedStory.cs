@@ -49,8 +49,6 @@ public sealed class RecordedStory : SharedLab
         Refusals["break during the break"] = await Program.AskAsync(Requests.Break);
         Refusals["repair during the break"] = await Program.AskAsync(Requests.Repair);
         await AttendeeSeesAsync(500);
-        // The clicker of a replay stops only at a state that lasted a second.
-        await Task.Delay(TimeSpan.FromSeconds(1.5), TimeProvider.System, TestContext.Current.CancellationToken);
         await cordon.LiftAsync();
         await AttendeeSeesAsync(504);
         await Until.SeenAsync("a comparison in which only the own service fails", GetStrategiesAsync, ShowsFailoverGain);

@@ -2,10 +2,12 @@
 import { followActs } from "../shared/act-now.js";
 import { captionOf } from "../shared/caption.js";
 import { frameAt, historyOf } from "../shared/history.js";
-import { pageState } from "../shared/words.js";
+import { clusterState, pageState } from "../shared/words.js";
 
 const ANSWERS = [["ok", "Ok"], ["refused", "Refused"], ["silent", "Silent"], ["busy", "Other"], ["other", "Other"]];
-/** A clicker does not stop at a moment that lasts fewer seconds than this. */
+/** A whole story has these acts, in this order. */
+const STORY = ["break", "watch", "federate", "repair"];
+/** A clicker does not stop at a moment that lasts fewer seconds than this, unless it is a lesson or ends an act. */
 const SHORTEST = 1;
 /** A stop is at least this many seconds before the next moment. */
 const MARGIN = 0.01;
@@ -49,8 +51,8 @@ export function captionAt(report, history, moments, offset) {
 }
 
 /**
- * Returns the offsets at which a clicker stops: the start, both lessons, the other moments that last, and the end. What leads up to the
- * loss of the pods is no stop, because it would show the effect without its cause.
+ * Returns the offsets at which a clicker stops: the start, both lessons, every act, the other moments that last, and the end. What leads
+ * up to the loss of the pods is no stop, because it would show the effect without its cause.
  */
 export function stopsOf(report, history) {
   const span = spanOf(report), moments = momentsOf(report, history);
@@ -68,9 +70,43 @@ export function stopsOf(report, history) {
     return i > 0 && isStop(i) ? [Math.max(offset, Math.min(offset + SEEN_S + 1, end - MARGIN))] : [];
   });
 
+  // An act gets a stop at its end, however short it was, unless the stop before already shows its outcome.
+  const outcomeAt = (offset) => {
+    const { clusters } = frameAt(history, momentOf(report, offset));
+    return [captionAt(report, history, moments, offset).act, clusters.map(pageState), clusters.map(clusterState)].join();
+  };
+  const actEnds = actsOf(report, history, moments).filter(({ act }) => act !== "healthy").map(({ end }) => end)
+    .filter((end) => outcomeAt(end) !== outcomeAt(inner.findLast((stop) => stop <= end) ?? span.from));
+
   // Of two stops in a row that tell the same, the later one stays.
-  const stops = [...inner, span.to], texts = stops.map((offset) => captionAt(report, history, moments, offset).text);
+  const stops = [...inner, ...actEnds, span.to].sort((a, b) => a - b);
+  const texts = stops.map((offset) => captionAt(report, history, moments, offset).text);
   return [span.from, ...stops.filter((_, i) => texts[i] !== texts[i + 1])];
+}
+
+/** Returns whether the stage showed the break, the return of the pods, the failover and the repair. */
+export function hasWholeStory(report) {
+  const history = historyOfRun(report), missing = [...STORY];
+  for (const { act } of actsOf(report, history, momentsOf(report, history))) {
+    if (act === missing[0]) missing.shift();
+  }
+  return missing.length === 0;
+}
+
+/**
+ * Returns the acts that the stage's headline named, in order, each with the last offset at which it did.
+ * @returns {{ act: string, end: number }[]}
+ */
+function actsOf(report, history, moments) {
+  // An operation changes the headline too, and its start or end may have no frame.
+  const operationTimes = (report.operations ?? []).flatMap(({ startedAt, finishedAt }) => [startedAt, finishedAt].filter(Boolean));
+  const times = new Set([...history.frames.map(({ at }) => at), ...operationTimes.map(Date.parse)]), { to } = spanOf(report);
+  const changes = [...times].map((at) => offsetOf(report, at)).filter((offset) => offset <= to).sort((a, b) => a - b);
+  const acts = changes.map((offset) => captionAt(report, history, moments, offset).act);
+  return changes.flatMap((offset, i) => {
+    const act = acts[i], end = i + 1 < changes.length ? Math.max(offset, changes[i + 1] - MARGIN) : to;
+    return act !== null && act !== acts[i + 1] ? [{ act, end }] : [];
+  });
 }
 
 /** Events that had happened by then, newest first. */
@@ -88,12 +124,6 @@ export function answersAt(report, offset, seconds) {
     for (const site of sites) for (const [column, outcome] of ANSWERS) answers.push(...Array(site[column][i] ?? 0).fill(outcome));
   }
   return answers;
-}
-
-/** "0:07", "-0:12", "2:05": minutes and seconds from the break. */
-export function clockOf(offset) {
-  const whole = Math.floor(Math.abs(offset));
-  return `${offset < 0 && whole > 0 ? "−" : ""}${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
 /** The time in milliseconds, so many seconds after the break. */

@@ -2,7 +2,9 @@
 import { el, setText } from "../shared/dom.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
-import { SEEN_S, answersAt, captionAt, clockOf, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
+import { clockOf } from "../shared/format.js";
+import { findRun } from "./replay-source.js";
+import { SEEN_S, answersAt, captionAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
 import { startKeys } from "./replay-keys.js";
 import { createPlayer } from "./replay-player.js";
 import { createRecord } from "./replay-record.js";
@@ -21,29 +23,16 @@ const head = { title: part("act"), text: part("act-words"), steps: part("steps")
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 
 async function load() {
-  let answer;
-  try {
-    const id = requestedId ?? await latestId();
-    answer = await fetch(`${rooted(id ? `/api/v1/reports/${id}` : "/api/v1/report")}?format=json`, { cache: "no-store" });
-  } catch {
-    return fail("DemoApp did not respond. Reload the page.");
-  }
-  const body = await answer.json().catch(() => null);
-  if (!answer.ok || body === null) return fail(body?.detail ?? `DemoApp responded with status ${answer.status}.`);
-  begin(body);
+  const found = await findRun(requestedId);
+  if ("error" in found) fail(found.error);
+  else begin(found.report, found.isSample);
 }
 
-/** Prefers a complete run: a presenter opens /replay because the current one has gone wrong. */
-async function latestId() {
-  const response = await fetch(rooted("/api/v1/reports"), { cache: "no-store" });
-  const runs = response.ok ? await response.json() : [];
-  return runs.find(({ status }) => status === "ended")?.id;
-}
-
-function begin(report) {
+function begin(report, isSample) {
   const span = spanOf(report), history = historyOfRun(report), moments = momentsOf(report, history);
   const site = report.sites.find(({ times }) => times.brokenAt !== null)?.site ?? report.start[0]?.name ?? "testdb";
   name(report, site);
+  if (isSample) markAsSample();
   part("controls").hidden = part("record").hidden = false;
   Object.assign(part("slider"), { min: span.from, max: span.to });
   createTrack({ track: part("track"), marks: part("marks") }, { report, site, span, moments });
@@ -70,6 +59,13 @@ function name(report, site) {
   const began = new Date(report.beganAt).toISOString().slice(0, 19).replace("T", " ");
   setText(part("facts"), `${report.mode.toUpperCase()} · ${began} UTC · ${cause}`);
   part("report").href = `${rooted("/report/")}${encodeURIComponent(report.id)}`;
+}
+
+function markAsSample() {
+  setText(part("mark"), "SAMPLE REPLAY");
+  setText(part("title"), "A recording that comes with DemoApp");
+  setText(part("facts"), "No saved run has the whole story, so this one was recorded in the lab. A rehearsal replaces it with your own.");
+  part("report").href = rooted("/report");
 }
 
 function show({ report, history, moments, span }, offset) {
