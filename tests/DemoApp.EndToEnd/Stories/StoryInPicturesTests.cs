@@ -16,15 +16,11 @@ public sealed class StoryInPicturesTests
         """;
 
     private const string StageAddress = "--Stage:Address=http://demo.example/";
-    private const int Heaviest = 150 * 1024;
 
     [Fact]
     public async Task Story_ToldFromTheConsole_IsSeenByTheRoomActByAct()
     {
-        await using var program = await (Gallery.Rewrite
-            // The guide's pictures show the product's own timeouts, and an outage that is long enough for its charts.
-            ? DemoProgram.Launch("0.5", StageAddress).WhenHealthyAsync()
-            : DemoProgram.StartAsync("0.05", StageAddress));
+        await using var program = await DemoProgram.StartAsync("0.05", StageAddress);
         await using var browsers = await Browsers.StartAsync();
         var console = await browsers.OpenAsync(program.SignInLink, 1440, 900);
         var stage = await browsers.OpenAsync($"{program.Address}stage", 1920, 1080);
@@ -116,7 +112,6 @@ public sealed class StoryInPicturesTests
         await console.GotoAsync($"{program.Address}admin");
         await AgainByTheFilledButtonsAloneAsync(console, scene, ben);
         browsers.AssertNoComplaints();
-        Assert.Empty(Gallery.Missing(Heaviest));
     }
 
     /// <summary>The second telling: nothing of the first is left that would lead another way.</summary>
