@@ -13,9 +13,9 @@ const broken = (name, change = {}) => cluster(name, {
 const feed = (...clusters) => ({ clusters, operations: [] });
 const closed = (of) => story(of).filter((act) => act.reason !== null).map((act) => act.id);
 
-test("while all serve a break comes next, and there is nothing to watch or repair", () => {
+test("while all serve the console opens on act 1, and there is nothing to watch or repair", () => {
   const healthy = feed(cluster("a"), cluster("b"));
-  assert.equal(actNext(healthy), "break");
+  assert.equal(actNext(healthy), "healthy");
   assert.deepEqual(closed(healthy), ["watch", "repair"]);
 });
 

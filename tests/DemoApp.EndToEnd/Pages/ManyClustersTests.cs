@@ -14,7 +14,9 @@ public sealed class ManyClustersTests
         await using var browsers = await Browsers.StartAsync();
         var console = await browsers.OpenAsync(program.SignInLink);
         await Expect(console.Locator("#diagram [data-database=Serving]")).ToHaveCountAsync(6);
-        foreach (var act in new[] { "Play all", "Reset", "Federate", "Break" })
+        await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Start the talk" })).ToBeEnabledAsync();
+        await console.AssertFitsLaptopAsync();
+        foreach (var act in new[] { "Reset", "Federate", "Break" })
         {
             await console.GetByRole(AriaRole.Tab, new() { Name = act }).ClickAsync();
             await Expect(console.Locator(".plan-list li").First).ToBeVisibleAsync();

@@ -2,7 +2,6 @@
 // The choices of each act. A form turns them into the request that its button sends.
 import { el } from "../shared/dom.js";
 import { federateNext, hasFaults, repairable, serves } from "../shared/acts.js";
-import { rooted } from "../shared/root.js";
 import { FEDERATED, OWN } from "../shared/words.js";
 import { createBreakForm } from "./break-form.js";
 import { createChoices, createSelect } from "./form-fields.js";
@@ -12,7 +11,6 @@ import { createChoices, createSelect } from "./form-fields.js";
 /** @type {Record<string, (onChange: () => void) => ActForm>} */
 export const FORMS = {
   healthy: createScaleForm, break: createBreakForm, federate: createFederateForm, repair: createRepairForm, reset: createResetForm,
-  story: createStoryForm,
 };
 
 /** @param {Feed} feed */
@@ -31,8 +29,7 @@ function createScaleForm(onChange) {
   let current;
   let shown = "";
   return {
-    element: el("div.act-fields", {}, el("a.button", { href: rooted("/stage"), target: "_blank" }, "Open the stage"),
-      el("h3.act-subhead", {}, "Cluster size (optional)"), cluster.element, nodes.element),
+    element: el("div.act-fields", {}, cluster.element, nodes.element),
     optional: true,
     show(feed) {
       showClusters(cluster, feed);
@@ -111,32 +108,4 @@ function createRepairForm(onChange) {
 /** @returns {ActForm} */
 function createResetForm() {
   return { element: el("div", { hidden: true }), show() {}, request: () => ({ kind: "reset" }), label: () => "Reset everything" };
-}
-
-/** @param {() => void} onChange @returns {ActForm} */
-function createStoryForm(onChange) {
-  const MODES = { once: "Once", repeat: "On a loop", rehearsal: "Rehearsal" };
-  const PAUSES = {
-    next: "until I press Next act", PT5S: "5 s between acts", PT10S: "10 s between acts", PT20S: "20 s between acts",
-    PT30S: "30 s between acts", PT1M: "1 min between acts",
-  };
-  const cluster = createSelect("Cluster", onChange), mode = createChoices("Mode", "radio", onChange);
-  const pause = createSelect("Pause", onChange);
-  const isRehearsal = () => mode.selected()[0] === "rehearsal";
-  mode.show(Object.keys(MODES), ["once"], (value) => MODES[value]);
-  pause.show(Object.keys(PAUSES), "PT10S", (value) => PAUSES[value]);
-  return {
-    element: el("div.act-fields", {}, cluster.element, mode.element, pause.element),
-    show(feed) {
-      cluster.show(namesOf(feed), cluster.value());
-      pause.element.hidden = isRehearsal();
-    },
-    request() {
-      if (!cluster.value()) return null;
-      if (isRehearsal()) return { kind: "story", cluster: cluster.value(), rehearsal: true };
-      const repeat = mode.selected()[0] === "repeat";
-      return { kind: "story", cluster: cluster.value(), pause: pause.value(), ...(repeat ? { repeat } : {}) };
-    },
-    label: () => (isRehearsal() ? "Rehearse the story" : "Play the story"),
-  };
 }

@@ -1,137 +1,163 @@
 // @ts-check
-// The tabs of the six acts and of Play all, and the panel of the selected one. Selecting a tab starts nothing.
-import { followActs } from "../shared/act-now.js";
-import { actNext, story } from "../shared/acts.js";
+// The tabs of the six acts, and the panel of the selected one: its controls, or during a story its lines. Selecting a tab starts nothing.
+import { TITLES, actNext, story as actsOf } from "../shared/acts.js";
 import { el, keyed, setText } from "../shared/dom.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
-import { clickerWord, followStory, isTold } from "../shared/story.js";
+import { clickerWord, isTold } from "../shared/story.js";
 import { createActPanel } from "./act-panel.js";
 import { createExplanation } from "./explanation-panel.js";
 import { brokeOutside } from "./outside-break.js";
 import { markOf } from "./results.js";
+import { createStartPanel } from "./start-panel.js";
 import { createStoryBar } from "./story-bar.js";
+import { createTalkView } from "./talk-view.js";
 import { createWatchPanel } from "./watch-panel.js";
 
 /** @import { Feed, OperationRequest } from "./types.js" */
+/**
+ * @typedef {object} Room
+ * @property {import("../shared/story.js").Story | null} story the running story, or else the last one
+ * @property {string | null} act the act that the stage names
+ * @property {number} now the server's time in milliseconds
+ */
 
-const PLAY_ALL = "story";
+const ACTS = Object.keys(TITLES);
 const PURPOSES = {
-  healthy: "Put the stage on the projector.",
+  healthy: "Give the talk: an outage in six acts.",
   break: "Cause a failure.",
   watch: "Follow the pods and the shop in the diagram.",
   federate: "Fail the shop over to another cluster's database.",
   repair: "Recover the database, or end the fault.",
   reset: "Reset everything, from any state.",
-  [PLAY_ALL]: "Run the six acts automatically.",
 };
 
-/** @param {{ onSignedOut: () => void, now: () => number | null, explanations: import("./explanations.js").Explanation[] }} options */
-export function createActs({ onSignedOut, now, explanations }) {
-  const storyBar = createStoryBar({ onSignedOut, now });
+/** @param {{ onSignedOut: () => void, explanations: import("./explanations.js").Explanation[], notes: import("./cues.js").Notes }} options */
+export function createActs({ onSignedOut, explanations, notes }) {
+  const storyBar = createStoryBar({ onSignedOut }), talk = createTalkView({ notes, onSignedOut, onClose: () => select("healthy") });
   const tabs = el("div.acts", { role: "tablist", "aria-label": "Acts of the story" });
   const purpose = el("h2.act-purpose"), body = el("div"), explanation = createExplanation({ explanations, onSelect: select });
-  const panel = el("div.act-open", { role: "tabpanel", id: "act-room", tabindex: "-1" }, purpose, body, explanation.element);
+  const manual = el("div.act-manual", {}, purpose, body, explanation.element);
+  const panel = el("div.act-open", { role: "tabpanel", id: "act-room", tabindex: "-1" });
   /** @type {Map<string, { element: HTMLElement, show: (feed: Feed) => void, request?: () => OperationRequest | null }>} */
   const panels = new Map();
-  const currentAct = followActs(), currentStory = followStory();
   /** @type {Feed} */
   let feed;
-  /** @type {string | null} the act that the clusters are in */
-  let current = null;
-  let selected = "", lastReset = "", played;
+  /** @type {Room} */
+  let room = { story: null, act: null, now: 0 };
+  let selected = "", lastReset = "";
+  /** Whether the talk has just ended. Its last lines stay until the presenter selects an act. */
+  let isClosing = false;
 
-  panel.addEventListener("change", showExplanation);
+  manual.addEventListener("change", showExplanation);
 
   // A clicker controls the story while it plays. Otherwise it only moves between the acts.
   document.addEventListener("keydown", (event) => {
     if (!tabs.isConnected || !isForClicker(event)) return;
-    const command = clickerWord(event, played, true);
+    const command = clickerWord(event, room.story, true);
     if (command === null) return moveSelection(event);
     event.preventDefault();
-    if (!event.repeat) void storyBar.tell(command);
+    if (!event.repeat) void talk.press(command);
   });
 
   /** @param {KeyboardEvent} event */
   function moveSelection(event) {
     const step = clickerStep(event, true), target = /** @type {HTMLElement} */ (event.target);
-    const isArrow = event.key.startsWith("Arrow"), isInTabs = tabs.contains(target);
     // The arrows are the only keys that scroll a wide table.
-    const scrollsSideways = isArrow && target.matches(".table-scroll") && target.scrollWidth > target.clientWidth;
-    const all = Array.from(tabs.children).filter((tab) => (isArrow && isInTabs) || tab.dataset.key !== PLAY_ALL);
-    if (step === 0 || scrollsSideways || all.length === 0) return;
-    const next = all[(all.findIndex((tab) => tab.dataset.key === selected) + step + all.length) % all.length];
+    const scrollsSideways = event.key.startsWith("Arrow") && target.matches(".table-scroll") && target.scrollWidth > target.clientWidth;
+    if (step === 0 || scrollsSideways || !selected) return;
     event.preventDefault();
-    select(next.dataset.key);
-    if (isInTabs) next.focus();
+    // One press too many must not take the closing lines away.
+    if (isClosing && !tabs.contains(target)) return;
+    select(ACTS[(ACTS.indexOf(selected) + step + ACTS.length) % ACTS.length]);
+    if (tabs.contains(target)) tabs.children[ACTS.indexOf(selected)].focus();
   }
 
   /** @param {string} act */
   function select(act) {
     selected = act;
-    show(feed);
+    isClosing = false;
+    render();
   }
 
-  /** @param {Feed} next */
-  function show(next) {
-    // A break with kubectl opens Watch. A break by the button keeps its steps and result open.
-    if (selected && brokeOutside(feed, next, now() ?? Date.now())) selected = "watch";
-    feed = next;
-    selected ||= feed.clusters.length > 0 ? actNext(feed) : "";
-    followPlayAll(currentStory(feed));
+  /** @param {Feed} nextFeed @param {Room} nextRoom */
+  function show(nextFeed, nextRoom) {
+    if (isTold(nextRoom.story) || isTold(room.story)) followStory(nextFeed, nextRoom);
+    else followClusters(nextFeed, nextRoom);
+    [feed, room] = [nextFeed, nextRoom];
     clearChoicesAfterReset();
-    storyBar.show(played, feed.operations);
-    current = currentAct(feed);
+    storyBar.show(room.story, feed.operations);
+    render();
+  }
+
+  /** Selects the act that the room is in, and after the story what comes next. @param {Feed} nextFeed @param {Room} nextRoom */
+  function followStory(nextFeed, { story, act }) {
+    const hasSucceeded = story?.status === "succeeded";
+    isClosing = hasSucceeded && story.story.pause === null;
+    if (isClosing) selected = "reset";
+    else if (hasSucceeded) selected = "healthy";
+    else if (!isTold(story)) selected = actNext(nextFeed);
+    else if (act !== room.act || !isTold(room.story)) selected = act ?? "healthy";
+  }
+
+  /** @param {Feed} nextFeed @param {Room} nextRoom */
+  function followClusters(nextFeed, { act, now }) {
+    if (!selected && nextFeed.clusters.length > 0) selected = actNext(nextFeed);
+    // A break with kubectl opens Watch. A break by the button keeps its steps and result open.
+    if (feed && brokeOutside(feed, nextFeed, now)) [selected, isClosing] = ["watch", false];
+    // A console that was opened while the clusters were starting has nothing to watch once they are up.
+    if (selected === "watch" && act === "healthy" && room.act !== "healthy") selected = "healthy";
+  }
+
+  function render() {
     showTabs();
-    if (selected) showPanel();
+    if (!selected) return;
+    const { story, act, now } = room, isInTalk = story !== null && (isTold(story) || isClosing);
+    const view = isInTalk ? talk.element : manual;
+    if (panel.firstChild !== view) panel.replaceChildren(view);
+    panel.setAttribute("aria-labelledby", `act-${selected}`);
+    if (isInTalk) {
+      // Healthy would offer a second story, and Watch would advise against the notes.
+      const manualPanel = selected === "healthy" || selected === "watch" ? null : showPanel();
+      return talk.show(story, { act: act ?? selected, selected, now, manualPanel });
+    }
+    const element = showPanel();
+    if (body.firstChild !== element) body.replaceChildren(element);
+    setText(purpose, PURPOSES[selected]);
     showExplanation();
   }
 
-  function showExplanation() {
-    const home = feed.clusters.find((cluster) => cluster.home) ?? feed.clusters[0];
-    const outage = { kind: "break", clusters: isTold(played) ? played.clusters : [home?.name] };
-    // While the story plays, the panel is already at the next act, and the presenter is talking about this one.
-    if (isTold(played)) return explanation.show(current ?? selected, feed, outage);
-    const form = panels.get("break");
-    explanation.show(selected, feed, form?.request ? form.request() : outage);
-  }
-
-  function tick() {
-    storyBar.tick();
-    // The history that tells one failure from another arrives apart from the feed.
-    if (feed) showExplanation();
-  }
-
   function showTabs() {
-    const acts = [...story(feed, current), { id: PLAY_ALL, title: "Play all", now: false, reason: null }];
-    const rows = keyed(tabs, acts.map((act) => act.id), (id) =>
+    const acts = actsOf(feed, room.act);
+    const rows = keyed(tabs, ACTS, (id) =>
       el("button.act-tab", { type: "button", role: "tab", id: `act-${id}`, "aria-controls": "act-room", onclick: () => select(id) },
-        el("span.act-number"), el("span.act-title"), el("span.act-mark")));
+        el("span.act-number", {}, String(ACTS.indexOf(id) + 1)), el("span.act-title", {}, TITLES[id]), el("span.act-mark")));
     rows.forEach(({ node }, i) => {
-      const act = acts[i], [number, title, mark] = node.children;
-      setText(number, act.id === PLAY_ALL ? "▶" : String(i + 1));
-      setText(title, act.title);
-      setText(mark, act.id === PLAY_ALL && isTold(played) ? "on" : markOf(act, feed.operations, current));
+      const act = acts[i], isInTalk = isTold(room.story) || isClosing;
+      setText(node.lastChild, isInTalk && !act.now ? "" : markOf(act, feed.operations, room.act));
       node.toggleAttribute("data-now", act.now);
-      node.toggleAttribute("data-closed", act.reason !== null);
+      node.toggleAttribute("data-closed", !isInTalk && act.reason !== null);
       node.setAttribute("aria-selected", String(act.id === selected));
       node.tabIndex = act.id === selected ? 0 : -1;
     });
   }
 
+  /** Updates the controls of the selected act, and returns them. */
   function showPanel() {
-    const open = panels.get(selected) ?? (selected === "watch" ? createWatchPanel() : createActPanel(selected, { onSignedOut }));
+    const open = panels.get(selected) ?? createPanel(selected);
     panels.set(selected, open);
-    if (body.firstChild !== open.element) body.replaceChildren(open.element);
-    setText(purpose, PURPOSES[selected]);
-    panel.setAttribute("aria-labelledby", `act-${selected}`);
     open.show(feed);
+    return open.element;
   }
 
-  /** Selects the next act while the story plays, and Play all with its result afterwards. */
-  function followPlayAll(next) {
-    if (isTold(next) && (!isTold(played) || next.story.next !== played.story.next)) selected = next.story.next;
-    if (isTold(played) && !isTold(next)) selected = next?.undo || next?.status === "cancelled" ? actNext(feed) : PLAY_ALL;
-    played = next;
+  /** @param {string} act */
+  function createPanel(act) {
+    if (act === "healthy") return createStartPanel({ onSignedOut, onBreak: () => select("break") });
+    return act === "watch" ? createWatchPanel() : createActPanel(act, { onSignedOut });
+  }
+
+  function showExplanation() {
+    const home = feed.clusters.find((cluster) => cluster.home) ?? feed.clusters[0], form = panels.get("break");
+    explanation.show(selected, feed, form?.request ? form.request() : { kind: "break", clusters: [home?.name] });
   }
 
   /** A reset starts the story again, so the forms return to their defaults. The open form stays, because it may be in use. */
@@ -139,8 +165,9 @@ export function createActs({ onSignedOut, now, explanations }) {
     const reset = feed.operations.find(({ kind, status }) => kind === "reset" && status === "succeeded");
     if (reset === undefined || reset.id === lastReset) return;
     lastReset = reset.id;
-    for (const act of panels.keys()) if (act !== selected && act !== PLAY_ALL) panels.delete(act);
+    // The choices for a story outlast its rehearsal.
+    for (const act of panels.keys()) if (act !== selected && act !== "healthy") panels.delete(act);
   }
 
-  return { tabs, storyBar: storyBar.element, panel, show, tick };
+  return { tabs, storyBar: storyBar.element, panel, show };
 }

@@ -60,7 +60,6 @@ function show() {
   header.showFeed(feed);
   stop.show(feed);
   reader.show(feed);
-  presenter?.show(feed);
   operations.show(feed);
   tick();
 }
@@ -70,7 +69,7 @@ function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
   byId("diagram").removeAttribute("aria-busy");
-  const { caption } = follow(feed, live.now(), liveHistory(feed));
+  const { story, act, caption } = follow(feed, live.now(), liveHistory(feed));
   byId("caption").classList.toggle("stale", lost);
   setText(byId("caption-title"), caption.title);
   setSentence(byId("caption-text"), caption.text);
@@ -78,7 +77,7 @@ function tick() {
   bands.update(feed, live.now(), { stale: lost });
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
-  presenter?.tick(feed);
+  presenter?.show(feed, { story, act: caption.act ?? act, now: live.now() });
 }
 
 async function checkSession() {
@@ -93,7 +92,7 @@ async function setSignedIn(value) {
   if (value && presenter === null) {
     const { createPresenter } = await importWithRetry(() => import("./presenter.js"));
     const hosts = { bar: byId("act-bar"), panel: byId("act"), room: byId("room") };
-    if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut, now: () => live?.now() ?? null });
+    if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut });
   }
   if (!signedIn) {
     presenter?.remove();

@@ -2,6 +2,7 @@
 // Shows each cluster as kubectl prints it: rec, pods, endpoints and route.
 import { el, keyed, mark, setState, setText } from "../shared/dom.js";
 import { kubectlAge, latency } from "../shared/format.js";
+import { isTold } from "../shared/story.js";
 import { clusterStaleness, isForbidden } from "../shared/words.js";
 import { createAdviceList } from "./advice-list.js";
 import { createTable } from "./table.js";
@@ -26,7 +27,7 @@ export function createKubectlView() {
         columns.set(name, column);
         return column.element;
       });
-      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost);
+      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost, feed.operations.some(isTold));
     },
   };
 }
@@ -42,8 +43,8 @@ function createColumn(name) {
     el("section.block", {}, el("h3", {}, "route"), el("p.small", {}, "The shop connects via ", route)),
     el("div.cluster-next", {}, advice.element));
 
-  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost */
-  function show(cluster, since, lost) {
+  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost @param {boolean} isInStory */
+  function show(cluster, since, lost, isInStory) {
     element.classList.toggle("is-stale", lost || clusterStaleness(cluster, since(cluster.observedAt)) !== null);
     showRec(rec, cluster, since);
     showPods(pods, cluster, since);
@@ -53,7 +54,8 @@ function createColumn(name) {
     showFederated(federated, cluster);
     if (setText(route, cluster.route?.service)) mark(route);
     // In hidden mode the server omits clusterRecovery and the faults. Advice would then give the cause away, or be wrong.
-    advice.show(cluster.rec?.clusterRecovery === undefined ? [] : [cluster]);
+    // During a story it would contradict the speaker notes.
+    advice.show(isInStory || cluster.rec?.clusterRecovery === undefined ? [] : [cluster]);
   }
 
   return { element, show };

@@ -8,19 +8,18 @@ import { createRefreshRate } from "./refresh-rate.js";
 
 /**
  * @param {{ bar: HTMLElement, panel: HTMLElement, room: HTMLElement }} hosts
- * @param {{ onSignedOut: () => void, now: () => number | null }} options `now` returns the server's time in milliseconds
+ * @param {{ onSignedOut: () => void }} options
  */
-export function createPresenter(hosts, { onSignedOut, now }) {
-  const explanations = JSON.parse(hosts.panel.dataset.explanations ?? "[]");
-  const acts = createActs({ onSignedOut, now, explanations }), rate = createRefreshRate({ onSignedOut });
+export function createPresenter(hosts, { onSignedOut }) {
+  const explanations = JSON.parse(hosts.panel.dataset.explanations ?? "[]"), notes = JSON.parse(hosts.panel.dataset.notes ?? "{}");
+  const acts = createActs({ onSignedOut, explanations, notes }), rate = createRefreshRate({ onSignedOut });
   hosts.bar.replaceChildren(acts.tabs, acts.storyBar);
   hosts.panel.replaceChildren(acts.panel);
   hosts.room.replaceChildren(createAudienceLine(), rate.element);
   return {
-    show: acts.show,
-    /** @param {Feed} feed */
-    tick(feed) {
-      acts.tick();
+    /** @param {Feed} feed @param {import("./act-story.js").Room} room */
+    show(feed, room) {
+      acts.show(feed, room);
       rate.show(feed);
     },
     remove() {

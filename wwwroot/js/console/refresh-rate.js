@@ -46,7 +46,7 @@ export function createRefreshRate({ onSignedOut }) {
 
   return {
     element,
-    /** Follows changes that Play all or another presenter makes. @param {import("./types.js").Feed} feed */
+    /** Follows changes that a story or another presenter makes. @param {import("./types.js").Feed} feed */
     show({ refreshSeconds = current }) {
       if (refreshSeconds !== current && performance.now() - changedAt > IGNORE_FEED_MS) select(refreshSeconds);
     },

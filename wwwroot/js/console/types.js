@@ -42,6 +42,7 @@
 /**
  * @typedef {object} Feed
  * @property {string | null} epoch changes when the server restarts
+ * @property {"lab" | "real" | null} mode
  * @property {Cluster[]} clusters
  * @property {Operation[]} operations newest first
  * @property {object | null} stop the emergency stop

@@ -11,11 +11,11 @@ export function story(feed, now) {
 
 /** What is worth doing next, the act a presenter finds open. */
 export function actNext({ clusters, operations }) {
-  if (clusters.length === 0) return "break";
+  if (clusters.length === 0) return "healthy";
   if (operations.some((operation) => operation.status === "running" && operation.kind === "reset")) return "reset";
   const down = clusters.filter((cluster) => !serves(cluster));
   if (down.length === 0 && clusters.some(hasFaults)) return "repair";
-  if (down.length === 0) return clusters.every(isAtStart) ? "break" : "reset";
+  if (down.length === 0) return clusters.every(isAtStart) ? "healthy" : "reset";
   if (down.some((cluster) => cluster.route?.service === OWN || cluster.route?.status !== "Serving")) return "watch";
   return down.some((cluster) => cluster.needsRepair || hasFaults(cluster)) ? "repair" : "federate";
 }

@@ -16,13 +16,15 @@ const VISITOR_STATES = { 200: "Serving", 500: "Down", 504: "Silent" };
  * @param {number} now
  * @param {import("./history.js").History} history
  * @param {number} knownUntil Earlier than `now` while the feed is stale.
+ * @param {number} since Outages that were over by then are left out.
  * @returns {{ cluster: string, from: number, shop: Span[], database: Span[] }}
  */
-export function bandsOf(clusters, now, history, knownUntil = now) {
+export function bandsOf(clusters, now, history, knownUntil = now, since = -Infinity) {
   const incidents = incidentsAt(history, clusters, knownUntil);
   const outages = clusters.flatMap(({ name }) => {
     const { incident } = incidents[name];
-    return incident?.downtime && (incident.endedAt === null || incident.readyBefore !== null) ? [{ name, ...incident }] : [];
+    if (!incident?.downtime) return [];
+    return incident.endedAt === null || (incident.readyBefore !== null && incident.endedAt > since) ? [{ name, ...incident }] : [];
   });
   const outage = outages.sort((a, b) => (b.endedAt ?? now) - (a.endedAt ?? now) || a.beganAt - b.beganAt).at(0);
   const current = clusters.find(({ name }) => name === outage?.name) ?? clusters.find(({ home }) => home) ?? clusters[0];
@@ -40,7 +42,19 @@ export function bandsOf(clusters, now, history, knownUntil = now) {
     return state ? [{ state, from: sample.at, to: Math.min(sample.until, knownUntil) }] : [];
   });
   const shop = observed(pageState).flatMap((span) => (span.state === "Unknown" ? clip(measured, span.from, span.to) : [span]));
-  return { cluster: current.name, from, shop: merge(clip(shop, from, now)), database: merge(clip(observed(clusterState), from, now)) };
+  const database = merge(observed(clusterState));
+  const start = Math.max(from, database.findLast((span) => span.state !== "Serving" && span.to <= since)?.to ?? from);
+  return { cluster: current.name, from, shop: merge(clip(shop, start, now)), database: clip(database, start, now) };
+}
+
+/**
+ * Returns when the latest story began, or when it ended if it was a rehearsal. An earlier outage would give the talk away in act 1.
+ * @param {any[]} operations Newest first.
+ */
+export function storyStart(operations) {
+  const latest = operations.find((operation) => operation.story);
+  if (!latest) return -Infinity;
+  return Date.parse(latest.story.rehearsal && latest.finishedAt ? latest.finishedAt : latest.startedAt);
 }
 
 /**

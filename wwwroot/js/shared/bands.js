@@ -1,6 +1,6 @@
 // @ts-check
 // The last minutes as two bands of state on one time axis: what the shop returned, and how its database did.
-import { bandsOf, ticksOf } from "./band-data.js";
+import { bandsOf, storyStart, ticksOf } from "./band-data.js";
 import { duration } from "./format.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas, label, shape, textWidth } from "./svg.js";
@@ -59,7 +59,7 @@ export function createBands(host) {
     update(feed, nowMs, { stale = false, history = liveHistory(feed) } = {}) {
       now = Math.round(nowMs ?? Date.now());
       if (!stale) knownUntil = now;
-      bands = feed.clusters.length > 0 ? bandsOf(feed.clusters, now, history, knownUntil) : null;
+      bands = feed.clusters.length > 0 ? bandsOf(feed.clusters, now, history, knownUntil, storyStart(feed.operations)) : null;
       draw();
     },
   };

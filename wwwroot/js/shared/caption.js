@@ -63,7 +63,7 @@ function newsOf({ clusters, operations }, now, act, incidents) {
 function actOfOutage(cluster, act) {
   const shown = { Down: "break", Silent: "watch" }[pageState(cluster)];
   if (act === "healthy" || act === "reset" || act === "repair") return shown ?? "federate";
-  const isFirstLesson = cluster.lesson === "NoPods" || podsOf(cluster).quorum === false;
+  const isFirstLesson = cluster.lesson === "NoPods" || podsOf(cluster).quorum === false || isRecovering(cluster);
   return act === "watch" && shown === "break" && isFirstLesson ? "break" : act;
 }
 

@@ -5,6 +5,8 @@ import { captionOf } from "./caption.js";
 import { currentAct, followStory, isTold } from "./story.js";
 
 const READ_MS = 4000;
+/** The last act is over in a second, but a presenter needs this long for its lines. */
+const CLOSING_MS = 60_000;
 
 /**
  * Holds each act for long enough to be read.
@@ -30,9 +32,23 @@ export function followCaption(clock = () => performance.now()) {
    * @param {import("./history.js").History} history
    */
   return (feed, now, history) => {
-    const story = latestStory(feed), observed = observedAct(feed);
-    // A story knows its act even if this page was opened in the middle of it.
-    const act = hold(story && isTold(story) ? currentAct(story) : observed);
+    const story = latestStory(feed), observed = observedAct(feed), held = hold(observed);
+    const act = actOfStory(story, observed, now) ?? held;
     return { story, act, caption: captionOf(feed, now, act ?? "healthy", history) };
   };
+}
+
+/**
+ * Returns the story's act, which is the same on every page, whenever that was opened.
+ * @param {import("./story.js").Story | null} story
+ * @param {string | null} observed
+ * @param {number} now
+ * @returns {string | null} Null if no story decides the act.
+ */
+function actOfStory(story, observed, now) {
+  if (story === null) return null;
+  if (isTold(story)) return currentAct(story);
+  const closingMs = story.story.pause === null ? CLOSING_MS : READ_MS;
+  const isClosing = story.status === "succeeded" && now - Date.parse(story.finishedAt ?? "") < closingMs;
+  return isClosing && observed === "healthy" ? "reset" : null;
 }

@@ -1,20 +1,42 @@
-// Finds the operation of Play all, formats its status, and maps a clicker's keys to its commands. Pure.
+// @ts-check
+// Finds the story's operation, says where it is and what comes next, and maps a clicker's keys to its commands. Pure.
 import { TITLES } from "./acts.js";
 import { duration } from "./format.js";
 import { clickerStep, isBlankKey } from "./keys.js";
 
-const RUNS = ["playing", "paused"];
+/**
+ * @typedef {object} Progress
+ * @property {string} act the last act whose outcome was observed
+ * @property {string} next the running or upcoming act
+ * @property {number | null} pause the seconds between two acts; null at a clicker's pace
+ * @property {string | null} nextAt
+ * @property {string | null} begunAt
+ * @property {string | null} waitsFor
+ * @property {boolean} hurry whether the act after the running one is queued
+ * @property {number} round
+ * @property {boolean} repeat
+ * @property {boolean} rehearsal
+ */
+/**
+ * @typedef {{ id: string, status: string, startedAt: string, finishedAt: string | null, undo?: string | null, result?: string | null,
+ *   steps: { detail: string | null }[], story: Progress }} Story
+ */
+
+const ACTS = Object.keys(TITLES);
 const IN_PROGRESS = {
   healthy: "Waiting for healthy clusters.", break: "Breaking the cluster.", watch: "Waiting for the pods.", federate: "Federating testdb.",
   repair: "Repairing the database.", reset: "Resetting everything.",
 };
 
-/** Whether a story is playing or paused. */
+/** Whether a story is playing or paused. @param {{ status: string } | null | undefined} story */
 export function isTold(story) {
-  return RUNS.includes(story?.status);
+  return story?.status === "playing" || story?.status === "paused";
 }
 
-/** Returns a function that finds the running story, or else the last one. It remembers one that has dropped out of the feed. */
+/**
+ * Returns a function that finds the running story, or else the last one. It remembers one that has dropped out of the feed.
+ * @returns {(feed: { epoch: string | null, operations: any[] }) => Story | null}
+ */
 export function followStory() {
   let last = null, epoch = null;
   return (feed) => {
@@ -25,32 +47,59 @@ export function followStory() {
   };
 }
 
-/** The act that has begun, or during a pause the one that has ended. */
+/** The act that has begun, or during a pause the one that has ended. @param {Story} operation */
 export function currentAct({ story: { act, next, begunAt } }) {
   return begunAt ? next : act;
 }
 
-/** "Watch, act 3 of 6", and the round where it repeats. */
-export function actLine(operation) {
-  const act = currentAct(operation), { round, repeat } = operation.story;
-  const acts = Object.keys(TITLES);
-  return `${TITLES[act]}, act ${acts.indexOf(act) + 1} of ${acts.length}${repeat ? `, round ${round}` : ""}`;
+/** Returns "Watch, act 3 of 6", and the round if the story repeats. @param {string} act @param {Story} operation */
+export function actLine(act, { story: { round, repeat } }) {
+  return `${TITLES[act]}, act ${ACTS.indexOf(act) + 1} of ${ACTS.length}${repeat ? `, round ${round}` : ""}`;
 }
 
-/** Says what comes next, and when. `untilMs` is the rest of the pause, or null if there is none. */
-export function nextLine({ status, story: { next, nextAt, begunAt, waitsFor }, steps }, untilMs) {
-  const title = TITLES[next], step = steps[Object.keys(TITLES).indexOf(next)];
-  if (status === "paused") return `Paused${waitsFor ? `: ${waitsFor}` : "."} Next is ${title}.`;
+/**
+ * Whether a clicker's forward key must wait, because the running act has not shown its lesson yet. The server would queue the next act,
+ * and the room would hardly see this one.
+ * @param {Story} operation
+ */
+export function isTooEarly({ status, story: { pause, begunAt, nextAt } }) {
+  return status === "playing" && pause === null && (begunAt !== null || nextAt !== null);
+}
+
+/** Says what the running act waits for. @param {Story} operation */
+export function waitLine({ story: { next, waitsFor }, steps }) {
   if (waitsFor) return `Waiting${next === "healthy" || next === "watch" ? "" : ` to ${next}`}: ${waitsFor}`;
-  if (begunAt) return step?.detail ?? IN_PROGRESS[next];
-  return nextAt ? `${title} begins in ${duration(Math.max(0, Math.ceil((untilMs ?? 0) / 1000) * 1000))}.` : `${title} begins when you press Next act.`;
+  return steps[ACTS.indexOf(next)]?.detail ?? IN_PROGRESS[next];
 }
 
-/** Returns the command that a clicker's key sends to the story: "next", "pause", "resume", or null. Its blank-screen key is a toggle. */
+/**
+ * Tells the presenter what to press, or what happens without a press.
+ * @param {Story} operation
+ * @param {number} now The server's time in milliseconds.
+ */
+export function nextLine(operation, now) {
+  const { next, nextAt, begunAt, waitsFor, hurry } = operation.story, title = TITLES[next];
+  if (operation.status === "paused") return `Paused${waitsFor ? `: ${waitsFor}` : "."} Forward continues with ${title}.`;
+  if (hurry) return `${waitLine(operation)} The next act is queued.`;
+  if (isTooEarly(operation)) return `Press nothing. ${waitLine(operation)}`;
+  if (begunAt || waitsFor) return waitLine(operation);
+  if (nextAt === null) return `Press forward (→) to start ${title}.`;
+  const seconds = Math.ceil((Date.parse(nextAt) - now) / 1000);
+  return seconds > 0 ? `${title} begins in ${duration(seconds * 1000)}.` : IN_PROGRESS[next];
+}
+
+/**
+ * Returns the command that a clicker's key sends to the story. Its blank-screen key is a toggle.
+ * @param {import("./keys.js").Key} event
+ * @param {Story | null} story
+ * @param {boolean} scrolls Whether the page needs the up and down arrows.
+ * @returns {"next" | "pause" | "resume" | "wait" | null} "wait" is not sent: the page says what the act waits for.
+ */
 export function clickerWord(event, story, scrolls) {
-  if (!isTold(story)) return null;
+  if (story === null || !isTold(story)) return null;
   const step = clickerStep(event, scrolls);
-  if (step !== 0) return step > 0 ? "next" : "pause";
+  if (step > 0) return isTooEarly(story) ? "wait" : "next";
+  if (step < 0) return "pause";
   if (!isBlankKey(event)) return null;
   return story.status === "paused" ? "resume" : "pause";
 }

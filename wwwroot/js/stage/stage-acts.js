@@ -4,7 +4,7 @@ import { TITLES } from "../shared/acts.js";
 import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { followCaption } from "../shared/room-caption.js";
-import { clickerWord } from "../shared/story.js";
+import { clickerWord, isTooEarly, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These claim nothing about the clusters. */
@@ -18,7 +18,7 @@ const SUMMARIES = {
 };
 const ACTS = Object.keys(TITLES);
 const SIGN_IN = "The clicker cannot control the story from this browser. Sign in at /admin here, or click into the console.";
-const SIGN_IN_MS = 6000;
+const SIGN_IN_MS = 6000, WAIT_MS = 4000;
 
 /** Returns the act that is `step` acts away, and wraps around. */
 export function walk(acts, told, step) {
@@ -42,13 +42,19 @@ export function showCaption(head, { act, title, text }) {
 
 export function createStageActs(head) {
   const follow = followCaption(), witness = createWitness();
-  let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity;
+  let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
 
   function show() {
     if (urgent) return;
     if (performance.now() - refusedAt < SIGN_IN_MS) return showCaption(head, { ...caption, text: SIGN_IN });
     const shown = told === now ? caption : previewOf(told, caption);
-    showCaption(head, story?.status === "paused" ? { ...shown, text: `${shown.text} Paused.` } : shown);
+    showCaption(head, { ...shown, text: `${shown.text} ${remark()}`.trim() });
+  }
+
+  /** Tells a presenter who faces the room why the story does not move. */
+  function remark() {
+    if (story?.status === "paused") return "Paused.";
+    return performance.now() - waitedAt < WAIT_MS && story && isTooEarly(story) ? waitLine(story) : "";
   }
 
   // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
@@ -62,6 +68,10 @@ export function createStageActs(head) {
   });
 
   async function lead(command) {
+    if (command === "wait") {
+      waitedAt = performance.now();
+      return show();
+    }
     const isSignedOut = (await whoAmI())?.presenter === false;
     refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();

@@ -1,6 +1,6 @@
 namespace DemoApp.Features.Audience;
 
-/// <summary>How often attendees' pages refresh themselves. The presenter sets it, and Play all turns it on while it runs.</summary>
+/// <summary>How often attendees' pages refresh themselves. The presenter sets it, and a story turns it on while it runs.</summary>
 internal sealed class RefreshRate(AudienceOptions options, TimeProvider time)
 {
     public const int Most = 3600;

@@ -12,15 +12,18 @@ internal static class ConsoleEndpoints
     private static readonly string Explanations =
         JsonSerializer.Serialize(OperationKinds.All.SelectMany(kind => kind.Explanations), JsonSerializerOptions.Web);
 
+    private static readonly string Notes = JsonSerializer.Serialize(SpeakerNotes.Load(), JsonSerializerOptions.Web);
+
     public static void MapConsole(this IEndpointRouteBuilder app) =>
         app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations)));
+            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes)));
         }).ExcludeFromDescription();
 }
 
 /// <summary>The model of ConsolePage.cshtml.</summary>
 /// <param name="DatabaseAddress">The host and port of the home cluster's database, without credentials; null without a cluster.</param>
 /// <param name="Explanations">What each failure teaches, as JSON.</param>
-public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations);
+/// <param name="Notes">The speaker notes, as JSON.</param>
+public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations, string Notes);

@@ -4,7 +4,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// The two states that the story exists to show. Play all waits for them, a replay stops at them, and captions name them.
+/// The two states that the story exists to show. A story waits for them, a replay stops at them, and captions name them.
 /// </summary>
 internal enum Lesson
 {

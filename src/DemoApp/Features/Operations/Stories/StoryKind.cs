@@ -18,8 +18,7 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
 
     public override OperationDriver Driver => (id, services, ct) => services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
 
-    public override OperationVerbs Verbs(string clusters) =>
-        new($"Play all ({clusters})", $"Play all ({clusters})", $"Play all ({clusters}) finished");
+    public override OperationVerbs Verbs(string clusters) => new($"Story ({clusters})", $"Story ({clusters})", $"Story ({clusters}) finished");
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
@@ -35,7 +34,7 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
             [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act, StoryActs.Title(act)))],
             StoryPlan.Of(story, cluster, world),
             StateDrift.Obstacles(world) is [var left, ..]
-                ? OperationRefusal.Conflict("Not at the start", $"Play all needs a healthy start. {left} Reset first.") : first.Refusal)
+                ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.") : first.Refusal)
         {
             Starts =
             [

@@ -45,6 +45,8 @@ internal static class StoryScript
         TestdbStatus.Serving => StoryContext.Needless($"The database in {cluster} is back."),
         { } testdb when ClusterHealth.From(world.Cluster(cluster), testdb).Lesson == Lesson.PodsBack =>
             StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),
+        _ when Quorum.Of(world.Cluster(cluster)) is { Size: > 0 } nodes && nodes.Ready == nodes.Size =>
+            StoryContext.Waits($"Waiting for the operator to finish in {cluster}."),
         _ => StoryContext.Waits($"Waiting for the pods in {cluster} to come back."),
     };
 

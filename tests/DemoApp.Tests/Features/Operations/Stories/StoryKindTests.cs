@@ -48,7 +48,7 @@ public sealed class StoryKindTests
     public void Story_BeginsWhenAllIsWell()
     {
         var down = Well with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Silent)] };
-        Assert.Equal("Play all needs a healthy start. The database in b is down. Reset first.", Draft(new StoryRequest(), down).Refusal?.Detail);
+        Assert.Equal("The story needs a healthy start. The database in b is down. Reset first.", Draft(new StoryRequest(), down).Refusal?.Detail);
         Assert.Null(Draft(new StoryRequest(), Well).Refusal);
     }
 

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+
+namespace DemoApp.Features.Console;
+
+/// <summary>The two tables of docs/speaker-notes.md, so that the console shows what the printed page says.</summary>
+internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableArray<AudienceQuestion> Questions)
+{
+    public static SpeakerNotes Load()
+    {
+        using var reader = new StreamReader(typeof(SpeakerNotes).Assembly.GetManifestResourceStream("DemoApp.speaker-notes.md")!);
+        var lines = reader.ReadToEnd().ReplaceLineEndings("\n").Split('\n');
+        return new(
+            [.. ReadTable(lines, "act").Select(ToCue)],
+            [.. ReadTable(lines, "question").Select(row => new AudienceQuestion(row["question"], row["answer"]))]);
+    }
+
+    private static Cue ToCue(Dictionary<string, string> row) =>
+        new(row["act"].Split(' ')[1].ToLowerInvariant(), row["the room sees"], [.. row["say"].Split("<br>")]);
+
+    /// <summary>Returns the rows of the table whose first column has this heading, each with its cells by heading.</summary>
+    private static IEnumerable<Dictionary<string, string>> ReadTable(string[] lines, string heading)
+    {
+        var rows = lines.SkipWhile(line => !line.StartsWith($"| {heading} |", StringComparison.Ordinal))
+            .TakeWhile(line => line.StartsWith('|')).Select(ReadCells).ToArray();
+        return rows[2..].Select(row => rows[0].Zip(row).ToDictionary());
+    }
+
+    /// <summary>Keeps the text of links and code. The console renders the asterisks of bold text.</summary>
+    private static string[] ReadCells(string line) =>
+        Link().Replace(line, "${text}").Replace("`", "", StringComparison.Ordinal).Trim('|').Split('|', StringSplitOptions.TrimEntries);
+
+    [GeneratedRegex(@"\[(?<text>[^\]]+)\]\([^)]+\)")]
+    private static partial Regex Link();
+}
+
+/// <summary>One state of the talk. An act with two cues has one for while it runs, and one for its outcome.</summary>
+/// <param name="Act">The act's name in the API.</param>
+internal sealed record Cue(string Act, string Sees, ImmutableArray<string> Say);
+
+internal sealed record AudienceQuestion(string Question, string Answer);

@@ -1,0 +1,124 @@
+using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace DemoApp.EndToEnd.Pages;
+
+/// <summary>A first-time presenter gives the talk from the console, and falls back on the replay.</summary>
+[Long]
+public sealed class TalkTests
+{
+    [Fact]
+    public async Task Talk_GivenWithAClicker_ShowsItsLinesAndTheSameActEverywhere()
+    {
+        await using var program = await DemoProgram.StartAsync("0.05");
+        await using var browsers = await Browsers.StartAsync();
+        var axe = await Axe.LoadAsync();
+        var stage = await browsers.OpenAsync($"{program.Address}stage", 1920, 1080);
+        var console = await browsers.OpenAsync(program.SignInLink);
+        await Expect(console.Locator(".start")).ToContainTextAsync("For phones to join, restart with --room");
+        await using var cordon = await Cordon.CreateAsync(program);
+
+        await Browsers.PressAsync(console, "Start the talk");
+        await ShowsAsync("Healthy", "Scan the code", "to start Break");
+
+        // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
+        await stage.Keyboard.PressAsync("PageDown");
+        await Expect(stage.Locator("#act-words")).ToContainTextAsync("Sign in at /admin");
+        await console.GetByLabel("Auto-refresh phones").FocusAsync();
+        await console.Keyboard.PressAsync("PageDown");
+        await ShowsAsync("Break", "No pod, no quorum, no database.", "Press nothing. Waiting for the pods");
+        await axe.CheckAsync(console, "talk");
+
+        // These presses come too early. If one of them queued the failover, the story would not wait in Watch.
+        await console.Keyboard.PressAsync("PageDown");
+        await stage.Keyboard.PressAsync("PageDown");
+        await Expect(stage.Locator("#act-words")).ToContainTextAsync("Waiting for the pods");
+        await cordon.LiftAsync();
+        await ShowsAsync("Watch", "The pods are back, but the database is not", "to start Federate");
+
+        // The blank key is a toggle, and starts nothing.
+        await console.Keyboard.PressAsync(".");
+        await Expect(stage.Locator("#act-words")).ToContainTextAsync("Paused.");
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("Paused.");
+        await console.Keyboard.PressAsync("b");
+        await ShowsAsync("Watch", "Every pod is green", "to start Federate");
+
+        await console.Keyboard.PressAsync("ArrowRight");
+        await ShowsAsync("Federate", "your cart is still there", "to start Repair");
+        await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
+        await ShowsAsync("Repair", "a person decides", "to start Reset");
+        await console.Keyboard.PressAsync("PageDown");
+        await Expect(console.GetByText("Is this real?")).ToBeVisibleAsync();
+        await console.Keyboard.PressAsync("PageDown");
+        await Expect(console.Locator(".talk-say")).ToContainTextAsync("Three things to take home");
+        await Expect(stage.Locator("#act")).ToHaveTextAsync("Reset");
+        await axe.CheckAsync(console, "after the talk");
+
+        Assert.Empty(axe.Violations);
+        browsers.AssertNoComplaints();
+
+        async Task ShowsAsync(string act, string line, string instruction)
+        {
+            await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(instruction);
+            await Expect(console.Locator(".talk-say")).ToContainTextAsync(line);
+            await Expect(console.Locator(".talk h2")).ToContainTextAsync(act);
+            await Expect(console.Locator(".act-tab[data-now][aria-selected=true] .act-title")).ToHaveTextAsync(act);
+            await Expect(stage.Locator("#act")).ToHaveTextAsync(act);
+            await console.AssertFitsLaptopAsync();
+        }
+    }
+
+    [Fact]
+    public async Task Replay_AfterAnAbortedTalk_PlaysTheSample_UntilARehearsalHasTheWholeStory()
+    {
+        await using var program = await DemoProgram.StartAsync("0.05");
+        await program.ReadyToReportAsync();
+        await using var browsers = await Browsers.StartAsync();
+        var console = await browsers.OpenAsync(program.SignInLink);
+        await Browsers.PressAsync(console, "Start the talk");
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Break");
+        await console.Keyboard.PressAsync("PageDown");
+        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Federate");
+        await console.GetByRole(AriaRole.Button, new() { Name = "Stop the story" }).ClickAsync();
+        var bar = console.Locator(".story-bar");
+        await Expect(bar).ToContainTextAsync("The database in demo-clustera is down.");
+        await bar.GetByRole(AriaRole.Button, new() { Name = "Reset" }).ClickAsync();
+        await bar.GetByRole(AriaRole.Button, new() { Name = "Confirm reset" }).ClickAsync();
+        await Expect(bar).ToBeHiddenAsync();
+        await RunsHaveEndedAsync(program, 1);
+
+        var projector = await browsers.OpenAsync($"{program.Address}replay", 1920, 1080);
+        await Expect(projector.Locator(".replay-mark")).ToHaveTextAsync("SAMPLE REPLAY");
+
+        await projector.GotoAsync($"{program.Address}stage");
+        await console.GetByRole(AriaRole.Tab, new() { Name = "Healthy" }).ClickAsync();
+        await Browsers.PressAsync(console, "Rehearse");
+        var checks = console.Locator(".verdict li");
+        await Expect(checks).ToHaveCountAsync(5);
+        await console.AssertFitsLaptopAsync();
+        await Expect(checks.Nth(0)).ToContainTextAsync("Phones cannot open the address on the stage.");
+        await Expect(checks.Nth(1)).ToContainTextAsync("The stage page is open (1920 × 1080).");
+        await Expect(checks.Nth(4)).ToContainTextAsync("All six acts worked");
+        await RunsHaveEndedAsync(program, 2);
+
+        await projector.GotoAsync($"{program.Address}replay");
+        await Expect(projector.Locator("#controls")).ToBeVisibleAsync();
+        await Expect(projector.Locator(".replay-mark")).ToHaveTextAsync("REPLAY");
+        // The back key jumps from stop to stop without playing.
+        await projector.Keyboard.PressAsync("End");
+        var acts = new List<string>();
+        while (acts.LastOrDefault() != "Healthy" && acts.Count < 20)
+        {
+            await projector.Keyboard.PressAsync("PageUp");
+            acts.Add(await projector.Locator("#act").InnerTextAsync());
+        }
+        Assert.Equal(["Reset", "Repair", "Federate", "Watch", "Break", "Healthy"], acts.Distinct());
+        browsers.AssertNoComplaints();
+    }
+
+    private static Task<string> RunsHaveEndedAsync(DemoProgram program, int count) => Until.SeenAsync(
+        $"{count} saved runs", () => program.Http.GetStringAsync("/api/v1/reports"), list => JsonNode.Parse(list)!.AsArray().Count == count);
+}

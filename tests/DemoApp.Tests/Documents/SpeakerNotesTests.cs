@@ -1,0 +1,30 @@
+using DemoApp.Features.Console;
+using DemoApp.Features.Operations.Stories;
+using Xunit;
+
+namespace DemoApp.Tests.Documents;
+
+/// <summary>The console reads docs/speaker-notes.md, so an edit of that page must keep its tables.</summary>
+public sealed class SpeakerNotesTests
+{
+    private static readonly SpeakerNotes Notes = SpeakerNotes.Load();
+
+    [Fact]
+    public void Cues_CoverEveryActInOrder() => Assert.Equal(StoryActs.All, Notes.Cues.Select(cue => cue.Act).Distinct());
+
+    [Fact]
+    public void Lines_OfTheBreak_CanBeSaidWhileThe500Lasts()
+    {
+        const int Seconds = 15, WordsPerSecond = 2;
+        var words = Notes.Cues.Single(cue => cue.Act == StoryActs.Break).Say.Sum(line => line.Split(' ').Length);
+
+        Assert.InRange(words, 1, Seconds * WordsPerSecond);
+    }
+
+    [Fact]
+    public void Answers_HaveNoMarkdownLeft()
+    {
+        Assert.NotEmpty(Notes.Questions);
+        Assert.All(Notes.Questions, question => Assert.DoesNotMatch(@"[`*\[\]]", question.Answer));
+    }
+}

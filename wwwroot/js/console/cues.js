@@ -1,0 +1,30 @@
+// @ts-check
+// Selects the rows of the speaker notes that belong to a state of the talk. Pure.
+
+/** @import { Story } from "../shared/story.js" */
+/** @typedef {{ act: string, sees: string, say: string[] }} Cue */
+/** @typedef {{ cues: Cue[], questions: { question: string, answer: string }[] }} Notes */
+
+/**
+ * Returns what to say in an act. Its last cue claims the outcome, so that waits until the story has observed it.
+ * @param {Cue[]} cues
+ * @param {string} act
+ * @param {Story} operation
+ */
+export function cueOf(cues, act, operation) {
+  const ofAct = cues.filter((cue) => cue.act === act);
+  return ofAct[operation.story.act === act ? ofAct.length - 1 : 0];
+}
+
+/**
+ * Returns what the room will see next.
+ * @param {Cue[]} cues
+ * @param {string} act The act that the room is in.
+ * @param {Story} operation
+ * @returns {Cue | undefined} Undefined during the last act.
+ */
+export function upcomingCue(cues, act, operation) {
+  const { next } = operation.story;
+  if (next !== act) return cues.find((cue) => cue.act === next);
+  return cues[cues.indexOf(cueOf(cues, act, operation)) + 1];
+}

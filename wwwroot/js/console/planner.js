@@ -1,0 +1,127 @@
+// @ts-check
+// Keeps the plan of a panel's request up to date, and starts the operation.
+import { planOperation, startOperation } from "../shared/api.js";
+import { el, sentence, setSentence } from "../shared/dom.js";
+import { createGuard } from "./act-guard.js";
+
+/** @import { Feed, OperationRequest } from "./types.js" */
+/**
+ * @typedef {object} Plan
+ * @property {boolean} allowed
+ * @property {string[]} [reasons]
+ * @property {string[]} [willHappen]
+ * @property {string[]} [warnings] those lines of willHappen that are warnings
+ * @property {string[]} [unknownRights] why rights could not be checked
+ * @property {string[]} [kubectl]
+ * @property {string | null} [risk] why a name must be typed
+ * @property {string | null} [confirm] the name to type, if only that is missing
+ */
+
+const DEBOUNCE_MS = 150;
+
+/**
+ * @param {string} name Tells the panel's fields from those of other panels.
+ * @param {{ request: () => OperationRequest | null, onPlan: (plan: Plan) => void, render: () => void, onSignedOut: () => void }} panel
+ */
+export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
+  const guard = createGuard(name, replan), error = el("p.act-error", { role: "alert", hidden: true });
+  const reasons = el("ul.plan-reasons"), effects = el("ol.plan-list");
+  /** @type {Plan | null} */
+  let plan = null;
+  /** @type {AbortController | null} */
+  let planning = null;
+  let plannedRequest = "", plannedChoice = "", observed = "", starting = false, timer = 0;
+
+  /** The plan depends on the observed state, so it is requested again whenever that changes. @param {Feed} feed */
+  function observe(feed) {
+    const state = JSON.stringify([
+      feed.clusters.map((cluster) => [
+        cluster.name, cluster.state, cluster.rec?.state, cluster.rec?.nodes, cluster.connected, cluster.route?.service,
+        cluster.federated, cluster.faults, cluster.faultKinds,
+      ]),
+      feed.operations.map(({ id, status }) => [id, status]), feed.stop]);
+    if (state === observed) return render();
+    observed = state;
+    replan();
+  }
+
+  function onChoice() {
+    showError(null);
+    guard.clear();
+    replan();
+  }
+
+  function replan() {
+    // The old plan stays valid for the same request: disabling the button on every change in the feed would swallow clicks.
+    // The server refuses whatever has become impossible in the meantime.
+    if (JSON.stringify(confirmed(request())) !== plannedRequest) plan = null;
+    render();
+    planning?.abort();
+    clearTimeout(timer);
+    timer = setTimeout(requestPlan, DEBOUNCE_MS);
+  }
+
+  async function requestPlan() {
+    const body = confirmed(request());
+    if (body === null) return showPlan({ allowed: false });
+    const { signal } = (planning = new AbortController());
+    const response = await planOperation(body, signal);
+    if (signal.aborted) return;
+    if (response.status === 401) return onSignedOut();
+    plannedRequest = JSON.stringify(body);
+    showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
+  }
+
+  /** @param {Plan} next */
+  function showPlan(next) {
+    plan = next;
+    plannedChoice = JSON.stringify(request());
+    const possible = plan.allowed || Boolean(plan.confirm);
+    const unchecked = (plan.unknownRights ?? []).map((why) => `Permissions could not be checked: ${why}`);
+    const listItem = (/** @type {string} */ text) => el(next.warnings?.includes(text) ? "li.plan-warning" : "li", {}, ...sentence(text));
+    guard.show(plan.confirm ?? null, plan.risk ?? "");
+    reasons.replaceChildren(...(possible ? [] : plan.reasons ?? []).map(listItem));
+    effects.replaceChildren(...(possible ? [...(plan.willHappen ?? []), ...unchecked] : []).map(listItem));
+    onPlan(plan);
+    render();
+  }
+
+  /** Returns whether the server accepted the operation. @param {OperationRequest | null} body */
+  async function start(body) {
+    if (!canStart() || body === null) return false;
+    starting = true;
+    render();
+    showError(null);
+    const response = await startOperation(confirmed(body));
+    starting = false;
+    if (response.ok) guard.clear();
+    else if (response.status === 401) onSignedOut();
+    else if (response.status === 0) showError(`${response.sentence} If the operation did start, its result will appear here.`);
+    else showError(`Not started. ${response.sentence}`);
+    plannedRequest = "";
+    replan();
+    return response.ok;
+  }
+
+  function canStart() {
+    return !starting && plan?.allowed === true;
+  }
+
+  /** @param {OperationRequest | null} body */
+  function confirmed(body) {
+    return body !== null && guard.typed() ? { ...body, confirm: guard.typed() } : body;
+  }
+
+  /** @param {string | null} text */
+  function showError(text) {
+    setSentence(error, text);
+    error.hidden = !text;
+  }
+
+  return {
+    guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart,
+    isRefused: () => plan?.allowed === false && !plan.confirm,
+    /** Returns whether the lists still show the plan of an earlier choice. */
+    isOutdated: () => JSON.stringify(request()) !== plannedChoice,
+  };
+}
