@@ -12,8 +12,8 @@ internal readonly record struct PingResult(TestdbStatus Status, TimeSpan? Latenc
     /// <inheritdoc cref="TestdbHealth.IsOutOfMemory"/>
     public bool IsOutOfMemory { get; init; }
 
-    /// <summary>The library says so of what it once heard; whether it still holds only a fresh connection tells.</summary>
-    public bool IsHearsay { get; init; }
+    /// <summary>The connection leads to a replica. After a failover, a new connection to the same address may reach the primary.</summary>
+    public bool NeedsNewConnection { get; init; }
 
     public bool IsServing => Status == TestdbStatus.Serving;
 }

@@ -98,11 +98,16 @@ internal static class RawPing
         _ => new(TestdbStatus.Refused, null, "answers, but not like a Redis server") { Talks = true },
     };
 
-    private static PingResult JudgeError(string error, TimeSpan latency) =>
-        ServerComplaint.Of(error) is { Status: TestdbStatus.Silent } notYet
-        ? notYet
+    private static PingResult JudgeError(string error, TimeSpan latency)
+    {
+        var isTurnedAway = error.StartsWith(ServerComplaint.TooManyClients, StringComparison.Ordinal);
+        if (ServerComplaint.Of(error) is { } complaint && (complaint.Status == TestdbStatus.Silent || isTurnedAway))
+        {
+            return complaint;
+        }
         // Any other error comes from a database that talks; whether it talks to us the connection will find out.
-        : new(TestdbStatus.Serving, latency, null);
+        return new(TestdbStatus.Serving, latency, null);
+    }
 
     private static string Describe(SocketError error) => error switch
     {

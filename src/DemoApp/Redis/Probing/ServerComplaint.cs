@@ -6,6 +6,9 @@ namespace DemoApp.Redis.Probing;
 /// </summary>
 internal static class ServerComplaint
 {
+    /// <summary>Redis sends this error in place of a first reply, and closes the connection.</summary>
+    public const string TooManyClients = "ERR max number of clients";
+
     private static readonly (string Prefix, TestdbStatus Status, string Detail)[] Known =
     [
         ("LOADING", TestdbStatus.Silent, "is loading its data (LOADING)"),
@@ -22,7 +25,7 @@ internal static class ServerComplaint
         ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)"),
         ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)"),
         ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)"),
-        ("ERR max number of clients", TestdbStatus.Refused, "accepts no more connections (max number of clients)"),
+        (TooManyClients, TestdbStatus.Refused, "accepts no more connections (max number of clients)"),
     ];
 
     /// <param name="message">The error reply, without its leading minus.</param>
@@ -33,7 +36,12 @@ internal static class ServerComplaint
         {
             if (message.StartsWith(prefix, StringComparison.Ordinal))
             {
-                return new(status, null, $"answers, but {detail}") { Talks = true, IsOutOfMemory = prefix == "OOM" };
+                return new(status, null, $"answers, but {detail}")
+                {
+                    Talks = true,
+                    IsOutOfMemory = prefix == "OOM",
+                    NeedsNewConnection = prefix is "READONLY" or "MASTERDOWN",
+                };
             }
         }
         return null;
@@ -44,7 +52,7 @@ internal static class ServerComplaint
     {
         if (message.Contains("not eligible for replica", StringComparison.Ordinal))
         {
-            return Of("READONLY")!.Value with { IsHearsay = true };
+            return Of("READONLY");
         }
         return message.Contains("serving hashslot", StringComparison.Ordinal)
             ? new(TestdbStatus.Refused, null, "answers, but redirects to an address that is not reachable (MOVED)") { Talks = true }

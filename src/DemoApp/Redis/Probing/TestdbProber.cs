@@ -1,178 +1,121 @@
 using DemoApp.Redis.Routes;
-using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Redis.Probing;
 
-/// <summary>
-/// Asks one member of a route again and again, and says what it is. Serving: a PING on the connection in use. A PING that fails or is
-/// slow is repeated on a fresh socket, so a dead connection is told from a dead database; when a request already doubts the connection,
-/// both are asked at once. Down: overlapping PINGs on fresh sockets, and with the first answer a fresh connection. After a complaint: a
-/// write that changes nothing, until it is taken. So no attendee's request is the one that tries.
-/// </summary>
-/// <param name="observed">Awaited after every look, before the next.</param>
+/// <summary>Runs the probes that <see cref="ProberMachine"/> asks for on one connection, and publishes what it reports.</summary>
+/// <param name="onProbed">Is awaited after each report.</param>
 internal sealed partial class TestdbProber(
-    RouteMember member, Func<RouteMember, CancellationToken, Task> observed, ProbePace pace,
+    RouteMember member, Func<RouteMember, CancellationToken, Task> onProbed, ProbePace pace,
     TestdbOptions options, TimeProvider time, ILogger logger)
 {
-    private readonly TlsSuspicion tls = new(options, time);
-    private readonly OutageBackoff outage = new(options.RetryInterval, time);
-    private TaskCompletionSource woken = NewSignal();
+    private static readonly PingResult Connected = new(TestdbStatus.Serving, null, null);
 
-    /// <summary>Look now, not at the end of the pause: a request or the library met a failure.</summary>
+    private readonly ProberMachine machine = new(options);
+    private readonly TlsSuspicion tls = new(options, time);
+    private readonly OutageBackoff backoff = new(options.RetryInterval, time);
+    private volatile TaskCompletionSource woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Starts the next check now, because a request or the library has met a failure.</summary>
     public void Wake()
     {
-        Volatile.Read(ref woken).TrySetResult();
-        outage.Hurry();
+        woken.TrySetResult();
+        backoff.Hurry();
     }
 
-    /// <summary>Connects before requests are sent this way. When it cannot in time, requests find the reason at once.</summary>
-    public async Task PrepareAsync(TimeSpan patience, CancellationToken cancellationToken)
+    /// <summary>Connects before requests use this connection. If that fails until the timeout, the reason has been reported.</summary>
+    public async Task PrepareAsync(TimeSpan timeout, CancellationToken ct)
     {
         var started = time.GetTimestamp();
-        try
+        while (await RunUntilAsync(new(ProberPhase.PingingNewSocket), [ProberPhase.Idle, ProberPhase.Down], ct) != ProberPhase.Idle
+            && time.GetElapsedTime(started) < timeout)
         {
-            while (!await TryServeAsync(await member.Connection.PingAfreshAsync(cancellationToken), cancellationToken)
-                && time.GetElapsedTime(started) < patience)
-            {
-                await Task.Delay(options.RetryInterval, time, cancellationToken);
-            }
-        }
-        catch (Exception error) when (error is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
-        {
-            Log.Failed(logger, member.Route.Site, error);
+            await Task.Delay(options.RetryInterval, time, ct);
         }
     }
 
-    /// <summary>Runs until cancelled; never throws otherwise.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    /// <summary>Runs until it is cancelled, and never throws.</summary>
+    public async Task RunAsync(CancellationToken ct)
     {
         member.Connection.Broken += Wake;
-        while (!cancellationToken.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
-            try
-            {
-                await LookAsync(cancellationToken);
-            }
-            catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-            {
-                break;
-            }
-            catch (Exception error) when (error is not OutOfMemoryException)
-            {
-                Log.Failed(logger, member.Route.Site, error);
-                await Task.Delay(options.ProbeLimit, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
+            await RunUntilAsync(ProberMachine.CheckNow, [], ct);
+            await Task.Delay(options.ProbeLimit, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         member.Connection.Broken -= Wake;
     }
 
-    private async Task LookAsync(CancellationToken cancellationToken)
+    /// <returns>The phase that was reached, or null after a cancellation or an unexpected error.</returns>
+    private async Task<ProberPhase?> RunUntilAsync(ProberState state, ProberPhase[] ends, CancellationToken ct)
     {
-        var (seen, fresh) = await AskAsync(cancellationToken);
-        if (seen.IsServing || seen is { Talks: true, IsHearsay: false })
+        using var running = new RunningProbes(ProbeAsync, time, ct);
+        try
         {
-            await SayAsync(seen, fresh: false, cancellationToken);
-            await member.Connection.RenewAsync(cancellationToken);
-            await PauseAsync(seen.IsServing ? pace.Pause : options.ProbeInterval, cancellationToken);
-            return;
-        }
-        outage.Begin();
-        var answer = fresh ?? await member.Connection.PingAfreshAsync(cancellationToken);
-        while (!await TryServeAsync(answer, cancellationToken))
-        {
-            answer = await FirstAnswer.WaitAsync(
-                member.Connection.Access, result => SayAsync(result, fresh: false, cancellationToken), outage, options, time,
-                cancellationToken);
-        }
-        if (member.State.IsDown)
-        {
-            // Connected anew, and it complains still.
-            await PauseAsync(options.QuietProbeInterval, cancellationToken);
-        }
-    }
-
-    /// <summary>What the connection in use says; what a fresh socket said meanwhile, if it was asked.</summary>
-    private async Task<(PingResult Seen, PingResult? Fresh)> AskAsync(CancellationToken cancellationToken)
-    {
-        var state = member.State;
-        if (state.ServerError is not null)
-        {
-            return (await member.Connection.ProbeWritesAsync(cancellationToken), null);
-        }
-        var ping = member.Connection.PingAsync(cancellationToken);
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        if (state.Suspicion == Suspicion.None && await Task.WhenAny(ping, Task.Delay(options.HedgeAfter, time, enough.Token)) == ping)
-        {
-            await enough.CancelAsync();
-            return (await ping, null);
-        }
-        var fresh = member.Connection.PingAfreshAsync(enough.Token);
-        if (await Task.WhenAny(ping, fresh) == fresh && (await fresh).IsServing)
-        {
-            // A database that answers a newcomer owes the old connection an answer too: it gets a moment more.
-            await Task.WhenAny(ping, Task.Delay(options.HedgeAfter / 3, time, enough.Token));
-            if (!ping.IsCompleted)
+            while (!ends.Contains(state.Phase))
             {
-                return (new(TestdbStatus.Silent, null, "the connection is dead"), await fresh);
+                var (probe, result) = await running.NextAsync(state);
+                var step = machine.Step(state, new(probe, result, member.State, pace.Pause));
+                if (step.Report is { } report)
+                {
+                    await PublishAsync(report, step.IsNewConnection, ct);
+                }
+                if (state.Phase == ProberPhase.Idle)
+                {
+                    // A check begins, which serves every wake so far.
+                    woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                    backoff.Begin();
+                }
+                state = step.Next;
             }
+            return state.Phase;
         }
-        var seen = await ping;
-        if (seen is { Status: TestdbStatus.Silent, Talks: false })
+        catch (Exception error) when (error is not OutOfMemoryException)
         {
-            return (seen, await fresh);
+            if (!ct.IsCancellationRequested)
+            {
+                Log.Failed(logger, member.Route.Site, error);
+            }
+            return null;
         }
-        await enough.CancelAsync();
-        return (seen, fresh.IsCompletedSuccessfully && !seen.IsServing ? await fresh : null);
     }
 
-    /// <summary>The database answered: connect anew and let the requests through. Otherwise hold them back and say why.</summary>
-    private async Task<bool> TryServeAsync(PingResult ping, CancellationToken cancellationToken)
+    private async Task<PingResult> ProbeAsync(Probe probe, CancellationToken ct)
     {
-        var obstacle = ping.IsServing ? await member.Connection.ReplaceAsync(cancellationToken) : ping;
-        if (obstacle is { Talks: false } && ping.IsServing && !member.State.IsDown
-            && await member.Connection.PingAsync(cancellationToken) is { IsServing: true } old)
+        var connection = member.Connection;
+        switch (probe)
         {
-            // On a busy machine the handshake of a new connection can time out while the old connection, only slow, still answers.
-            await SayAsync(old, fresh: false, cancellationToken);
-            return true;
+            case Probe.Ping:
+                return await connection.PingAsync(ct);
+            case Probe.Write:
+                return await connection.ProbeWritesAsync(ct);
+            case Probe.NewSocket:
+                return await connection.PingAfreshAsync(ct);
+            case Probe.FirstReply:
+                return await FirstAnswer.WaitAsync(
+                    connection.Access, failure => PublishAsync(failure, isNewConnection: false, ct), backoff, options, time, ct);
+            case Probe.Connect:
+                return await connection.ReplaceAsync(ct) ?? Connected;
+            case Probe.Renew:
+                await connection.RenewAsync(ct);
+                return default;
+            default:
+                await woken.Task.WaitAsync(ct);
+                return default;
         }
-        if (obstacle is null && member.State.ServerError is not null
-            && await member.Connection.ProbeWritesAsync(cancellationToken) is { Talks: true } complaint)
-        {
-            // Connected, and asked on by writes: no need to connect again each time.
-            await SayAsync(complaint, fresh: true, cancellationToken);
-            return true;
-        }
-        await SayAsync(obstacle ?? ping, fresh: true, cancellationToken);
-        if (obstacle is not null && ping.IsServing)
-        {
-            // A password that is wrong does not become right in 50 ms.
-            await Task.Delay(obstacle.Value.Talks ? options.QuietProbeInterval : options.RetryInterval, time, cancellationToken);
-        }
-        return obstacle is null;
     }
 
-    private async Task SayAsync(PingResult seen, bool fresh, CancellationToken cancellationToken)
+    private Task PublishAsync(PingResult result, bool isNewConnection, CancellationToken ct)
     {
-        if (seen.IsServing)
+        if (result.IsServing)
         {
-            member.ProbeSucceeded(seen, fresh);
+            member.ProbeSucceeded(result, isNewConnection);
         }
         else
         {
-            member.ProbeFailed(tls.Judge(member.Connection.Access, seen));
+            member.ProbeFailed(tls.Judge(member.Connection.Access, result));
         }
-        await observed(member, cancellationToken);
+        return onProbed(member, ct);
     }
-
-    private async Task PauseAsync(TimeSpan pause, CancellationToken cancellationToken)
-    {
-        await Task.WhenAny(woken.Task, Task.Delay(pause, time, cancellationToken));
-        Volatile.Write(ref woken, NewSignal());
-        cancellationToken.ThrowIfCancellationRequested();
-    }
-
-    private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private static partial class Log
     {

@@ -114,6 +114,19 @@ public sealed class ErrorsOfTheDatabaseTests
     }
 
     [Fact]
+    public async Task Clients_TooMany_IsSaidAndOverWhenThereIsRoom()
+    {
+        using var redis = new RedisServer();
+        await using var admin = await redis.ConnectAsync();
+        await admin.GetServers()[0].ConfigSetAsync("maxclients", "1");
+        await using var shop = await StartAsync($"127.0.0.1:{redis.Port}");
+        await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "max number of clients");
+
+        await admin.GetServers()[0].ConfigSetAsync("maxclients", "100");
+        await IsBackAsync(shop);
+    }
+
+    [Fact]
     public async Task Name_ThatDoesNotResolve_IsSaid()
     {
         await using var shop = await StartAsync("testdb.no-such-name.invalid:6379");
@@ -139,7 +152,7 @@ public sealed class ErrorsOfTheDatabaseTests
         var failure = await Record.ExceptionAsync(() => shop.Site.CallAsync((database, _) => database.StringSetAsync("k", "v"), Ct));
 
         Assert.Equal(code, first);
-        Assert.DoesNotContain("mistake of the application", body, StringComparison.Ordinal);
+        Assert.DoesNotContain($"data-kind=\"{FailureKind.Unexpected}\"", body, StringComparison.Ordinal);
         Assert.Equal((int)code, Assert.IsType<OutageException>(failure).StatusCode);
         var again = await shop.GetAsync("/");
         Assert.Equal(code, again.Status);

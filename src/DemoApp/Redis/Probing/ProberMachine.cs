@@ -1,0 +1,93 @@
+using DemoApp.Redis.Routes;
+
+namespace DemoApp.Redis.Probing;
+
+/// <summary>A probe has finished.</summary>
+/// <param name="Result">For <see cref="Probe.Connect"/>, serving means connected. The timer, a wake and a renewal have no result.</param>
+/// <param name="Member">What is known about the connection now.</param>
+/// <param name="Interval">The time between two checks of a healthy connection, which is longer while nobody uses the shop.</param>
+internal readonly record struct ProberInput(Probe Probe, PingResult Result, MemberState Member, TimeSpan Interval);
+
+/// <param name="Report">The connection's new health, or null while that is undecided.</param>
+/// <param name="IsNewConnection">Whether the connection was replaced, so that waiting requests may try it.</param>
+internal readonly record struct ProberStep(ProberState Next, PingResult? Report = null, bool IsNewConnection = false);
+
+/// <summary>
+/// Decides whether a connection is healthy, and when it is replaced. It has no clock and no I/O. A failure is reported only if a new
+/// connection would not help, so a dead connection to a healthy database opens no breaker.
+/// </summary>
+internal sealed class ProberMachine(TestdbOptions options)
+{
+    public static readonly ProberState CheckNow = new(ProberPhase.Idle, TimeSpan.Zero);
+
+    public ProberStep Step(ProberState state, ProberInput input) => (state.Phase, input.Probe) switch
+    {
+        (ProberPhase.Idle, _) => new(BeginCheck(input.Member)),
+        (ProberPhase.Pinging, Probe.Timer) => new(new(ProberPhase.PingingBoth)),
+        (ProberPhase.PingingBoth, Probe.NewSocket) => new(AwaitLatePing(input.Result)),
+        (ProberPhase.AwaitingLatePing, Probe.Timer) => AfterNewSocket(state.Earlier!.Value),
+        (ProberPhase.Pinging or ProberPhase.PingingBoth or ProberPhase.AwaitingLatePing or ProberPhase.TestingWrites, _) =>
+            AfterCheck(input.Result, newSocket: state.Earlier),
+        (ProberPhase.RenewingCredentials, _) => new(Pause(input)),
+        (ProberPhase.PingingNewSocket or ProberPhase.Down, _) => AfterNewSocket(input.Result),
+        (ProberPhase.Connecting, _) => AfterConnect(input, ping: state.Earlier!.Value),
+        (ProberPhase.TestingNewConnection, _) => AfterFirstWrite(input.Result, ping: state.Earlier!.Value),
+        (ProberPhase.PingingOldConnection, _) when input.Result.IsServing => new(CheckNow, input.Result),
+        (ProberPhase.PingingOldConnection, _) => BackOff(state.Earlier!.Value),
+        (ProberPhase.BackingOff, _) => new(new(ProberPhase.Down)),
+        _ => throw new ArgumentOutOfRangeException(nameof(state)),
+    };
+
+    private ProberState BeginCheck(MemberState member)
+    {
+        if (member.ServerError is not null)
+        {
+            return new(ProberPhase.TestingWrites);
+        }
+        return member.Suspicion == Suspicion.None ? new(ProberPhase.Pinging, options.HedgeAfter) : new(ProberPhase.PingingBoth);
+    }
+
+    /// <summary>If the database replies to a new socket, a live connection gets its reply within moments too.</summary>
+    private ProberState AwaitLatePing(PingResult newSocket) =>
+        new(ProberPhase.AwaitingLatePing, newSocket.IsServing ? options.HedgeAfter / 3 : null, newSocket);
+
+    private static ProberStep AfterCheck(PingResult check, PingResult? newSocket)
+    {
+        if (check.IsServing || check is { Talks: true, NeedsNewConnection: false })
+        {
+            return new(new(ProberPhase.RenewingCredentials), check);
+        }
+        return newSocket is { } known ? AfterNewSocket(known) : new(new(ProberPhase.PingingNewSocket));
+    }
+
+    private ProberState Pause(ProberInput input) =>
+        new(ProberPhase.Idle, input.Member.LastProbe.IsServing ? input.Interval : options.ProbeInterval);
+
+    private static ProberStep AfterNewSocket(PingResult ping) =>
+        ping.IsServing ? new(new(ProberPhase.Connecting, Earlier: ping)) : new(new(ProberPhase.Down), ping);
+
+    private ProberStep AfterConnect(ProberInput input, PingResult ping)
+    {
+        if (input.Result.IsServing && input.Member.ServerError is not null)
+        {
+            return new(new(ProberPhase.TestingNewConnection, Earlier: ping));
+        }
+        if (input.Result.IsServing)
+        {
+            return new(CheckNow, ping, IsNewConnection: true);
+        }
+        if (!input.Result.Talks && !input.Member.IsDown)
+        {
+            return new(new(ProberPhase.PingingOldConnection, Earlier: input.Result));
+        }
+        return BackOff(input.Result);
+    }
+
+    /// <summary>The longer pause keeps the prober from connecting in a loop to a database that rejects every write.</summary>
+    private ProberStep AfterFirstWrite(PingResult write, PingResult ping) =>
+        write.Talks ? new(new(ProberPhase.Idle, options.QuietProbeInterval), write) : new(CheckNow, ping, IsNewConnection: true);
+
+    /// <summary>A rejection, such as a wrong password, is retried less often than a network failure.</summary>
+    private ProberStep BackOff(PingResult failure) =>
+        new(new(ProberPhase.BackingOff, failure.Talks ? options.QuietProbeInterval : options.RetryInterval), failure);
+}
