@@ -21,6 +21,15 @@ public sealed class ExampleTests(SideBySide runs)
         Assert.Equal(["outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start"], run.Passed);
     }
 
+    [Fact]
+    public async Task Hedging_OverTwoAddresses_FailsNoRequest()
+    {
+        var run = await runs["csharp-resilient"];
+
+        Assert.DoesNotMatch(@"× (429|5\d\d)", run.Text);
+        Assert.Matches(@"× 200", run.Text);
+    }
+
     [Theory]
     [InlineData("csharp", "syncTimeout", @"FAIL  cold-start .*\n +The application exited with code \d+\. .*abortConnect=false")]
     [InlineData("node", "commandTimeout",
