@@ -9,7 +9,8 @@ namespace DemoApp.Composition;
 /// services to those who look at them. Clusters and Testdb do not know each other.
 /// </summary>
 internal sealed partial class ClusterFollower(
-    ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, ILogger<ClusterFollower> logger) : IHostedService
+    ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, TestdbOptions options, ILogger<ClusterFollower> logger)
+    : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -47,7 +48,7 @@ internal sealed partial class ClusterFollower(
         if (cluster is { Route: null, Error: not null })
         {
             // The route cannot be read, so requests must not wait for it.
-            site.Follow(TestdbRoute.Own);
+            site.Follow(options.FallbackRoute);
         }
         var before = site.RefusedRoute;
         if (cluster.Route is { } service && !site.Follow(service) && before != service)

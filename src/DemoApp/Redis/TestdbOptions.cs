@@ -46,6 +46,9 @@ internal sealed record TestdbOptions
     [Duration(Min, Max)]
     public TimeSpan HedgeAfter { get; init; } = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>The route of a site whose ConfigMap has not been readable since the start, for example without any API server.</summary>
+    public string FallbackRoute { get; init; } = TestdbRoute.Own;
+
     /// <summary>How long the site's own database must have answered without a break before the route <c>group</c> returns to it.</summary>
     [Duration(Min, Max)]
     public TimeSpan FailbackAfter { get; init; } = TimeSpan.FromSeconds(5);

@@ -20,6 +20,9 @@ internal static class TestdbServices
             .BindAndValidate(configuration.GetSection("Testdb"))
             .Configure(options => options.Sites = [.. clusters.GetChildren().Select(SiteSettings.ToSite)])
             .Validate(options => SiteSettings.FindErrors(clusters, options.Sites))
+            .Validate(
+                options => options.FallbackRoute is TestdbRoute.Own or TestdbRoute.Federated or TestdbRoute.Group,
+                "Testdb:FallbackRoute must be testdb, testdb-federated or group.")
             .ValidateOnStart();
         services.AddSingleton<TestdbMonitor>();
         services.AddSingletonWithRunningClock<TestdbSites>();

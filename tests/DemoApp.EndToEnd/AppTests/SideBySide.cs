@@ -31,6 +31,7 @@ public sealed class SideBySide : IAsyncDisposable
     public SideBySide()
     {
         // The longest runs come first.
+        runs[ShopUnderTestTests.Row] = RunAsync(Repository.Output("examples", "shop", "junit.xml"), "shop", ShopUnderTestTests.GetArguments);
         foreach (var row in ExampleTests.Rows)
         {
             runs[row] = RunAsync(Repository.Output("examples", row, "junit.xml"), row, ExampleTests.GetArguments);

@@ -10,8 +10,10 @@ internal sealed class AppTestCommand
     /// <summary>The address of a service that listens on the port in its environment variable PORT.</summary>
     public string Url => $"http://127.0.0.1:{port}/cart";
 
-    private static string[] Command => Repository.Program.EndsWith(".dll", StringComparison.Ordinal)
-        ? ["dotnet", Repository.Program, "test"] : [Repository.Program, "test"];
+    public static string[] Program =>
+        Repository.Program.EndsWith(".dll", StringComparison.Ordinal) ? ["dotnet", Repository.Program] : [Repository.Program];
+
+    private static string[] Command => [.. Program, "test"];
 
     /// <summary>The environment names a cluster, which the command must ignore: it may break only its own lab.</summary>
     public Dictionary<string, string> Environment => field ??= new() { ["Clusters__0__Name"] = "production", ["PORT"] = $"{port}" };
