@@ -31,9 +31,10 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
         }
         else
         {
-            writes.Acknowledge(context, write);
+            writes.Acknowledge(write);
         }
-        var report = write is null ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.Count)]);
+        var report = write is null
+            ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.LatestCount)]);
         await page.WriteAsync(context, site.Config.Name, state with { Cart = write is null ? Cart.Empty : Filled, Writes = report });
     }
 
@@ -44,7 +45,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
         CartChange.Demand(form["action"], form["product"], form["quantity"]);
         RequestId.Demand(form[RequestId.Field]);
         var write = writes.BeginOrGive(context, sites.Home);
-        writes.Acknowledge(context, write);
+        writes.Acknowledge(write);
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
         context.Response.Headers.Location = CartForm.PageOf(sites.Home.Config.Name) + "#cart";
     }

@@ -1,7 +1,7 @@
 // Submits the shop's forms without a page load. Without JavaScript the browser submits them, to the same effect.
 import { askForPage, exchange } from "./page-parts.js";
 
-const TROUBLE_MS = 10_000;
+const TROUBLE_MS = 10_000, MAX_RETRIES = 4;
 const said = Object.assign(document.createElement("p"), { className: "visually-hidden", role: "status" });
 let before = Promise.resolve(), quiet = 0;
 
@@ -21,7 +21,7 @@ export function sendFormsInPlace({ onFailed }) {
 
 async function send(form, fields, onFailed) {
   const action = form.getAttribute("action");
-  const answer = await askForPage(action, fields), page = answer.responseXML;
+  const answer = await post(action, fields), page = answer.responseXML;
   if (!answer.getResponseHeader("X-DemoApp")) {
     say("Not sent: connection lost. Try again.", true);
     onFailed();
@@ -32,6 +32,19 @@ async function send(form, fields, onFailed) {
     say(page?.querySelector(".sentence")?.textContent ?? "Not accepted.", true);
   } else {
     sendByTheBrowser(action, fields);
+  }
+}
+
+/**
+ * Retries a 429 that asks for a short wait, at a random time, because a whole room may have pressed the button at once.
+ * @param {string} action
+ * @param {URLSearchParams} fields
+ */
+async function post(action, fields) {
+  for (let retries = 0; ; retries++) {
+    const answer = await askForPage(action, fields);
+    if (answer.status !== 429 || answer.getResponseHeader("Retry-After") !== "1" || retries === MAX_RETRIES) return answer;
+    await new Promise((resume) => { setTimeout(resume, 1000 + Math.random() * 1000); });
   }
 }
 

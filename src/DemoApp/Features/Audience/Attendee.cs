@@ -8,11 +8,9 @@ namespace DemoApp.Features.Audience;
 internal sealed class Attendee(int number)
 {
     private readonly Lock gate = new();
-    private ImmutableArray<Acknowledgements> acknowledged = [];
+    private ImmutableArray<Acknowledgements> sites = [];
     private ImmutableArray<WriteRecord> records = [];
     private AttendeeOutcome? last;
-    private long[] kept = [];
-    private int shortening;
 
     /// <summary>In the order they came. The cookie is a secret and stays out of what others see.</summary>
     public int Number { get; } = number;
@@ -32,44 +30,49 @@ internal sealed class Attendee(int number)
 
     public void Answered(Outcome outcome, string site, DateTimeOffset at) => Volatile.Write(ref last, new(Number, outcome, site, at));
 
-    /// <summary>Number of the last write that was acknowledged at the site, and how many this process acknowledged itself.</summary>
     public Acknowledgements Acknowledged(string site)
     {
         lock (gate)
         {
-            foreach (var known in acknowledged)
-            {
-                if (known.Site == site)
-                {
-                    return known;
-                }
-            }
-            return new(site, 0, 0);
+            var index = IndexOf(site);
+            return sites[index];
         }
     }
 
-    /// <summary>True for the first who says so: two requests at once may carry the same number.</summary>
+    /// <summary>Adds what the attendee's cookie says, which other replicas and earlier processes have written.</summary>
+    /// <param name="issuesNumber">Whether a write begins at this site. It gets the returned claim's <see cref="Claim.Issued"/>.</param>
+    public Claim Merge(Claim fromCookie, bool issuesNumber)
+    {
+        lock (gate)
+        {
+            var index = IndexOf(fromCookie.Site);
+            var claim = sites[index].Claim.Union(fromCookie);
+            if (issuesNumber)
+            {
+                claim = claim.WithNextNumber();
+            }
+            sites = sites.SetItem(index, sites[index] with { Claim = claim });
+            return claim;
+        }
+    }
+
+    /// <summary>Returns false if the write was acknowledged before.</summary>
     public bool Acknowledge(string site, long number)
     {
         lock (gate)
         {
-            for (var i = 0; i < acknowledged.Length; i++)
+            var index = IndexOf(site);
+            var (claim, count) = sites[index];
+            if (claim.Contains(new(number, number)))
             {
-                if (acknowledged[i] is var known && known.Site == site)
-                {
-                    if (number <= known.Last)
-                    {
-                        return false;
-                    }
-                    acknowledged = acknowledged.SetItem(i, new(site, number, known.Count + 1));
-                    return true;
-                }
+                return false;
             }
-            acknowledged = acknowledged.Add(new(site, number, 1));
+            sites = sites.SetItem(index, new(claim.Add(new(number, number)), count + 1));
             return true;
         }
     }
 
+    /// <summary>Returns what this look found. It is remembered unless a look that began later has been.</summary>
     public WriteRecord See(in WriteSight sight, DateTimeOffset now, TimeSpan lostAfter)
     {
         lock (gate)
@@ -79,7 +82,10 @@ internal sealed class Attendee(int number)
                 if (records[i].IsFor(sight))
                 {
                     var seen = records[i].Seen(sight, now, lostAfter);
-                    records = ReferenceEquals(seen, records[i]) ? records : records.SetItem(i, seen);
+                    if (seen.Issued >= records[i].Issued)
+                    {
+                        records = records.SetItem(i, seen);
+                    }
                     return seen;
                 }
             }
@@ -89,35 +95,23 @@ internal sealed class Attendee(int number)
         }
     }
 
-    /// <summary>Whether it is time to let one of the attendee's keys live on.</summary>
-    /// <param name="key">Which: numbers from 0.</param>
-    public bool MustKeep(int key, long now, long interval)
+    /// <summary>Adds the site if it is new. The caller holds the lock.</summary>
+    private int IndexOf(string site)
     {
-        lock (gate)
+        for (var i = 0; i < sites.Length; i++)
         {
-            return key >= kept.Length || kept[key] == 0 || now - kept[key] > interval;
+            if (sites[i].Claim.Site == site)
+            {
+                return i;
+            }
         }
+        sites = sites.Add(new(Claim.None(site), 0));
+        return sites.Length - 1;
     }
-
-    /// <summary>The database has been told to, and has answered.</summary>
-    public void Kept(int key, long now)
-    {
-        lock (gate)
-        {
-            Array.Resize(ref kept, Math.Max(kept.Length, key + 1));
-            kept[key] = now;
-        }
-    }
-
-    /// <summary>True for one at a time: pages that are asked for at once all see the same long cart.</summary>
-    public bool BeginShortening() => Interlocked.Exchange(ref shortening, 1) == 0;
-
-    public void EndShortening() => Volatile.Write(ref shortening, 0);
 }
 
-/// <param name="Last">Number of the last acknowledged write.</param>
-/// <param name="Count">Acknowledged by this process; those before it are known from the attendee's cookie.</param>
-internal readonly record struct Acknowledgements(string Site, long Last, long Count);
+/// <param name="Count">Acknowledged by this process; the others are known from the attendee's cookie.</param>
+internal readonly record struct Acknowledgements(Claim Claim, long Count);
 
 internal sealed record AttendeeOutcome(int Number, Outcome Outcome, string Site, DateTimeOffset At)
 {

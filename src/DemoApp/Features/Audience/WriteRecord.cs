@@ -7,6 +7,9 @@ namespace DemoApp.Features.Audience;
 /// </summary>
 internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
 {
+    /// <inheritdoc cref="WriteSight.Issued"/>
+    public long Issued { get; private init; }
+
     public long Writes { get; private init; }
 
     public long Missing { get; private init; }
@@ -28,16 +31,7 @@ internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
 
     public WriteRecord Seen(in WriteSight sight, DateTimeOffset now, TimeSpan lostAfter)
     {
-        if (sight.Writes < Writes)
-        {
-            // A look that began before one that is known already.
-            return this;
-        }
         var missing = sight.Writes - sight.Here;
-        if (missing == 0 && Missing == 0)
-        {
-            return sight.Writes == Writes ? this : this with { Writes = sight.Writes };
-        }
         var came = Math.Max(0, Missing - missing);
         // What is awaited comes first; what was given up only when more came than was awaited.
         var lost = Math.Min(Lost, missing);
@@ -46,6 +40,6 @@ internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
         {
             (lost, since) = (missing, null);
         }
-        return this with { Writes = sight.Writes, Missing = missing, Late = Late + came, Lost = lost, Since = since };
+        return this with { Issued = sight.Issued, Writes = sight.Writes, Missing = missing, Late = Late + came, Lost = lost, Since = since };
     }
 }

@@ -6,4 +6,8 @@ namespace DemoApp.Features.Audience;
 /// <param name="Own">The look went to the database of <paramref name="SeenAt"/> itself, by its service testdb.</param>
 /// <param name="Writes">Acknowledged and looked for.</param>
 /// <param name="Here">Of these, found.</param>
-internal readonly record struct WriteSight(string MadeAt, string SeenAt, bool Own, long Writes, long Here);
+internal readonly record struct WriteSight(string MadeAt, string SeenAt, bool Own, long Writes, long Here)
+{
+    /// <summary>The site's highest write number when the look began, which orders concurrent looks.</summary>
+    public long Issued { get; init; }
+}

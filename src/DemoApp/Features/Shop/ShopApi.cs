@@ -22,7 +22,7 @@ internal static class ShopApi
         var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
         if (write is not null)
         {
-            writes.Acknowledge(context, write);
+            writes.Acknowledge(write);
         }
         context.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(ShopAnswer.From(site, state));
@@ -41,7 +41,7 @@ internal static class ShopApi
         var requestId = RequestId.Demand(request);
         var write = writes.BeginOrGive(context, site);
         var cart = await store.ChangeAsync(site, write, change, requestId, needsCart: true, context.RequestAborted);
-        writes.Acknowledge(context, write);
+        writes.Acknowledge(write);
         context.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(CartAnswer.From(cart!));
     }

@@ -1,4 +1,5 @@
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Html;
@@ -18,6 +19,8 @@ internal static class ShopEndpoints
         services.AddSingleton<AttendeeWrites>();
         services.AddSingleton(provider => provider.GetRequiredService<ShopOptions>().ToLimits());
         services.AddSingleton<ShopStore>();
+        services.AddSingleton<Checkout>();
+        services.AddSingleton<CartMaintenance>();
         services.AddSingleton<ShopCleanup>();
         services.AddSingleton<ShopPageWriter>();
         services.AddSingleton<PageEndpoint>();
@@ -44,9 +47,10 @@ internal static class ShopEndpoints
             .WithSummary("Returns the shop page as JSON, and counts a visit like the page does.")
             .WithDescription("While testdb refuses connections the response is 500. While it is silent, the response is 504.");
         api.MapPost("/cart", ShopApi.ChangeAsync).ProducesProblem(400).ProducesProblem(403)
-            .ProducesProblem(404).ProducesProblem(415).ProducesProblem(422).ProducesProblem(500).ProducesProblem(504)
+            .ProducesProblem(404).ProducesProblem(415).ProducesProblem(422).ProducesProblem(429).ProducesProblem(500).ProducesProblem(504)
             .WithSummary("Adds a product to the caller's cart, and returns the cart. A cookie identifies the caller.")
-            .WithDescription($"Repeated with the same {RequestId.Header} header, it changes nothing and returns the same response.");
+            .WithDescription($"Repeated with the same {RequestId.Header} header and body, it changes nothing and returns the current cart. "
+                + $"A cart remembers the keys of its latest {CartBase.Remembered} changes.");
         return app;
     }
 }

@@ -18,7 +18,7 @@ internal static class ShopKeys
     public const string Visits = "shop:visits:by-writer";
     public const string Orders = "shop:orders";
 
-    /// <summary>Of carts, orders and marks, from the last time somebody used them.</summary>
+    /// <summary>Every write renews this expiry, because the key may be new: the database may have lost it.</summary>
     public static readonly TimeSpan Life = TimeSpan.FromDays(7);
 
     /// <summary>The patterns of all keys that grow with what attendees do.</summary>

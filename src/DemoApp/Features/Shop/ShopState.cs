@@ -13,6 +13,9 @@ internal sealed record ShopState(ImmutableArray<SiteVisits> Visits, ImmutableArr
 {
     public Cart Cart { get; init; } = Cart.Empty;
 
+    /// <inheritdoc cref="CartLog.Version"/>
+    public string CartVersion { get; init; } = "";
+
     public WriteReport Writes { get; init; } = WriteReport.None;
 
     /// <summary>The attendee's last change, if it was just now.</summary>

@@ -11,13 +11,9 @@ namespace DemoApp.Features.Shop;
 /// The shop's Redis commands. A request sends its commands in one batch, which is one round trip. The pipeline may run a batch again, so
 /// every value that is written is decided outside of it (docs/writes.md). Failures pass through to FailuresMiddleware.
 /// </summary>
-internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time, ILogger<ShopStore> logger)
+internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenance, TimeProvider time)
 {
-    /// <summary>A form post reads the cart only this often, to compact it for callers who never load the page.</summary>
-    private const int WritesPerCartRead = 16;
-
     private readonly VisitCounter visits = new();
-    private readonly ChangeClock clock = new(time);
 
     /// <summary>Reads everything that the page shows, and counts the visit.</summary>
     /// <param name="write">Null for a caller without a cookie, who has no cart and no writes.</param>
@@ -32,15 +28,18 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
         var total = isCounted ? new Lazy<SortedSetEntry>(() => visits.Increment(site.Config.Name)) : null;
         var page = await site.CallAsync((database, route) => ReadPageAsync(database, route, total?.Value, write), cancellationToken);
 
-        var state = new ShopState(VisitCounter.Sum(page.Visits), Order.Latest(page.Orders), page.Route, page.Elapsed);
+        var log = CartLog.Read(page.Cart);
+        var orders = write is null ? page.Orders : OrderList.WithoutCancelled(page.Orders, write.Id, log);
+        var state = new ShopState(VisitCounter.Sum(page.Visits), Order.Latest(orders), page.Route, page.Elapsed);
         if (write is null)
         {
             return state;
         }
-        var log = ReadCart(site, write, page.Cart);
+        maintenance.AfterRead(site, write, log);
         return state with
         {
             Cart = log.Cart,
+            CartVersion = log.Version,
             Writes = writes.Report(write, page.Route, page.Marks),
             News = RecentCartChange.Of(log, write.Id, time.GetUtcNow()),
         };
@@ -49,22 +48,20 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
     /// <summary>Changes the cart.</summary>
     /// <param name="needsCart">A form post does not need it, because it redirects to the page.</param>
     /// <returns>The cart after the change, or null if it was not read.</returns>
+    /// <exception cref="BadHttpRequestException">429: the cart has too many changes that cannot be compacted yet.</exception>
     public async Task<Cart?> ChangeAsync(
         TestdbSite site, AttendeeWrite write, CartChange change, string requestId, bool needsCart, CancellationToken cancellationToken)
     {
-        var entry = new HashEntry(CartEntry.FieldOf(requestId, change), clock.Next());
-        var readsCart = needsCart || write.Passes(WritesPerCartRead);
-        var fields = await site.CallAsync((database, _) => WriteChangeAsync(database, write, entry, readsCart), cancellationToken);
-        return readsCart ? ReadCart(site, write, fields).Cart : null;
-    }
-
-    /// <summary>Orders what is in the cart. Returns false if it is empty.</summary>
-    public async Task<bool> OrderAsync(TestdbSite site, AttendeeWrite write, string requestId, CancellationToken cancellationToken)
-    {
-        var checkout = new Checkout(site.Config.Name, write, requestId, clock);
-        var (isPlaced, fields) = await site.CallAsync((database, _) => checkout.RunAsync(database), isOrder: true, cancellationToken);
-        ReadCart(site, write, fields);
-        return isPlaced;
+        maintenance.BeforeChange(site, write);
+        var field = CartEntry.ForChange(requestId, change, write.Session.NextTime(time.GetUtcNow()));
+        var fields = await site.CallAsync((database, _) => WriteChangeAsync(database, write, field, needsCart), cancellationToken);
+        if (!needsCart)
+        {
+            return null;
+        }
+        var log = CartLog.Read(fields);
+        maintenance.AfterRead(site, write, log);
+        return log.Cart;
     }
 
     private async Task<PageReply> ReadPageAsync(IDatabase database, TestdbRoute route, SortedSetEntry? total, AttendeeWrite? write)
@@ -75,7 +72,9 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
         if (total is { } visit)
         {
             // GT keeps the larger score, so a total that arrives late or twice never lowers the count.
-            counted = batch.SortedSetAddAsync(ShopKeys.Visits, visit.Element, visit.Score, SortedSetWhen.GreaterThan);
+            counted = Task.WhenAll(
+                batch.SortedSetAddAsync(ShopKeys.Visits, visit.Element, visit.Score, SortedSetWhen.GreaterThan),
+                batch.KeyExpireAsync(ShopKeys.Visits, ShopKeys.Life));
         }
         var totals = batch.SortedSetRangeByRankWithScoresAsync(ShopKeys.Visits);
         var orders = batch.SortedSetRangeByRankAsync(ShopKeys.Orders, 0, Order.Read - 1, StackExchange.Redis.Order.Descending);
@@ -85,7 +84,8 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
         if (write is not null)
         {
             marked = WriteMarks.AddAsync(batch, write);
-            marks = WriteMarks.CountAsync(batch, write);
+            // The cart is read after the marks, so it has every change whose mark was counted.
+            marks = WriteMarks.CountAsync(batch, write.Id, write.Claims);
             cart = batch.HashGetAllAsync(write.CartKey);
         }
         batch.Execute();
@@ -94,12 +94,12 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
         return new(await totals, await orders, await cart, await marks, route, time.GetElapsedTime(started));
     }
 
-    private static async Task<HashEntry[]> WriteChangeAsync(IDatabase database, AttendeeWrite write, HashEntry entry, bool readsCart)
+    private static async Task<HashEntry[]> WriteChangeAsync(IDatabase database, AttendeeWrite write, HashEntry field, bool readsCart)
     {
         var batch = database.CreateBatch();
-        // The field is named after the request, so a repeated request finds it there and changes nothing.
-        var changed = batch.HashSetAsync(write.CartKey, entry.Name, entry.Value, When.NotExists);
-        var expiry = write.KeepCart ? batch.KeyExpireAsync(write.CartKey, ShopKeys.Life) : Task.CompletedTask;
+        // The field is named after the request, and the cart counts each request once.
+        var changed = batch.HashSetAsync(write.CartKey, field.Name, field.Value, When.NotExists);
+        var expiry = batch.KeyExpireAsync(write.CartKey, ShopKeys.Life);
         var marked = WriteMarks.AddAsync(batch, write);
         var cart = readsCart ? batch.HashGetAllAsync(write.CartKey) : Task.FromResult<HashEntry[]>([]);
         batch.Execute();
@@ -108,47 +108,7 @@ internal sealed partial class ShopStore(AttendeeWrites writes, TimeProvider time
         return await cart;
     }
 
-    /// <summary>Parses the cart, and compacts it in the background if it has become long.</summary>
-    private CartLog ReadCart(TestdbSite site, AttendeeWrite write, HashEntry[] fields)
-    {
-        var log = CartLog.Read(fields);
-        if (log.IsLong && write.Attendee.BeginShortening())
-        {
-            _ = CompactAsync(site, write, log.Fold());
-        }
-        return log;
-    }
-
-    private async Task CompactAsync(TestdbSite site, AttendeeWrite write, CartFold fold)
-    {
-        try
-        {
-            // This is no batch: a full database would reject the HSET but run the HDEL, and the cart would lose those changes.
-            await site.CallAsync(
-                async (database, _) =>
-                {
-                    await database.HashSetAsync(write.CartKey, fold.Field, fold.Lines);
-                    return await database.HashDeleteAsync(write.CartKey, fold.Gone);
-                },
-                CancellationToken.None);
-        }
-        catch (Exception error)
-        {
-            Log.NotCompacted(logger, error);
-        }
-        finally
-        {
-            write.Attendee.EndShortening();
-        }
-    }
-
     /// <param name="Marks">For each site, how many of the attendee's writes the database has.</param>
     private sealed record PageReply(
         SortedSetEntry[] Visits, RedisValue[] Orders, HashEntry[] Cart, long[] Marks, TestdbRoute Route, TimeSpan Elapsed);
-
-    private static partial class Log
-    {
-        [LoggerMessage(Level = LogLevel.Debug, Message = "A cart was not compacted; its next read tries again")]
-        public static partial void NotCompacted(ILogger logger, Exception error);
-    }
 }

@@ -18,10 +18,14 @@ internal static class FailureFacts
             Service = outage.Service,
             Since = outage.Since,
             Message = outage.Explanation,
-            FormAction = HttpMethods.IsPost(context.Request.Method) ? context.Request.Path.ToUriComponent() : null,
+            FormAction = FormActionOf(context.Request),
             Form = await FormAsync(context.Request),
         },
-        RateLimiterRejectedException => Create(context, FailureKind.Rejected, StatusCodes.Status429TooManyRequests, now),
+        RateLimiterRejectedException => Create(context, FailureKind.Rejected, StatusCodes.Status429TooManyRequests, now) with
+        {
+            FormAction = FormActionOf(context.Request),
+            Form = await FormAsync(context.Request),
+        },
         BadHttpRequestException rejected => Create(context, FailureKind.Rejected, rejected.StatusCode, now) with
         {
             Message = RequestErrors.Describe(context, rejected),
@@ -42,6 +46,8 @@ internal static class FailureFacts
 
     private static Failure Create(HttpContext context, FailureKind kind, int status, DateTimeOffset now) =>
         new(kind, status, Activity.Current?.TraceId.ToString() ?? context.TraceIdentifier, now);
+
+    private static string? FormActionOf(HttpRequest request) => HttpMethods.IsPost(request.Method) ? request.Path.ToUriComponent() : null;
 
     private static async Task<ImmutableArray<KeyValuePair<string, string>>> FormAsync(HttpRequest request)
     {

@@ -51,10 +51,15 @@ public sealed class WriteRecordTests
     }
 
     [Fact]
-    public void Look_ThatBeganBeforeAnother_ChangesNothing()
+    public void Look_ThatBeganBeforeAnother_ShowsWhatItFound_AndIsNotRemembered()
     {
-        See(0, writes: 7, here: 7);
-        Is(See(1, writes: 6, here: 5), here: 7, late: 0, lost: 0, since: null);
+        var attendee = new Attendee(1);
+        attendee.See(new("site-a", "site-a", Own: true, Writes: 7, Here: 7) { Issued = 7 }, Start, LostAfter);
+
+        var older = attendee.See(new("site-a", "site-a", Own: true, Writes: 6, Here: 5) { Issued = 6 }, Start, LostAfter);
+
+        Is(older, here: 5, late: 0, lost: 0, since: 0);
+        Is(Assert.Single(attendee.Records), here: 7, late: 0, lost: 0, since: null);
     }
 
     private WriteRecord See(int second, long writes, long here) =>

@@ -3,9 +3,11 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Shop;
+using DemoApp.Features.Shop.Carts;
 using DemoApp.Redis;
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Redis;
+using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
@@ -137,18 +139,81 @@ public sealed partial class RepeatedWritesTests
     }
 
     [Fact]
-    public async Task Cart_ChangedManyTimes_StaysShort()
+    public async Task Batch_ResentAfterItWasCompacted_ChangesNothing()
     {
         using var redis = new RedisServer();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
-        for (var change = 1; change <= 90; change++)
-        {
-            await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
-        }
-        Assert.Equal(90, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
+        await SendBatchAsync();
         var key = Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:cart:*"));
-        Assert.InRange(await testdb.GetDatabase().HashLengthAsync(key), 1, 64);
+
+        await ResendUntilAsync(host, () => testdb.GetDatabase().HashGetAll(key).All(field => !$"{field.Name}".Contains("@line-98:")));
+        await SendBatchAsync();
+
+        Assert.Equal(100, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
+
+        async Task SendBatchAsync()
+        {
+            for (var line = 0; line < 100; line++)
+            {
+                await host.PostAsync("/sites/site-a/cart", ("product", line % 2 == 0 ? "mug" : "bell"), ("request", $"line-{line}"));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Cart_WhileAnAcknowledgedWriteIsMissing_IsNotCompacted_AndStopsGrowingAtItsLimit()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        var id = new string('a', 32);
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", id, "/"));
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("writes", $"{id[..8]}.2.site-b:1", "/"));
+        await testdb.GetDatabase().HashSetAsync(
+            ShopKeys.Cart(id), [.. Enumerable.Range(1, CartMaintenance.MaxLength + 1).Select(n => new HashEntry($"{n}@r{n}:s:mug:1", n))]);
+        await host.ShopAsync();
+
+        for (var attempt = 0; attempt < 20; attempt++)
+        {
+            Assert.Equal(HttpStatusCode.TooManyRequests, (await host.PostAsync("/sites/site-a/cart", ("product", "mug"))).StatusCode);
+        }
+        await testdb.GetDatabase().SortedSetAddAsync(ShopKeys.Writes(id, "site-b"), 1, 1);
+        await ResendUntilAsync(host, () => testdb.GetDatabase().HashLength(ShopKeys.Cart(id)) < 100);
+    }
+
+    [Fact]
+    public async Task Order_FromAPageWithAnOlderCart_OrdersNothing_AndSaysSo()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        var shown = VersionField().Match((await host.GetAsync("/")).Body).Groups[1].Value;
+        await host.PostAsync("/sites/site-a/cart", ("product", "camera"));
+
+        var refused = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+
+        var page = (await host.GetAsync(refused.Headers.Location!.OriginalString.Split('#')[0])).Body;
+        Assert.Contains("Not ordered", page, StringComparison.Ordinal);
+        Assert.Empty((await host.ShopAsync()).GetProperty("orders").EnumerateArray());
+        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", VersionField().Match(page).Groups[1].Value));
+        Assert.Equal(103, Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
+    }
+
+    [Fact]
+    public async Task Order_WhoseListEntryWasRejected_IsListedAfterTheNextPage()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await testdb.GetDatabase().StringSetAsync(ShopKeys.Orders, "no sorted set");
+        Assert.Equal(HttpStatusCode.InternalServerError, (await host.PostAsync("/sites/site-a/cart", ("action", "order"))).StatusCode);
+        await testdb.GetDatabase().KeyDeleteAsync(ShopKeys.Orders);
+
+        await host.ShopAsync();
+
+        await Until.TrueAsync(() => testdb.GetDatabase().SortedSetLength(ShopKeys.Orders) == 1);
     }
 
     /// <summary>A full database rejects HSET and still runs HDEL. An ACL rule does the same to the compaction alone.</summary>
@@ -162,11 +227,10 @@ public sealed partial class RepeatedWritesTests
         await using var host = await ShopHost.ServingAsync(redis.Port);
         for (var change = 1; change <= 20; change++)
         {
-            await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
+            await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", $"line-{change - 1}"));
         }
 
-        await host.ShopAsync();
-        await Until.TrueAsync(() => server.InfoRaw("errorstats")!.Contains("NOPERM", StringComparison.Ordinal));
+        await ResendUntilAsync(host, () => server.InfoRaw("errorstats")!.Contains("NOPERM", StringComparison.Ordinal));
 
         Assert.Equal(20, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
     }
@@ -181,11 +245,23 @@ public sealed partial class RepeatedWritesTests
         await host.GetAsync("/");
         await host.GetAsync("/sites/site-b");
         await host.PostAsync("/sites/site-b/cart", ("action", "add"), ("product", "mug"));
-        var keys = testdb.GetServers()[0].Keys(pattern: "shop:*:*:*").Concat(testdb.GetServers()[0].Keys(pattern: "shop:cart:*")).ToList();
-        Assert.Equal(3, keys.Count);
+        await host.PostAsync("/sites/site-b/cart", ("action", "order"));
+        var keys = testdb.GetServers()[0].Keys().ToList();
+        Assert.Equal(5, keys.Count);
         foreach (var key in keys)
         {
             Assert.NotNull(await testdb.GetDatabase().KeyTimeToLiveAsync(key));
+        }
+    }
+
+    /// <summary>Changes start the compaction, which only takes those that are two seconds old.</summary>
+    private static async Task ResendUntilAsync(ShopHost host, Func<bool> holds)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        while (!holds())
+        {
+            await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", "line-0"));
+            await Task.Delay(50, deadline.Token);
         }
     }
 
@@ -208,4 +284,7 @@ public sealed partial class RepeatedWritesTests
 
     [GeneratedRegex("name=\"request\" value=\"([0-9a-f]{16})\"")]
     private static partial Regex RequestField();
+
+    [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]
+    private static partial Regex VersionField();
 }

@@ -37,6 +37,7 @@ public sealed class SheddingTests
         redis.Thaw();
 
         Assert.Equal(HttpStatusCode.TooManyRequests, first.StatusCode);
+        Assert.Contains("Resend now", await first.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
         Assert.Single(await Task.WhenAll(orders), order => order.StatusCode == HttpStatusCode.SeeOther);
         Assert.Equal(HttpStatusCode.OK, (await page).Status);
     }

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
-using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
 using DemoApp.Features.Shop.Catalog;
 using StackExchange.Redis;
 
@@ -14,59 +15,73 @@ internal enum CartEntryKind
 }
 
 /// <summary>
-/// One field of a cart's hash. The field says what was wished and by which request, the value when; written with HSETNX, so that a
-/// change sent twice,
-/// late, or at two sites is there once and keeps its place.
+/// One field of a cart's hash:
 /// <code>
-/// {request}:a:{product}:{n} = ms    n more          {request}:o = ms|product:n,…   ordered: these are sold
-/// {request}:s:{product}:{n} = ms    n, 0: none      base:{ms}   = product:n,…      all until then, folded
+/// {ms}@{request}:a:mug:2 = ms                           add two mugs
+/// {ms}@{request}:s:mug:2 = ms                           set their number; 0 removes them
+/// {ms}@{request}:o       = ms|mug:2,after:3,site:NAME   an order, which knew of three earlier ones
+/// base:{ms}              = mug:2,…                      see CartBase
 /// </code>
+/// A request that is resent gets a field of its own, because Active-Active would overwrite the first time with the second. Earlier releases
+/// wrote no <c>{ms}@</c>, <c>after</c> or <c>site</c>.
 /// </summary>
-/// <param name="Field">Place in the reply it was read from.</param>
-/// <param name="Product">Place in the catalogue; -1 where the lines tell.</param>
-internal readonly record struct CartEntry(long At, CartEntryKind Kind, int Field, int Product, int Quantity, ReadOnlyMemory<byte> Lines)
+/// <param name="Product">The index in the catalogue; -1 for an order or a base.</param>
+internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, int Product, int Quantity, ReadOnlyMemory<byte> Lines)
 {
-    public static string FieldOf(string requestId, CartChange change) => change.Action switch
-    {
-        CartAction.Order => requestId + ":o",
-        CartAction.Add => string.Create(CultureInfo.InvariantCulture, $"{requestId}:a:{change.Product!.Id}:{change.Quantity}"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{requestId}:s:{change.Product!.Id}:{change.Quantity}"),
-    };
+    /// <summary>Is the same for every copy of a change. It is stored in a <see cref="CartBase"/>, so its hash function must stay.</summary>
+    public long Id { get; private init; }
 
-    /// <summary>Null for a field that is none of ours, or of a product we no longer sell.</summary>
-    public static CartEntry? Read(in HashEntry entry, int place)
+    public string Request => Field.Name.ToString().Split(':')[0].Split('@')[^1];
+
+    /// <summary>How many orders the cart had when this one was placed. Null for an order of an earlier release.</summary>
+    public long? OrdersBefore => ParseNumber(CartLines.Find(Lines.Span, "after"u8));
+
+    public static HashEntry ForChange(string request, CartChange change, long at) =>
+        new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product!.Id}:{change.Quantity}", at);
+
+    public static CartEntry ForOrder(string request, CartLog cart, string site, long at) =>
+        Read(new($"{at}@{request}:o", $"{at}|{cart.Lines},after:{cart.OrderCount},site:{site}"))!;
+
+    public static long IdOfOrder(string request) => IdOf(Encoding.UTF8.GetBytes($"{request}:o"));
+
+    /// <summary>Returns null for a field that is none of ours, or of a product that is no longer sold.</summary>
+    public static CartEntry? Read(HashEntry field)
     {
-        ReadOnlyMemory<byte> name = entry.Name;
-        var field = name.Span;
-        var colon = field.IndexOf((byte)':');
+        var name = ((ReadOnlyMemory<byte>)field.Name).Span;
+        var colon = name.IndexOf((byte)':');
         if (colon < 0)
         {
-            // A cart of the version before: product = quantity.
-            return Catalogue.IndexOf(field) is >= 0 and var known && Number(entry.Value) is { } pieces
-                ? new(0, CartEntryKind.Set, place, known, (int)Math.Min(pieces, CartChange.MostOfOne), default)
-                : null;
+            return ReadQuantity(field, name);
         }
-        var rest = field[(colon + 1)..];
+        var rest = name[(colon + 1)..];
         if (rest is [(byte)'a' or (byte)'s', (byte)':', ..] && CartLines.TryRead(rest[2..], out var product, out var quantity)
-            && Number(entry.Value) is { } at)
+            && ParseNumber(field.Value) is { } at)
         {
-            return new(at, rest[0] == (byte)'a' ? CartEntryKind.Add : CartEntryKind.Set, place, product, quantity, default);
+            var kind = rest[0] == (byte)'a' ? CartEntryKind.Add : CartEntryKind.Set;
+            return new(field, at, kind, product, quantity, default) { Id = IdOf(name) };
         }
-        ReadOnlyMemory<byte> value = entry.Value;
-        if (rest is [(byte)'o'] && value.Span.IndexOf((byte)'|') is > 0 and var bar && Number(value.Span[..bar]) is { } ordered)
+        ReadOnlyMemory<byte> value = field.Value;
+        if (rest is [(byte)'o'] && value.Span.IndexOf((byte)'|') is > 0 and var bar && ParseNumber(value.Span[..bar]) is { } ordered)
         {
-            return new(ordered, CartEntryKind.Order, place, -1, 0, value[(bar + 1)..]);
+            return new(field, ordered, CartEntryKind.Order, -1, 0, value[(bar + 1)..]) { Id = IdOf(name) };
         }
-        if (field[..colon].SequenceEqual("base"u8) && Number(rest) is { } until)
+        if (name[..colon].SequenceEqual("base"u8) && ParseNumber(rest) is { } until)
         {
-            return new(until, CartEntryKind.Base, place, -1, 0, value);
+            return new(field, until, CartEntryKind.Base, -1, 0, value);
         }
         return null;
     }
 
-    /// <summary>The library holds a number as one: taken so, it is neither written nor read as text.</summary>
-    private static long? Number(in RedisValue value) => value.TryParse(out long number) && number >= 0 ? number : null;
-
-    private static long? Number(ReadOnlySpan<byte> digits) =>
+    public static long? ParseNumber(ReadOnlySpan<byte> digits) =>
         Utf8Parser.TryParse(digits, out long number, out var read) && read == digits.Length && number >= 0 ? number : null;
+
+    /// <summary>The oldest carts have a field for each product, with its quantity.</summary>
+    private static CartEntry? ReadQuantity(HashEntry field, ReadOnlySpan<byte> name) =>
+        Catalogue.IndexOf(name) is >= 0 and var product && ParseNumber(field.Value) is { } quantity
+            ? new(field, 0, CartEntryKind.Set, product, (int)Math.Min(quantity, CartChange.MostOfOne), default) { Id = IdOf(name) }
+            : null;
+
+    private static long IdOf(ReadOnlySpan<byte> name) => (long)XxHash3.HashToUInt64(name[(name.IndexOf((byte)'@') + 1)..]);
+
+    private static long? ParseNumber(RedisValue value) => value.TryParse(out long number) && number >= 0 ? number : null;
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Redis;
 
@@ -6,8 +7,14 @@ namespace DemoApp.Features.Shop.Carts;
 /// <summary>
 /// POST /sites/{cluster}/cart: a form of the page. The fail page keeps its fields, the request id among them, and sends them again.
 /// </summary>
-internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrites writes)
+internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout checkout, AttendeeWrites writes)
 {
+    /// <summary>The order form's field for the <see cref="CartLog.Version"/> that the page showed. Earlier releases had none.</summary>
+    public const string VersionField = "cart";
+
+    /// <summary>The page says that nothing was ordered for as long as the cart has the version in this query parameter.</summary>
+    public const string NotOrdered = "not-ordered";
+
     public static string PageOf(string cluster) => $"/sites/{Uri.EscapeDataString(cluster)}";
 
     public async Task ChangeAsync(HttpContext context)
@@ -26,19 +33,28 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, AttendeeWrite
         var form = await context.Request.ReadFormAsync(context.RequestAborted);
         var change = CartChange.Demand(form["action"], form["product"], form["quantity"]);
         var requestId = RequestId.Demand(form[RequestId.Field]);
-        var hadCookie = CartCookie.Read(context.Request) is not null;
+        var query = CartCookie.Read(context.Request) is null ? CartCookie.Given : "";
+        var place = PlaceOf(change);
         var write = writes.BeginOrGive(context, site);
-        if (change.Action != CartAction.Order)
+        if (change.Action == CartAction.Order)
+        {
+            var order = await checkout.PlaceAsync(site, write, requestId, form[VersionField], context.RequestAborted);
+            if (order.IsWritten)
+            {
+                writes.Acknowledge(write);
+            }
+            else if (order.ChangedTo is { } version)
+            {
+                (query, place) = ($"?{NotOrdered}={version}", "#cart");
+            }
+        }
+        else
         {
             await store.ChangeAsync(site, write, change, requestId, needsCart: false, context.RequestAborted);
-            writes.Acknowledge(context, write);
-        }
-        else if (await store.OrderAsync(site, write, requestId, context.RequestAborted))
-        {
-            writes.Acknowledge(context, write);
+            writes.Acknowledge(write);
         }
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
-        context.Response.Headers.Location = context.Request.PathBase.Value + PageOf(cluster) + (hadCookie ? "" : CartCookie.Given) + PlaceOf(change);
+        context.Response.Headers.Location = context.Request.PathBase.Value + PageOf(cluster) + query + place;
     }
 
     /// <summary>Where the reader was, as near as a page without script can tell.</summary>

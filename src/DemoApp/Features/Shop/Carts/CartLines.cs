@@ -5,7 +5,10 @@ using DemoApp.Features.Shop.Catalog;
 
 namespace DemoApp.Features.Shop.Carts;
 
-/// <summary>Quantities by place in the catalogue, and as the text <c>mug:2,bell:1</c>.</summary>
+/// <summary>
+/// Quantities by place in the catalogue, and as the text <c>mug:2,bell:1</c>. The text may also have pairs that name no product, such as
+/// <c>orders:3</c>, which every release skips when it reads the quantities.
+/// </summary>
 internal static class CartLines
 {
     public static bool TryRead(ReadOnlySpan<byte> line, out int product, out int quantity)
@@ -29,6 +32,20 @@ internal static class CartLines
             }
             lines = comma < 0 ? [] : lines[(comma + 1)..];
         }
+    }
+
+    /// <summary>Returns the value of the pair with that name, or nothing.</summary>
+    public static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> lines, ReadOnlySpan<byte> name)
+    {
+        foreach (var range in lines.Split((byte)','))
+        {
+            var pair = lines[range];
+            if (pair.StartsWith(name) && pair[name.Length..] is [(byte)':', .. var value])
+            {
+                return value;
+            }
+        }
+        return [];
     }
 
     public static string Text(ReadOnlySpan<int> quantities)

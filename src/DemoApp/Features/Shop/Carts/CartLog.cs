@@ -1,122 +1,119 @@
-using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
 using DemoApp.Features.Shop.Catalog;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
-/// A cart is the changes made to it, in the order of their time; the same fields give the same cart at every site, whatever the order
-/// they came in. It cannot
-/// grow without bound: beyond <see cref="MostEntries"/> the older changes are folded into one base, the last <see cref="Remembered"/>
-/// stay known by their request.
+/// A cart is its base and its changes, replayed in the order of their time. Each request counts once, at its first time. So the same fields
+/// give the same cart at every site, in whatever order they arrived.
 /// </summary>
 internal sealed class CartLog
 {
-    public const int MostEntries = 16;
-    public const int Remembered = 8;
+    /// <summary>A cart with more fields than this is compacted.</summary>
+    public const int MaxShortLength = 16;
 
     private readonly HashEntry[] fields;
+    private readonly CartBase start;
+
+    /// <summary>The entries that are not in the base, by time, with every copy of a resent request.</summary>
     private readonly List<CartEntry> entries;
-    private readonly int first;
+
+    /// <summary>The first copy of each.</summary>
+    private readonly List<CartEntry> changes;
 
     private CartLog(HashEntry[] fields)
     {
         this.fields = fields;
-        entries = new(fields.Length);
-        for (var i = 0; i < fields.Length; i++)
-        {
-            if (CartEntry.Read(fields[i], i) is { } entry)
-            {
-                entries.Add(entry);
-            }
-        }
+        entries = [.. fields.Select(CartEntry.Read).OfType<CartEntry>()];
         entries.Sort(ByTime);
-        // What was folded is in the last base; what is older and still there came to it late, or is about to go.
-        first = Math.Max(0, entries.FindLastIndex(entry => entry.Kind == CartEntryKind.Base));
-        Cart = CartLines.Cart(Quantities(entries.Count));
+        start = new(entries.FindLast(entry => entry.Kind == CartEntryKind.Base));
+        entries.RemoveAll(entry => entry.Kind == CartEntryKind.Base || start.Covers(entry));
+        changes = [.. entries.DistinctBy(entry => entry.Id)];
+
+        var replay = Replay(changes);
+        (Cart, Lines) = (CartLines.Cart(replay.Quantities), CartLines.Text(replay.Quantities));
+        (OrderCount, PlacedOrders) = (replay.OrderCount, replay.Placed);
+        CancelledOrders = entries.FindAll(entry => entry.Kind == CartEntryKind.Order && !PlacedOrders.Contains(entry));
     }
 
     public Cart Cart { get; }
 
-    /// <summary>Null for a cart that nobody has touched since its changes were folded.</summary>
-    public CartEntry? Newest => entries is [.., { Kind: not CartEntryKind.Base } newest] ? newest : null;
+    /// <summary>The cart as text, such as <c>mug:2,bell:1</c>.</summary>
+    public string Lines { get; }
 
-    public bool IsLong => fields.Length > MostEntries && entries.Count > 0;
+    /// <summary>All orders so far, including the cancelled and the compacted ones.</summary>
+    public long OrderCount { get; }
 
-    public CartFold Fold()
-    {
-        var end = Math.Max(first + 1, entries.Count - Remembered);
-        // Times equal to the base's count as folded, so none of them may stay behind.
-        while (end < entries.Count && entries[end].At == entries[end - 1].At)
-        {
-            end++;
-        }
-        var gone = new List<RedisValue>(fields.Length);
-        var kept = entries.Skip(end).Select(entry => entry.Field).ToHashSet();
-        var name = string.Create(CultureInfo.InvariantCulture, $"base:{entries[end - 1].At}");
-        for (var i = 0; i < fields.Length; i++)
-        {
-            if (!kept.Contains(i) && fields[i].Name != name)
-            {
-                gone.Add(fields[i].Name);
-            }
-        }
-        return new(name, CartLines.Text(Quantities(end)), [.. gone]);
-    }
+    /// <summary>Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same one.</summary>
+    public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}")):x16}";
 
-    /// <summary>What the order of this request sold, as it was decided first; null when there is none.</summary>
-    public RedisValue? SoldBy(string requestId)
-    {
-        var field = requestId + ":o";
-        foreach (var entry in fields)
-        {
-            if (entry.Name == field)
-            {
-                return entry.Value;
-            }
-        }
-        return null;
-    }
+    /// <summary>The orders since the base that count.</summary>
+    public IReadOnlyList<CartEntry> PlacedOrders { get; }
 
-    /// <summary>The request that made the change.</summary>
-    public string RequestOf(in CartEntry entry) => fields[entry.Field].Name.ToString().Split(':')[0];
+    /// <summary>The orders since the base that lost to a concurrent one, and the later copies of any order.</summary>
+    public IReadOnlyList<CartEntry> CancelledOrders { get; }
+
+    /// <summary>Null for a cart without a change since its base.</summary>
+    public CartEntry? Newest => changes.LastOrDefault();
+
+    /// <summary>The time after which a new change must be dated.</summary>
+    public long LatestTime => Math.Max(start.At, Newest?.At ?? 0);
+
+    public int Length => fields.Length;
 
     public static CartLog Read(HashEntry[] fields) => new(fields);
+
+    public bool Contains(long id) => start.Remembers(id) || changes.Exists(change => change.Id == id);
+
+    /// <summary>Merges the changes before the given time into a new base. The newest stays, because the page confirms it.</summary>
+    /// <returns>Null if the cart would not become shorter.</returns>
+    public CartCompaction? Compact(long before)
+    {
+        List<CartEntry> merged = [.. changes.SkipLast(1).TakeWhile(change => change.At < before)];
+        var keptIds = changes.Skip(merged.Count).Select(change => change.Id).ToHashSet();
+        var kept = entries.Where(entry => keptIds.Contains(entry.Id)).Select(entry => entry.Field.Name);
+        var replay = Replay(merged);
+        var newBase = start.Add(merged, CartLines.Text(replay.Quantities), replay.OrderCount);
+        RedisValue[] obsolete = [.. fields.Select(field => field.Name).Except(kept.Append(newBase.Name))];
+        return obsolete.Length > 1 ? new(newBase, obsolete) : null;
+    }
 
     private static int ByTime(CartEntry a, CartEntry b)
     {
         var order = a.At.CompareTo(b.At);
-        return order != 0 ? order
-            : a.Kind != b.Kind ? a.Kind.CompareTo(b.Kind)
-            : a.Product != b.Product ? a.Product.CompareTo(b.Product)
-            : a.Quantity.CompareTo(b.Quantity);
+        return order != 0 ? order : string.CompareOrdinal(a.Field.Name, b.Field.Name);
     }
 
-    private int[] Quantities(int end)
+    private (int[] Quantities, long OrderCount, List<CartEntry> Placed) Replay(List<CartEntry> replayed)
     {
-        var quantities = new int[Catalogue.Products.Length];
-        for (var i = first; i < end; i++)
+        var (quantities, orderCount, placed) = (new int[Catalogue.Products.Length], start.OrderCount, new List<CartEntry>());
+        CartLines.Apply(start.Lines.Span, 1, quantities);
+        foreach (var change in replayed)
         {
-            var entry = entries[i];
-            switch (entry.Kind)
+            switch (change.Kind)
             {
                 case CartEntryKind.Add:
-                    quantities[entry.Product] = Math.Min(quantities[entry.Product] + entry.Quantity, CartChange.MostOfOne);
+                    quantities[change.Product] = Math.Min(quantities[change.Product] + change.Quantity, CartChange.MostOfOne);
                     break;
                 case CartEntryKind.Set:
-                    quantities[entry.Product] = entry.Quantity;
+                    quantities[change.Product] = change.Quantity;
                     break;
-                case CartEntryKind.Order:
-                    CartLines.Apply(entry.Lines.Span, -1, quantities);
+                case CartEntryKind.Order when change.OrdersBefore < orderCount:
+                    // It did not know of an earlier order, which may have sold the same items. So it sells nothing.
+                    orderCount++;
                     break;
                 default:
-                    CartLines.Apply(entry.Lines.Span, 1, quantities);
+                    CartLines.Apply(change.Lines.Span, -1, quantities);
+                    placed.Add(change);
+                    orderCount++;
                     break;
             }
         }
-        return quantities;
+        return (quantities, orderCount, placed);
     }
 }
 
-/// <param name="Gone">Fields that are in the base now.</param>
-internal sealed record CartFold(RedisValue Field, RedisValue Lines, RedisValue[] Gone);
+/// <param name="Obsolete">The fields to delete once the base is stored.</param>
+internal sealed record CartCompaction(HashEntry Base, RedisValue[] Obsolete);

@@ -1,5 +1,3 @@
-using DemoApp.Features.Shop.Orders;
-
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
@@ -8,13 +6,15 @@ namespace DemoApp.Features.Shop.Carts;
 /// </summary>
 /// <param name="Product">The index in the catalogue; -1 for an order.</param>
 /// <param name="Quantity">The number added, or else the new quantity; 0 means removed.</param>
-/// <param name="Order">Its number; null for another change.</param>
+/// <param name="Order">Its number; null for another change, and for an order that was not placed.</param>
 internal sealed record RecentCartChange(CartEntryKind Kind, int Product, int Quantity, string? Order)
 {
     private const long ChangeMilliseconds = 10_000;
 
     /// <summary>An order is marked for longer, because the attendee has to find it in the list.</summary>
     private const long OrderMilliseconds = 60_000;
+
+    public static RecentCartChange NotOrdered { get; } = new(CartEntryKind.Order, -1, 0, null);
 
     public static RecentCartChange? Of(CartLog log, string cartId, DateTimeOffset now)
     {
@@ -24,7 +24,14 @@ internal sealed record RecentCartChange(CartEntryKind Kind, int Product, int Qua
         }
         var isOrder = newest.Kind == CartEntryKind.Order;
         var age = now.ToUnixTimeMilliseconds() - newest.At;
-        return age > (isOrder ? OrderMilliseconds : ChangeMilliseconds) ? null
-            : new(newest.Kind, newest.Product, newest.Quantity, isOrder ? Orders.Order.NumberOf(cartId, log.RequestOf(newest)) : null);
+        if (age > (isOrder ? OrderMilliseconds : ChangeMilliseconds))
+        {
+            return null;
+        }
+        if (!isOrder)
+        {
+            return new(newest.Kind, newest.Product, newest.Quantity, null);
+        }
+        return log.CancelledOrders.Contains(newest) ? NotOrdered : new(newest.Kind, -1, 0, Orders.Order.NumberOf(cartId, newest.Request));
     }
 }

@@ -1,75 +1,65 @@
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Redis;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Orders;
 
+/// <param name="IsWritten">Whether the order was stored, for the first time or again.</param>
+/// <param name="ChangedTo">The cart's version, if nothing was ordered because the page showed another.</param>
+internal readonly record struct CheckoutResult(bool IsWritten, string? ChangedTo = null);
+
 /// <summary>
-/// Places one order: it reads the cart, and sells what it read. The first attempt decides what is sold and records that in the cart, so a
-/// retry places the same order under the same number, even after the cart was emptied.
+/// Orders the cart that the page showed, or nothing. It needs no lock: orders of the same cart are one order, and of two different ones
+/// that overlap in time, <see cref="CartLog"/> cancels the later.
 /// </summary>
-internal sealed class Checkout(string site, AttendeeWrite write, string requestId, ChangeClock clock)
+internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
 {
-    private const int MaxOrders = 1000;
-
-    private readonly string number = Order.NumberOf(write.Id, requestId);
-    private readonly RedisValue field = CartEntry.FieldOf(requestId, new(CartAction.Order, null, 0));
-    private string? decidedSale;
-
-    /// <returns>Whether there was anything to sell, and the cart's fields afterwards.</returns>
-    public async Task<(bool IsPlaced, HashEntry[] Cart)> RunAsync(IDatabase database)
+    /// <param name="shownVersion">Null for a form of an earlier release, which orders whatever is in the cart.</param>
+    public async Task<CheckoutResult> PlaceAsync(
+        TestdbSite site, AttendeeWrite write, string requestId, string? shownVersion, CancellationToken cancellationToken)
     {
-        var fields = await database.HashGetAllAsync(write.CartKey);
+        var fields = await site.CallAsync((database, _) => database.HashGetAllAsync(write.CartKey), isOrder: true, cancellationToken);
         var log = CartLog.Read(fields);
-        // A hedge may run at the same time, and both must sell the same.
-        if (log.SoldBy(requestId) is { } recorded)
+        write.Session.Observe(log);
+
+        var request = shownVersion ?? requestId;
+        var id = CartEntry.IdOfOrder(request);
+        var order = log.PlacedOrders.FirstOrDefault(placed => placed.Id == id);
+        if (order is null)
         {
-            Interlocked.CompareExchange(ref decidedSale, recorded, null);
+            if (log.Contains(id))
+            {
+                return new(IsWritten: false);
+            }
+            if (shownVersion is not null && shownVersion != log.Version)
+            {
+                return new(IsWritten: false, ChangedTo: log.Version);
+            }
+            if (log.Cart.Quantity == 0)
+            {
+                return new(IsWritten: false);
+            }
+            order = CartEntry.ForOrder(request, log, site.Config.Name, write.Session.NextTime(time.GetUtcNow()));
         }
-        else if (log.Cart.Quantity > 0)
-        {
-            Interlocked.CompareExchange(ref decidedSale, Sale(log.Cart), null);
-        }
-        return decidedSale is null ? (false, fields) : (true, await SellAsync(database, decidedSale));
+
+        // The order is decided outside of the pipeline, so every attempt writes the same.
+        fields = await site.CallAsync((database, _) => WriteAsync(database, write, order), isOrder: true, cancellationToken);
+        maintenance.AfterRead(site, write, CartLog.Read(fields));
+        return new(IsWritten: true);
     }
 
-    private async Task<HashEntry[]> SellAsync(IDatabase database, RedisValue sale)
+    private static async Task<HashEntry[]> WriteAsync(IDatabase database, AttendeeWrite write, CartEntry order)
     {
-        var (at, order) = Read(sale);
         var batch = database.CreateBatch();
-        var sold = batch.HashSetAsync(write.CartKey, field, sale, When.NotExists);
-        var placed = batch.SortedSetAddAsync(ShopKeys.Orders, order.ToMember(), at);
-        var trimmed = batch.SortedSetRemoveRangeByRankAsync(ShopKeys.Orders, 0, -MaxOrders - 1);
-        var ordersExpiry = batch.KeyExpireAsync(ShopKeys.Orders, ShopKeys.Life);
-        var cartExpiry = batch.KeyExpireAsync(write.CartKey, ShopKeys.Life);
+        var sold = batch.HashSetAsync(write.CartKey, order.Field.Name, order.Field.Value, When.NotExists);
+        var expiry = batch.KeyExpireAsync(write.CartKey, ShopKeys.Life);
+        var listed = OrderList.AddAsync(batch, write.Id, order);
         var marked = WriteMarks.AddAsync(batch, write);
         var cart = batch.HashGetAllAsync(write.CartKey);
         batch.Execute();
-        await Task.WhenAll(sold, placed, trimmed, ordersExpiry, cartExpiry, marked, cart);
-        if (CartLog.Read(await cart).SoldBy(requestId) is { } first && first != sale)
-        {
-            // The same request came twice at once. The other one recorded its sale first, so its order counts.
-            var (decidedAt, theirs) = Read(first);
-            await Task.WhenAll(
-                theirs == order ? Task.CompletedTask : database.SortedSetRemoveAsync(ShopKeys.Orders, order.ToMember()),
-                database.SortedSetAddAsync(ShopKeys.Orders, theirs.ToMember(), decidedAt));
-        }
+
+        await Task.WhenAll(sold, expiry, listed, marked, cart);
         return await cart;
-    }
-
-    private string Sale(Cart cart)
-    {
-        FormattableString sale = $"{clock.Next()}|{string.Join(',', cart.Lines.Select(line => $"{line.Product.Id}:{line.Quantity}"))}";
-        return FormattableString.Invariant(sale);
-    }
-
-    private (long At, Order Order) Read(RedisValue sale)
-    {
-        var entry = CartEntry.Read(new(field, sale), 0)
-            ?? throw new InvalidOperationException($"{field} of {write.CartKey} is not an order: {sale}");
-        Span<int> quantities = stackalloc int[Catalog.Catalogue.Products.Length];
-        CartLines.Apply(entry.Lines.Span, 1, quantities);
-        var cart = CartLines.Cart(quantities);
-        return (entry.At, new(number, site, cart.Quantity, cart.Total));
     }
 }

@@ -2,11 +2,13 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Catalog;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Orders;
 
-/// <param name="Number">Short, for people; made from the request, so that an order sent twice has one number.</param>
+/// <param name="Number">Short, for people; made from the cart that it sells, so that an order sent twice has one number.</param>
 internal sealed record Order(string Number, string Site, int Quantity, int Total)
 {
     /// <summary>Orders the page shows.</summary>
@@ -17,8 +19,18 @@ internal sealed record Order(string Number, string Site, int Quantity, int Total
 
     public RedisValue ToMember() => string.Create(CultureInfo.InvariantCulture, $"{Number}|{Site}|{Quantity}|{Total}");
 
-    public static string NumberOf(string cartId, string requestId) =>
-        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{cartId}/{requestId}")).AsSpan(0, 4));
+    /// <summary>Returns the order that a cart's entry records. Entries of earlier releases do not name their site.</summary>
+    public static Order? From(string cartId, CartEntry entry)
+    {
+        var site = Encoding.UTF8.GetString(CartLines.Find(entry.Lines.Span, "site"u8));
+        var quantities = new int[Catalogue.Products.Length];
+        CartLines.Apply(entry.Lines.Span, 1, quantities);
+        var sold = CartLines.Cart(quantities);
+        return site.Length == 0 ? null : new(NumberOf(cartId, entry.Request), site, sold.Quantity, sold.Total);
+    }
+
+    public static string NumberOf(string cartId, string request) =>
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{cartId}/{request}")).AsSpan(0, 4));
 
     /// <summary>Each number once.</summary>
     public static ImmutableArray<Order> Latest(RedisValue[] members)

@@ -34,11 +34,15 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
 
         if (write is not null)
         {
-            writes.Acknowledge(context, write);
+            writes.Acknowledge(write);
         }
         else if (lacksCookie && context.Request.QueryString.Value == CartCookie.Given)
         {
             state = state with { LacksCookies = true };
+        }
+        if (context.Request.QueryString.HasValue && context.Request.Query[CartForm.NotOrdered] == state.CartVersion)
+        {
+            state = state with { News = RecentCartChange.NotOrdered };
         }
         await page.WriteAsync(context, site.Config.Name, state);
     }

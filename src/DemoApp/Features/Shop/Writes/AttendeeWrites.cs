@@ -6,19 +6,12 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Writes;
 
-/// <summary>
-/// Follows every write of an attendee by its number: begun with the next one, acknowledged when testdb has answered, looked for ever
-/// after. A number that was not
-/// acknowledged is used again, so the acknowledged ones have no gap.
-/// </summary>
+/// <summary>Numbers each write of an attendee, acknowledges it once testdb has replied, and reports which writes a database has.</summary>
 internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, TestdbOptions testdb, TimeProvider time)
 {
-    private static readonly TimeSpan KeepEvery = TimeSpan.FromHours(1);
-
     /// <summary>After this long without a cookie of an older version, none runs beside this one.</summary>
     private static readonly TimeSpan OlderFor = TimeSpan.FromMinutes(10);
 
-    private readonly long keepEvery = (long)(KeepEvery.TotalSeconds * time.TimestampFrequency);
     private readonly ImmutableArray<string> ownEndpoints = [.. testdb.Sites.Select(site => site.Access.Endpoint)];
     private long olderUntil = long.MinValue;
 
@@ -43,43 +36,26 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
             : throw OverQuota(context, "Keep the cookie named cart, and send it with each request.");
     }
 
-    /// <summary>Testdb has answered: the write is acknowledged here and in the attendee's cookie.</summary>
-    public void Acknowledge(HttpContext context, AttendeeWrite write)
-    {
-        roster.Acknowledge(write.Attendee, write.Claims[write.Here].Site, write.Number);
-        quota.Count(write.Attendee);
-        if (write.KeepMarks)
-        {
-            write.Attendee.Kept(MarksOf(write.Here), time.GetTimestamp());
-        }
-        if (write.KeepCart)
-        {
-            write.Attendee.Kept(CartOf(write.Here), time.GetTimestamp());
-        }
-        ClaimCookie.Give(context, write.Id, write.Claims, write.HasOlderMarks);
-    }
+    /// <summary>Testdb has replied. The response's cookie will say so too.</summary>
+    public void Acknowledge(AttendeeWrite write) => roster.Acknowledge(write.Attendee, write.Site, write.Number);
 
+    /// <param name="marks">For each of the write's claims, how many marks the database has.</param>
     public WriteReport Report(AttendeeWrite write, TestdbRoute route, long[] marks)
     {
         var seen = ImmutableArray.CreateBuilder<WriteRecord>(marks.Length);
-        var lastOnly = false;
-        for (var i = 0; i < marks.Length; i++)
+        var isOwnDatabase = route.Endpoint == ownEndpoints[write.Here];
+        foreach (var (index, claim) in write.Claims.Index())
         {
-            var claim = write.Claims[i];
-            if (claim.Last > 0)
+            // This request's own write is in no claim yet, and went to this database.
+            var current = index == write.Here ? 1 : 0;
+            var (writes, here) = (claim.LatestCount + current, marks[index] + current);
+            if (writes > 0)
             {
-                var own = route.Endpoint == ownEndpoints[write.Here];
-                var here = Math.Min(marks[i], claim.Count);
-                seen.Add(roster.See(write.Attendee, new(claim.Site, route.Site, own, claim.Count, here)));
-                lastOnly |= claim.First > 1;
+                seen.Add(roster.See(write.Attendee, new(claim.Site, route.Site, isOwnDatabase, writes, here) { Issued = claim.Issued }));
             }
         }
-        return new(seen.DrainToImmutable(), lastOnly);
+        return new(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));
     }
-
-    private static int MarksOf(int site) => 2 * site;
-
-    private static int CartOf(int site) => (2 * site) + 1;
 
     private static BadHttpRequestException OverQuota(HttpContext context, string advice)
     {
@@ -91,43 +67,39 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         (roster.Find(id) ?? (quota.TryTakeUnit(context, hasCookie: true) ? roster.Meet(id) : null)) is { } attendee
         && quota.TryWrite(context, attendee) ? attendee : null;
 
-    /// <summary>The stage shows the status code of each attendee's last request, which is known when the response starts.</summary>
-    private void RecordOutcome(HttpContext context, Attendee attendee, string site) => context.Response.OnStarting(() =>
-    {
-        if (!context.RequestAborted.IsCancellationRequested)
-        {
-            attendee.Answered(Outcomes.Of(context.Response.StatusCode), site, time.GetUtcNow());
-        }
-        return Task.CompletedTask;
-    });
-
     private AttendeeWrite Begin(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
     {
-        RecordOutcome(context, attendee, site.Config.Name);
-        var claims = ClaimCookie.Read(context.Request, id, testdb.Sites, out var isOlder);
-        var here = 0;
-        for (var i = 0; i < claims.Length; i++)
-        {
-            var last = Math.Max(claims[i].Last, attendee.Acknowledged(claims[i].Site).Last);
-            if (claims[i].Site == site.Config.Name)
-            {
-                here = i;
-                last++;
-            }
-            claims[i] = new(claims[i].Site, last);
-        }
+        var fromCookie = ClaimCookie.Read(context.Request, id, testdb.Sites, out var isOlder);
+        var here = Array.FindIndex(fromCookie, claim => claim.Site == site.Config.Name);
+        Claim[] claims = [.. fromCookie.Select((claim, index) => attendee.Merge(claim, issuesNumber: index == here))];
         var now = time.GetTimestamp();
         if (isOlder)
         {
             Volatile.Write(ref olderUntil, now + (long)(OlderFor.TotalSeconds * time.TimestampFrequency));
         }
-        return new(id, attendee, claims, here)
+        // Refreshing during an outage stores nothing, and must not use up the room's quota.
+        if (!site.IsBreakerOpen)
         {
-            Previous = attendee.Acknowledged(site.Config.Name).Last,
+            quota.Count(attendee, isChange);
+        }
+
+        var write = new AttendeeWrite(id, attendee, claims, here)
+        {
             HasOlderMarks = isOlder,
             MarksForOlder = now < Volatile.Read(ref olderUntil),
-            KeepMarks = attendee.MustKeep(MarksOf(here), now, keepEvery),
-            KeepCart = isChange && attendee.MustKeep(CartOf(here), now, keepEvery),
         };
+        context.Response.OnStarting(() => FinishAsync(context, write));
+        return write;
+    }
+
+    /// <summary>An error page sets the cookie too, so that no other replica issues the failed write's number again.</summary>
+    private Task FinishAsync(HttpContext context, AttendeeWrite write)
+    {
+        ClaimCookie.Give(context, write.Id, write.CurrentClaims(), write.HasOlderMarks);
+        if (!context.RequestAborted.IsCancellationRequested)
+        {
+            write.Attendee.Answered(Outcomes.Of(context.Response.StatusCode), write.Site, time.GetUtcNow());
+        }
+        return Task.CompletedTask;
     }
 }

@@ -1,13 +1,17 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
+using System.Text;
+using DemoApp.Features.Audience;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Writes;
 
 /// <summary>
-/// The attendee's own evidence, which outlives the application and every database: <c>{start of the cart
-/// cookie}.2.{site}:{last}.{site}:{last}</c>. It expires before the marks it is compared with, so that expired marks are never missed.
-/// The 2 is the version of the marks' keys. Version 1 of the application skips it when reading and leaves it out when writing.
+/// The attendee's own evidence, which outlives the application and every database. It expires before the marks that it is compared with.
+/// <code>
+/// 0123abcd.2.site-a:7.site-b:9.site-b~1-4~6-9
+/// </code>
+/// That is the start of the cart's cookie, the version of the marks' keys, and each site's last number. If a write has failed, the
+/// acknowledged ranges follow. Earlier releases skip the parts that they do not know, and leave them out when they write.
 /// </summary>
 internal static class ClaimCookie
 {
@@ -16,71 +20,59 @@ internal static class ClaimCookie
     private const int Prefix = 8;
     private static readonly TimeSpan Life = TimeSpan.FromDays(1);
 
-    /// <summary>In the order of the sites; with 0 where nothing is claimed. What is no claim of this attendee counts as none.</summary>
-    /// <param name="isOlder">An older version wrote the cookie, and perhaps marks under its own keys.</param>
+    /// <summary>Returns a claim for each site, in their order. A cookie of another cart claims nothing.</summary>
+    /// <param name="isOlder">The first release wrote the cookie, and perhaps marks under its own keys.</param>
     public static Claim[] Read(HttpRequest request, string id, IReadOnlyList<SiteConfig> sites, out bool isOlder)
     {
-        isOlder = false;
-        var claims = new Claim[sites.Count];
-        for (var i = 0; i < claims.Length; i++)
+        var parts = CookieText.Find(request, Name).ToString().Split('.');
+        if (parts.Length < 2 || parts[0] != id[..Prefix])
         {
-            claims[i] = new(sites[i].Name, 0);
+            parts = [];
         }
-        var rest = CookieText.Find(request, Name);
-        if (rest.Length <= Prefix || rest[Prefix] != '.' || !rest[..Prefix].SequenceEqual(id.AsSpan(0, Prefix)))
-        {
-            return claims;
-        }
-        rest = rest[(Prefix + 1)..];
-        isOlder = true;
-        while (!rest.IsEmpty)
-        {
-            var dot = rest.IndexOf('.');
-            var part = dot < 0 ? rest : rest[..dot];
-            rest = dot < 0 ? [] : rest[(dot + 1)..];
-            isOlder &= !part.SequenceEqual(Version);
-            Take(claims, part);
-        }
-        return claims;
+        isOlder = parts.Length > 0 && !parts.Contains(Version);
+        return [.. sites.Select(site => Parse(parts, site.Name))];
     }
 
-    /// <param name="isOlder">There may still be marks under the keys of an older version.</param>
-    public static void Give(HttpContext context, string id, ReadOnlySpan<Claim> claims, bool isOlder)
+    /// <param name="isOlder">There may still be marks under the keys of the first release.</param>
+    public static void Give(HttpContext context, string id, Claim[] claims, bool isOlder)
     {
-        var text = new DefaultInterpolatedStringHandler(0, 0, CultureInfo.InvariantCulture, stackalloc char[256]);
-        text.AppendFormatted(id.AsSpan(0, Prefix));
-        if (!isOlder)
+        var text = new StringBuilder(id[..Prefix]).Append(isOlder ? "" : $".{Version}");
+        foreach (var claim in claims.Where(claim => claim.Issued > 0))
         {
-            text.AppendLiteral(".");
-            text.AppendLiteral(Version);
-        }
-        foreach (var claim in claims)
-        {
-            if (claim.Last > 0)
+            text.Append(CultureInfo.InvariantCulture, $".{claim.Site}:{claim.Issued}");
+            if (!claim.Contains(new(1, claim.Issued)))
             {
-                text.AppendLiteral(".");
-                text.AppendLiteral(claim.Site);
-                text.AppendLiteral(":");
-                text.AppendFormatted(claim.Last);
+                text.Append(CultureInfo.InvariantCulture, $".{claim.Site}~");
+                text.AppendJoin('~', claim.Acknowledged.Select(range => $"{range.First}-{range.Last}"));
             }
         }
-        CookieText.Give(context, Name, text.ToStringAndClear(), Life);
+        CookieText.Give(context, Name, text.ToString(), Life);
     }
 
-    private static void Take(Claim[] claims, ReadOnlySpan<char> part)
+    private static Claim Parse(string[] parts, string site)
     {
-        var colon = part.IndexOf(':');
-        if (colon <= 0 || part.Length - colon > 10
-            || !long.TryParse(part[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var last))
+        if (ParseNumber(After(parts, site + ":")) is not { } issued)
         {
-            return;
+            return Claim.None(site);
         }
-        for (var i = 0; i < claims.Length; i++)
+        if (After(parts, site + "~") is not { } ranges)
         {
-            if (part[..colon].SequenceEqual(claims[i].Site))
+            return new(site, issued, [new(1, issued)]);
+        }
+        var claim = new Claim(site, issued, []);
+        foreach (var range in ranges.Split('~').Take(Claim.MaxRanges))
+        {
+            if (range.Split('-').Select(ParseNumber).ToArray() is [{ } first, { } last] && first <= last)
             {
-                claims[i] = new(claims[i].Site, last);
+                claim = claim.Add(new(first, last));
             }
         }
+        return claim;
     }
+
+    private static string? After(string[] parts, string prefix) =>
+        Array.Find(parts, part => part.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
+
+    private static long? ParseNumber(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Audience;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Writes;
@@ -9,30 +10,28 @@ namespace DemoApp.Features.Shop.Writes;
 internal static class LegacyMarks
 {
     /// <summary>Also stores the mark of a new write under the old key, for replicas of version 1. Fire and forget.</summary>
-    public static void Mark(IDatabaseAsync database, string id, Claim claim)
+    public static void Mark(IDatabaseAsync database, AttendeeWrite write)
     {
-        var key = ShopKeys.OlderWrites(id, claim.Site);
-        database.SortedSetAddAsync(key, claim.Last, claim.Last, flags: CommandFlags.FireAndForget);
+        var key = ShopKeys.OlderWrites(write.Id, write.Site);
+        database.SortedSetAddAsync(key, write.Number, write.Number, flags: CommandFlags.FireAndForget);
         database.KeyExpireAsync(key, ShopKeys.Life, flags: CommandFlags.FireAndForget);
     }
 
     /// <summary>Is idempotent. Returns false while marks may still arrive from another site; the caller then repeats it.</summary>
     public static async Task<bool> MoveAsync(IDatabase database, AttendeeWrite write)
     {
-        // The write under way has no mark yet.
-        var acknowledged = write.Claims.Select((claim, i) => i == write.Here ? claim with { Last = claim.Last - 1 } : claim);
-        var complete = await Task.WhenAll(acknowledged.Where(claim => claim.Last > 0).Select(claim => MoveAsync(database, write.Id, claim)));
-        return complete.All(each => each);
+        var moves = from claim in write.Claims from range in claim.Latest select MoveAsync(database, write.Id, claim.Site, range);
+        return (await Task.WhenAll(moves)).All(isComplete => isComplete);
     }
 
-    private static async Task<bool> MoveAsync(IDatabase database, string id, Claim claim)
+    private static async Task<bool> MoveAsync(IDatabase database, string id, string site, NumberRange range)
     {
-        var (older, newer) = (ShopKeys.OlderWrites(id, claim.Site), ShopKeys.Writes(id, claim.Site));
+        var (older, newer) = (ShopKeys.OlderWrites(id, site), ShopKeys.Writes(id, site));
         var marks = await Task.WhenAll(
-            database.SortedSetRangeByScoreAsync(older, claim.First, claim.Last),
-            database.SortedSetRangeByScoreAsync(newer, claim.First, claim.Last));
+            database.SortedSetRangeByScoreAsync(older, range.First, range.Last),
+            database.SortedSetRangeByScoreAsync(newer, range.First, range.Last));
         await Task.WhenAll(AddAsync(newer, marks[0].Except(marks[1])), AddAsync(older, marks[1].Except(marks[0])));
-        return marks[0].Union(marks[1]).Count() == claim.Count;
+        return marks[0].Union(marks[1]).Count() == range.Count;
 
         async Task AddAsync(RedisKey key, IEnumerable<RedisValue> missing)
         {

@@ -1,3 +1,4 @@
+using DemoApp.Features.Audience;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Writes;
@@ -5,27 +6,34 @@ namespace DemoApp.Features.Shop.Writes;
 /// <summary>A mark is the number of a write, stored after it in the same batch. A database that has the mark also has the write.</summary>
 internal static class WriteMarks
 {
-    /// <summary>Adds the write's mark. Now and then it also renews the expiry and removes old marks.</summary>
+    /// <summary>The most that a trim leaves, and what arrives until the next one.</summary>
+    public const int MaxStored = Kept + (Claim.Window / 2);
+
+    /// <summary>Failed writes may have left marks too, so more are kept than a page looks for.</summary>
+    private const int Kept = 2 * Claim.Window;
+
     public static Task AddAsync(IBatch batch, AttendeeWrite write)
     {
-        var marked = batch.SortedSetAddAsync(write.MarksKey, write.Number, write.Number);
+        var key = ShopKeys.Writes(write.Id, write.Site);
         if (write.MarksForOlder)
         {
-            LegacyMarks.Mark(batch, write.Id, write.Claims[write.Here]);
+            LegacyMarks.Mark(batch, write);
         }
-        if (!write.KeepMarks && !write.Passes(Claim.Window / 2))
-        {
-            return marked;
-        }
-        var expiry = batch.KeyExpireAsync(write.MarksKey, ShopKeys.Life);
-        var trimmed = batch.SortedSetRemoveRangeByScoreAsync(write.MarksKey, double.NegativeInfinity, write.Number - (2 * Claim.Window));
-        return Task.WhenAll(marked, expiry, trimmed);
+        return Task.WhenAll(batch.SortedSetAddAsync(key, write.Number, write.Number), batch.KeyExpireAsync(key, ShopKeys.Life));
     }
 
-    /// <summary>Counts the marks that the database has for each of the attendee's claims.</summary>
-    public static Task<long[]> CountAsync(IBatch batch, AttendeeWrite write) =>
-        Task.WhenAll(write.Claims.Select(claim => CountAsync(batch, write.Id, claim)));
+    /// <summary>Returns, for each claim, how many of its latest writes have a mark in the database.</summary>
+    public static Task<long[]> CountAsync(IBatch batch, string id, Claim[] claims) =>
+        Task.WhenAll(claims.Select(claim => CountAsync(batch, id, claim)));
 
-    private static Task<long> CountAsync(IBatch batch, string id, Claim claim) =>
-        claim.Last == 0 ? Task.FromResult(0L) : batch.SortedSetLengthAsync(ShopKeys.Writes(id, claim.Site), claim.First, claim.Last);
+    /// <summary>Removes the oldest marks.</summary>
+    public static Task TrimAsync(IBatch batch, string id, Claim[] claims) => Task.WhenAll(
+        claims.Where(claim => claim.Issued > Kept)
+            .Select(claim => batch.SortedSetRemoveRangeByRankAsync(ShopKeys.Writes(id, claim.Site), 0, -Kept - 1)));
+
+    private static async Task<long> CountAsync(IBatch batch, string id, Claim claim)
+    {
+        var counts = claim.Latest.Select(range => batch.SortedSetLengthAsync(ShopKeys.Writes(id, claim.Site), range.First, range.Last));
+        return (await Task.WhenAll(counts)).Sum();
+    }
 }

@@ -28,7 +28,7 @@ internal sealed class WriteQuota : IDisposable
 
     public WriteQuota(ShopOptions options, TestdbOptions testdb)
     {
-        maxStoredWrites = Claim.MaxStoredMarks * (long)testdb.Sites.Length;
+        maxStoredWrites = WriteMarks.MaxStored * (long)testdb.Sites.Length;
         Func<Client, TokenBucketRateLimiterOptions> bucket = client => new()
         {
             TokenLimit = client.HasCookie ? options.Quota : Math.Max(1, options.Quota / CookielessDivisor),
@@ -61,14 +61,14 @@ internal sealed class WriteQuota : IDisposable
         }
     }
 
-    /// <summary>Counts an acknowledged write. Requests that fail during an outage cost nothing.</summary>
-    public void Count(Attendee attendee)
+    /// <summary>Counts a write. A change counts twice, because it stores a field of the cart besides its mark.</summary>
+    public void Count(Attendee attendee, bool isChange = false)
     {
         if (usages.TryGetValue(attendee, out var usage))
         {
             lock (usage)
             {
-                usage.Writes++;
+                usage.Writes += isChange ? 2 : 1;
             }
         }
     }

@@ -68,10 +68,33 @@ public sealed class WriteProofTests
         await host.UntilAsync(TestdbStatus.Refused);
         await host.GetAsync("/");
         await Until.TrueAsync(() => host.Audience.Outcomes == new OutcomeCounts(0, 1, 0, 0));
-        // A failed write is not acknowledged: the next one has its number.
+        // A failed write is not acknowledged.
         redis.Start();
         await host.UntilAsync(TestdbStatus.Serving);
         Assert.Equal(2, (await host.ShopAsync()).GetProperty("writes").GetProperty("acknowledged").GetInt64());
+    }
+
+    [Fact]
+    public async Task Write_ThatTimedOutAndArrived_DoesNotStandInForALaterOne_OnAnyReplica()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var first = await ShopHost.ServingAsync(redis.Port);
+        await using var second = await ShopHost.ServingAsync(redis.Port);
+        second.Cookies = first.Cookies;
+        await RefreshAsync(first, 2);
+        var key = Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:writes:*"));
+        redis.Freeze();
+        Assert.Equal(HttpStatusCode.GatewayTimeout, (await first.GetAsync("/")).Status);
+        redis.Thaw();
+        await Until.TrueAsync(() => testdb.GetDatabase().SortedSetLength(key) == 2);
+        await second.UntilAsync(TestdbStatus.Serving);
+        await second.PostAsync("/sites/site-a/cart", ("product", "mug"));
+
+        // The database loses the acknowledged change.
+        await testdb.GetDatabase().SortedSetRemoveRangeByRankAsync(key, 2, -1);
+
+        Assert.Contains("2 of your 3 writes are here, 1 still missing.", (await second.GetAsync("/")).Body, StringComparison.Ordinal);
     }
 
     private static async Task RefreshAsync(ShopHost host, int times)

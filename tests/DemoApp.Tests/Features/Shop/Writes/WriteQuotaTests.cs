@@ -1,12 +1,12 @@
 using System.Net;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Redis;
 using DemoApp.Tests.Auth;
 using DemoApp.Tests.Platform.Settings;
 using Microsoft.AspNetCore.Http;
+using StackExchange.Redis;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Writes;
@@ -57,22 +57,22 @@ public sealed class WriteQuotaTests
 
     [Fact]
     [FullTier]
-    public async Task Client_ThatSkipsWriteNumbers_CannotAvoidTheCleanup()
+    public async Task Marks_OfALongVisit_AreTrimmed_WhateverNumbersTheCookieSkips()
     {
         using var redis = new RedisServer();
+        await using var connection = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         using var script = NewScript(host);
         var id = new string('a', 32);
+        var (testdb, marks) = (connection.GetDatabase(), ShopKeys.Writes(id, "site-a"));
+        await testdb.SortedSetAddAsync(marks, [.. Enumerable.Range(1, 3000).Select(n => new SortedSetEntry(n, n))]);
 
-        for (var n = 1; n <= 60; n++)
+        for (var n = 3; n <= 20; n++)
         {
-            // Every number is odd, so none is a multiple of a cleanup's period.
             await PostAsync(script, $"cart={id}; writes={id[..8]}.2.site-a:{n * 1000}");
         }
 
-        await using var connection = await redis.ConnectAsync();
-        Assert.Equal(2, await connection.GetDatabase().SortedSetLengthAsync(ShopKeys.Writes(id, "site-a")));
-        Assert.InRange(await connection.GetDatabase().HashLengthAsync(ShopKeys.Cart(id)), 1, 2 * CartLog.MostEntries);
+        await Until.TrueAsync(() => testdb.SortedSetLength(marks) < WriteMarks.MaxStored);
     }
 
     private static WriteQuota Create(int units) => new(

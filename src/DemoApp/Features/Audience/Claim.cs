@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Audience;
+
+/// <summary>The numbers of an attendee's writes at one site. A number is issued once, so a write that failed leaves a gap.</summary>
+/// <param name="Issued">The highest number that a write has got.</param>
+/// <param name="Acknowledged">The writes that succeeded, in ascending ranges that do not touch.</param>
+internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRange> Acknowledged)
+{
+    /// <summary>A page looks for this many of the latest writes.</summary>
+    public const int Window = 1000;
+
+    /// <summary>Each range costs a page one Redis command, so the oldest ones beyond this are forgotten.</summary>
+    public const int MaxRanges = 32;
+
+    /// <summary>The acknowledged writes that a page looks for.</summary>
+    public ImmutableArray<NumberRange> Latest { get; } = TakeLatest(Acknowledged);
+
+    public long LatestCount => Latest.Sum(range => range.Count);
+
+    /// <summary>Whether there may be acknowledged writes before <see cref="Latest"/>.</summary>
+    public bool HasEarlier => Acknowledged.Length == MaxRanges || Acknowledged.Sum(range => range.Count) > Window;
+
+    public static Claim None(string site) => new(site, 0, []);
+
+    public Claim WithNextNumber() => this with { Issued = Issued + 1 };
+
+    public bool Contains(NumberRange numbers) => Acknowledged.Any(range => range.First <= numbers.First && numbers.Last <= range.Last);
+
+    public Claim Add(NumberRange added)
+    {
+        if (Contains(added))
+        {
+            return this;
+        }
+        var before = Acknowledged.Where(range => range.Last + 1 < added.First).ToArray();
+        var after = Acknowledged.Where(range => range.First - 1 > added.Last).ToArray();
+        foreach (var touching in Acknowledged.AsSpan()[before.Length..^after.Length])
+        {
+            added = new(Math.Min(added.First, touching.First), Math.Max(added.Last, touching.Last));
+        }
+        NumberRange[] all = [.. before, added, .. after];
+        return new(Site, Math.Max(Issued, added.Last), [.. all.TakeLast(MaxRanges)]);
+    }
+
+    public Claim Union(Claim other)
+    {
+        var union = other.Acknowledged.Aggregate(this, (claim, range) => claim.Add(range));
+        return other.Issued > union.Issued ? union with { Issued = other.Issued } : union;
+    }
+
+    private static ImmutableArray<NumberRange> TakeLatest(ImmutableArray<NumberRange> ranges)
+    {
+        long room = Window;
+        for (var i = ranges.Length - 1; i >= 0; i--)
+        {
+            if (ranges[i].Count >= room)
+            {
+                return [ranges[i] with { First = ranges[i].Last - room + 1 }, .. ranges[(i + 1)..]];
+            }
+            room -= ranges[i].Count;
+        }
+        return ranges;
+    }
+}
+
+/// <summary>Both ends belong to the range.</summary>
+internal readonly record struct NumberRange(long First, long Last)
+{
+    public long Count => Last - First + 1;
+}

@@ -1,0 +1,111 @@
+using DemoApp.Features.Audience;
+using DemoApp.Features.Shop.Orders;
+using DemoApp.Features.Shop.Writes;
+using DemoApp.Redis;
+using StackExchange.Redis;
+
+namespace DemoApp.Features.Shop.Carts;
+
+/// <summary>In the background, keeps an attendee's cart and marks short, and makes the list of orders agree with the cart.</summary>
+internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvider time, ILogger<CartMaintenance> logger)
+{
+    /// <summary>Every page reads the whole cart, so a longer one takes no change until it has been compacted.</summary>
+    public const int MaxLength = 1200;
+
+    private const int ChangesPerRun = CartLog.MaxShortLength;
+
+    /// <summary>Page views only add marks.</summary>
+    private const int ReadsPerRun = 250;
+
+    /// <exception cref="BadHttpRequestException">429: the cart is too long.</exception>
+    public void BeforeChange(TestdbSite site, AttendeeWrite write)
+    {
+        var isFull = write.Session.Length > MaxLength;
+        if (isFull || write.Session.CountChange() % ChangesPerRun == 0)
+        {
+            Start(site, write);
+        }
+        if (isFull)
+        {
+            throw new BadHttpRequestException(
+                "This cart has too many recent changes, or is waiting for writes from another cluster. Try again, or delete your cookies.",
+                StatusCodes.Status429TooManyRequests);
+        }
+    }
+
+    public void AfterRead(TestdbSite site, AttendeeWrite write, CartLog log)
+    {
+        write.Session.Observe(log);
+        if (write.Session.CountRead() % ReadsPerRun == 0 || HasUnlistedOrders(write, log))
+        {
+            Start(site, write);
+        }
+    }
+
+    private static bool HasUnlistedOrders(AttendeeWrite write, CartLog log) =>
+        log.CancelledOrders.Count > 0 || (log.PlacedOrders.Count > 0 && log.OrderCount != write.Session.ListedOrders);
+
+    private void Start(TestdbSite site, AttendeeWrite write)
+    {
+        if (write.Session.TryBeginMaintenance())
+        {
+            _ = RunAsync(site, write);
+        }
+    }
+
+    private async Task RunAsync(TestdbSite site, AttendeeWrite write)
+    {
+        try
+        {
+            // A change older than this is no longer in progress: it is in the claims, or it will never be acknowledged.
+            var settled = (time.GetUtcNow() - (2 * options.Deadline)).ToUnixTimeMilliseconds();
+            var claims = write.CurrentClaims();
+            await site.CallAsync((database, _) => MaintainAsync(database, write, claims, settled), CancellationToken.None);
+        }
+        catch (Exception error)
+        {
+            Log.Failed(logger, error);
+        }
+        finally
+        {
+            write.Session.EndMaintenance();
+        }
+    }
+
+    /// <returns>Whether the cart was compacted.</returns>
+    private static async Task<bool> MaintainAsync(IDatabase database, AttendeeWrite write, Claim[] claims, long settled)
+    {
+        var batch = database.CreateBatch();
+        var trimmed = WriteMarks.TrimAsync(batch, write.Id, claims);
+        var marks = WriteMarks.CountAsync(batch, write.Id, claims);
+        var cart = batch.HashGetAllAsync(write.CartKey);
+        batch.Execute();
+        await Task.WhenAll(trimmed, marks, cart);
+
+        var log = CartLog.Read(await cart);
+        write.Session.Observe(log);
+        if (HasUnlistedOrders(write, log))
+        {
+            await OrderList.RepairAsync(database, write.Id, log);
+            write.Session.ListedOrders = log.OrderCount;
+        }
+
+        // Of two bases only the later counts. So a base must have every acknowledged change, also those made behind a cut link.
+        var hasAllWrites = (await marks).SequenceEqual(claims.Select(claim => claim.LatestCount));
+        if (!hasAllWrites || log.Length <= CartLog.MaxShortLength || log.Compact(settled) is not { } compaction)
+        {
+            return false;
+        }
+        // This is no batch: a full database would reject the HSET but run the HDEL, and the cart would lose those changes.
+        await database.HashSetAsync(write.CartKey, compaction.Base.Name, compaction.Base.Value);
+        await Task.WhenAll(
+            database.KeyExpireAsync(write.CartKey, ShopKeys.Life), database.HashDeleteAsync(write.CartKey, compaction.Obsolete));
+        return true;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Debug, Message = "The maintenance of a cart failed; a later request starts it again")]
+        public static partial void Failed(ILogger logger, Exception error);
+    }
+}

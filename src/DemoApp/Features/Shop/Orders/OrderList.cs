@@ -1,0 +1,41 @@
+using DemoApp.Features.Shop.Carts;
+using StackExchange.Redis;
+
+namespace DemoApp.Features.Shop.Orders;
+
+/// <summary>The latest orders of all attendees. The carts decide which orders count, and this list follows them.</summary>
+internal static class OrderList
+{
+    private const int MaxOrders = 1000;
+
+    public static Task AddAsync(IDatabaseAsync database, string cartId, CartEntry entry)
+    {
+        if (Order.From(cartId, entry) is not { } order)
+        {
+            return Task.CompletedTask;
+        }
+        // In Active-Active, adding a member again would undo its removal in another cluster. With NX that is no write.
+        return Task.WhenAll(
+            database.SortedSetAddAsync(ShopKeys.Orders, order.ToMember(), entry.At, SortedSetWhen.NotExists),
+            database.KeyExpireAsync(ShopKeys.Orders, ShopKeys.Life),
+            database.SortedSetRemoveRangeByRankAsync(ShopKeys.Orders, 0, -MaxOrders - 1));
+    }
+
+    /// <summary>Adds the cart's orders, whose ZADD may have failed, and removes those that lost to a concurrent one.</summary>
+    public static Task RepairAsync(IDatabase database, string cartId, CartLog log) => Task.WhenAll(
+    [
+        .. log.PlacedOrders.Select(entry => AddAsync(database, cartId, entry)),
+        .. CancelledMembers(cartId, log).Select(member => database.SortedSetRemoveAsync(ShopKeys.Orders, member)),
+    ]);
+
+    /// <summary>Hides from a page what <see cref="RepairAsync"/> is about to remove.</summary>
+    public static RedisValue[] WithoutCancelled(RedisValue[] members, string cartId, CartLog log) =>
+        log.CancelledOrders.Count == 0 ? members : [.. members.Except(CancelledMembers(cartId, log))];
+
+    /// <summary>A second copy of an order from the same site has the member of the first, which stays.</summary>
+    private static IEnumerable<RedisValue> CancelledMembers(string cartId, CartLog log) =>
+        Members(cartId, log.CancelledOrders).Except(Members(cartId, log.PlacedOrders));
+
+    private static IEnumerable<RedisValue> Members(string cartId, IEnumerable<CartEntry> entries) =>
+        entries.Select(entry => Order.From(cartId, entry)).OfType<Order>().Select(order => order.ToMember());
+}
