@@ -26,8 +26,10 @@ internal static class ServerStates
     /// <returns>The reply to send; null if it is unchanged.</returns>
     public static byte[]? Rewrite(RedisCommand command, RespValue reply, bool isLoading, bool isReplica) => command.Name switch
     {
-        "INFO" when isLoading && reply.Error is null => Replace(reply, "\nloading:0", "\nloading:1"),
-        "INFO" when isReplica && reply.Error is null => Replace(reply, "\nrole:master", "\nrole:slave"),
+        // In a transaction the reply is QUEUED.
+        _ when reply is { Type: '+' } or { Error: not null } => null,
+        "INFO" when isLoading => Replace(reply, "\nloading:0", "\nloading:1"),
+        "INFO" when isReplica => Replace(reply, "\nrole:master", "\nrole:slave"),
         "ROLE" when isReplica => "*5\r\n$5\r\nslave\r\n$9\r\n127.0.0.1\r\n:0\r\n$9\r\nconnected\r\n:0\r\n"u8.ToArray(),
         _ => null,
     };
