@@ -43,8 +43,8 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 
     private async Task RunScenariosAsync(Application application, CancellationToken ct)
     {
-        var (learner, runner) = (new Learner(lab, application), new ScenarioRunner(lab, application));
-        var baseline = report.Baseline = await learner.LearnAsync(null, ct);
+        var (learner, runner) = (new Learner(lab, application, output), new ScenarioRunner(lab, application));
+        var baseline = report.Baseline = await learner.LearnAsync(ct);
         report.Remarks.AddRange(learner.DescribeProbes());
         TextReport.WriteBaseline(report, output);
 
@@ -61,7 +61,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
                 else
                 {
                     await RestartAsync(application, ct);
-                    baseline = await learner.LearnAsync(baseline, ct);
+                    baseline = await learner.WaitForSameWorkAsync(baseline, ct);
                 }
             }
             output.WriteLine($"[{index + 1}/{Options.Scenarios.Count}] {scenario.Name}: {scenario.Description}");
@@ -70,7 +70,10 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
             // Ctrl-C in a terminal also ends the application, which is no failure of its own.
             ct.ThrowIfCancellationRequested();
             report.Results.Add(result);
-            last = result.Seen ?? last;
+            if (result.Seen is { } seen)
+            {
+                (last, baseline) = (seen, GapRules.Remember(baseline, seen));
+            }
         }
     }
 

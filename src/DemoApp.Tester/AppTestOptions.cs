@@ -59,6 +59,9 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>The certificates to trust for <see cref="Redis"/>; null for the system's.</summary>
     public X509Certificate2Collection? Authorities { get; init; }
 
+    /// <summary>Whether the terminal also gets the lists of commands that a worker's sentence stands for.</summary>
+    public bool IsVerbose { get; init; }
+
     public string? JUnitFile { get; init; }
 
     public string? ReportFile { get; init; }

@@ -1,38 +1,58 @@
 using DemoApp.Tester.Learning;
+using DemoApp.Tester.Processes;
 using DemoApp.Tester.Servers;
-using DemoApp.Tester.Verdicts;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester;
 
 /// <summary>Waits until the application works on a healthy Redis, and learns what it does there.</summary>
-internal sealed class Learner(TestLab lab, Application application)
+internal sealed class Learner(TestLab lab, Application application, TextWriter output)
 {
+    private bool hasNamedObstacle;
+
     private AppTestOptions Options => lab.Options;
 
     private TimeSpan Now => lab.Log.Now;
 
     private IReadOnlyList<Exchange> Exchanges => lab.Log.Read(application.StartedAt);
 
-    /// <param name="earlier">What an earlier process did. This one must do the same before it is watched.</param>
     /// <exception cref="AppTestException">The application does not work, so nothing can be judged.</exception>
-    public async Task<Baseline> LearnAsync(Baseline? earlier, CancellationToken ct)
+    public async Task<Baseline> LearnAsync(CancellationToken ct)
     {
-        foreach (var url in Options.Requests.Urls)
-        {
-            await WaitUntilServedAsync(url, ct);
-        }
-        application.Load.Start();
-        var servedAt = Now;
-        foreach (var expected in earlier?.ForNewProcess().Expectations ?? [])
-        {
-            var problem = $"After its restart, the application does not use {expected.Name} as it did before.";
-            await WaitAsync(() => new ReturnRules(Exchanges, servedAt, servedAt, Now).Find(expected) is null ? problem : null, ct);
-        }
-
+        var servedAt = await StartRequestsAsync(ct);
         var watch = new Watch(Options, servedAt, lab.Server.Name);
-        await WaitAsync(() => watch.FindProblem(Exchanges, application.Load.Read(servedAt), Now), ct);
+        await WaitAsync(FindProblem, ct);
         return watch.Baseline;
+
+        string? FindProblem()
+        {
+            var problem = watch.FindProblem(Exchanges, application.Load.Read(servedAt), Now);
+            application.Load.IsPaused = watch.PausesRequests;
+            return problem;
+        }
+    }
+
+    /// <summary>Waits until a new process does all that the last one did, and returns what is expected of it: no less.</summary>
+    /// <exception cref="AppTestException">It does not.</exception>
+    public async Task<Baseline> WaitForSameWorkAsync(Baseline earlier, CancellationToken ct)
+    {
+        var servedAt = await StartRequestsAsync(ct);
+        // A start may take any time, so no pause in it exceeds a limit.
+        var patientLab = lab with { Options = Options with { BackWithin = Options.StartTimeout } };
+        var observer = new Observer(patientLab, application, Options.Scenarios[0], earlier.ForNewProcess([]), servedAt, servedAt);
+        await WaitAsync(FindProblem, ct);
+        return earlier.ForNewProcess(Exchanges);
+
+        string? FindProblem()
+        {
+            var status = observer.Poll();
+            var missing = status.Recoveries.FirstOrDefault(recovery => recovery.After is null && !status.IsExplainedByBacklog(recovery));
+            if (missing is null)
+            {
+                return status.NeedsPause ? Watch.StillWatching : null;
+            }
+            return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work as it did before.";
+        }
     }
 
     /// <summary>Stops the test if the server has refused a command that the application needs.</summary>
@@ -53,10 +73,21 @@ internal sealed class Learner(TestLab lab, Application application)
         }
     }
 
+    /// <returns>When every URL had served.</returns>
+    private async Task<TimeSpan> StartRequestsAsync(CancellationToken ct)
+    {
+        foreach (var url in Options.Requests.Urls)
+        {
+            await WaitUntilServedAsync(url, ct);
+        }
+        application.Load.Start();
+        return Now;
+    }
+
     private async Task WaitUntilServedAsync(string url, CancellationToken ct)
     {
         var request = application.Load.ProbeAsync(url, ct);
-        var problem = $"{url} did not respond. If it needs longer to start, raise --start-timeout.";
+        var problem = $"{url} did not respond.";
         await WaitAsync(FindProblem, ct);
 
         string? FindProblem()
@@ -70,8 +101,7 @@ internal sealed class Learner(TestLab lab, Application application)
                 return null;
             }
             request = application.Load.ProbeAsync(url, ct);
-            return problem = response.Status is { } status ? $"{url} answers {status}."
-                : $"{url} did not respond: {response.NetworkError}. If it needs longer to start, raise --start-timeout.";
+            return problem = response.Status is { } status ? $"{url} answers {status}." : $"{url} did not respond: {response.NetworkError}.";
         }
     }
 
@@ -79,10 +109,14 @@ internal sealed class Learner(TestLab lab, Application application)
     private async Task WaitAsync(Func<string?> findProblem, CancellationToken ct)
     {
         string? problem = null;
-        if (!await lab.WaitAsync(IsReady, application.StartedAt + Options.StartTimeout - Now, ct))
+        await lab.WaitAsync(() => IsReady() || HasTimedOut(), TimeSpan.FromDays(1), ct);
+        if (problem is not null)
         {
-            throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}");
+            var hint = LastError is "" ? " If it needs longer to start, raise --start-timeout." : "";
+            throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}{hint}");
         }
+
+        bool HasTimedOut() => problem != Watch.StillWatching && Now - application.StartedAt >= Options.StartTimeout;
 
         bool IsReady()
         {
@@ -91,6 +125,7 @@ internal sealed class Learner(TestLab lab, Application application)
             {
                 throw new AppTestException($"The command exited with code {code} before the test began. It must keep running.{LastError}");
             }
+            CheckObstacle();
             try
             {
                 problem = findProblem();
@@ -100,6 +135,24 @@ internal sealed class Learner(TestLab lab, Application application)
             {
                 throw Explain(e.Message);
             }
+        }
+    }
+
+    /// <summary>One refusal may be a probe of an application that starts slowly, so only a repeated one stops the test.</summary>
+    private void CheckObstacle()
+    {
+        if (Refusals.FindObstacle(Exchanges, Now) is not var (refused, isRepeated))
+        {
+            return;
+        }
+        if (isRepeated)
+        {
+            throw new AppTestException($"The application keeps sending {Refusals.GetName(refused)}, and {Describe(refused)}");
+        }
+        if (!hasNamedObstacle)
+        {
+            hasNamedObstacle = true;
+            output.WriteLine($"Still waiting. {OutputTail.ToPlainText(LastError.TrimStart())}");
         }
     }
 

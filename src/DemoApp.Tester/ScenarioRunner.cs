@@ -11,6 +11,9 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     private const string NoPacketDrop = "The connections only stopped answering, so TCP-level timeouts could not take effect. "
         + "To drop packets, the test needs Linux, and on newer kernels root or CAP_NET_ADMIN.";
 
+    /// <summary>How long the requests run before a fault, if they were paused.</summary>
+    public static readonly TimeSpan RunUp = TimeSpan.FromMilliseconds(400);
+
     private AppTestOptions Options => lab.Options;
 
     private TimeSpan Now => lab.Log.Now;
@@ -22,7 +25,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     {
         if (baseline.Expectations is [])
         {
-            return [.. StatusRules.FindUrlsWithoutRedis(baseline)];
+            return [.. GapRules.FindUrlsWithoutRedis(baseline)];
         }
         var refusesByFlag = scenario.Steps(Options).Any(step => step.Mode is ProxyMode.ReadOnly or ProxyMode.OutOfMemory);
         if (refusesByFlag && !lab.First.Scripts.Flags.AreKnown)
@@ -42,28 +45,26 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     {
         if (scenario.StartsApplication)
         {
-            baseline = baseline.ForNewProcess();
+            baseline = baseline.ForNewProcess([]);
             await StartColdAsync(ct);
         }
+        var processes = await FindLastingProcessesAsync(baseline, ct);
         lab.First.HangUpAfter = WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
 
         var beganAt = Now;
         var (returnedAt, checkDuring) = await PlayAsync(scenario, ct);
-        Judge judge = null!;
-        await lab.WaitAsync(() => (judge = new(Observe(scenario, baseline, beganAt, returnedAt))).IsComplete, TimeSpan.FromDays(1), ct);
-        var result = judge.Decide();
-        var remarks = await DescribeAsync(result.Seen!);
+        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt);
+        var seen = (await observer.WatchAsync(status => new Judge(status).IsComplete, ct)).Seen;
+        seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
+        var result = new Judge(new(seen)).Decide();
+        var remarks = await DescribeAsync(seen);
 
         // The check sees the connections that the application is left with, and needs an address that answers.
         if (lab.First.Mode == ProxyMode.Silent)
         {
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
-        if (Options.Check is not null)
-        {
-            await application.Load.StopAsync(Options.MaxWait);
-        }
-        var checkAfter = await new CheckCommand(Options.Check, "--check", "The check").RunAsync(lab, scenario, ct);
+        var checkAfter = await CheckAsync(result, ct);
         await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         return result with
         {
@@ -80,11 +81,11 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             return false;
         }
         application.Load.Start();
-        var endedAt = Now;
+        var (observer, endedAt) = (new Observer(lab, application, last.Scenario, last.Baseline, last.BeganAt, last.ReturnedAt), Now);
         var timeout = Options.BackWithin + RecoveryRules.GetWindow(last.Baseline);
         return await lab.WaitAsync(() => HasExited || HasRecovered(), timeout, ct) && !HasExited;
 
-        bool HasRecovered() => RecoveryRules.HasRecovered(Observe(last.Scenario, last.Baseline, last.BeganAt, last.ReturnedAt), endedAt);
+        bool HasRecovered() => RecoveryRules.HasRecovered(observer.Observe(), endedAt);
     }
 
     /// <summary>A refused connection leaves no trace, so the address accepts the first one. The fault counts from then.</summary>
@@ -132,23 +133,45 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         }
     }
 
-    private Observation Observe(Scenario scenario, Baseline baseline, TimeSpan beganAt, TimeSpan returnedAt)
+    /// <summary>Resumes the requests, and finds the processes of a worker's application that outlive a job.</summary>
+    private async Task<HashSet<int>> FindLastingProcessesAsync(Baseline baseline, CancellationToken ct)
     {
-        var since = new[] { beganAt - Observation.LeadIn, application.StartedAt }.Max();
-        // The requests are read first, so that the writes of each one that has ended are in the log.
-        var requests = application.Load.Read(since);
-        var exchanges = lab.Log.Read(since);
-        return new(scenario, Options, baseline, beganAt, returnedAt, Now, exchanges, requests)
+        var process = baseline.Workers.Any() ? application.Process : null;
+        var before = process?.FindFamily() ?? [];
+        if (application.Load.IsPaused || process is not null)
         {
-            Modes = [.. lab.First.History.Where(step => step.At >= beganAt)],
-            Library = ClientLibrary.Find(lab.Log.Library),
-            ExitCode = application.ExitCode,
-        };
+            application.Load.Start();
+            await Task.Delay(RunUp, lab.Time, ct);
+        }
+        before.IntersectWith(process?.FindFamily() ?? []);
+        return before;
+    }
+
+    /// <summary>Runs <c>--check</c> without requests. An application that was back must still work after it.</summary>
+    private async Task<CheckResult> CheckAsync(ScenarioResult result, CancellationToken ct)
+    {
+        if (Options.Check is null)
+        {
+            return new([], []);
+        }
+        await application.Load.StopAsync(Options.MaxWait);
+        var beganAt = Now;
+        var check = await new CheckCommand(Options.Check, "--check", "The check").RunAsync(lab, result.Scenario, ct);
+        if (result.Verdict != Verdict.Passed)
+        {
+            return check;
+        }
+        application.Load.Start();
+        var observer = new Observer(lab, application, result.Scenario, result.Seen!.Baseline, beganAt, Now);
+        var after = await observer.WatchAsync(status => status.IsBack || status.IsOverdue || status.Seen.ExitCode is not null, ct);
+        var output = after.Seen.ExitCode is null ? [] : await application.Process!.DescribeOutputAsync();
+        return new([.. check.Failures, .. new Judge(after).FindRelapses()], [.. check.Output, .. output]);
     }
 
     private async Task<string[]> DescribeAsync(Observation seen) => seen switch
     {
         { ExitCode: not null } => await application.Process!.DescribeOutputAsync(),
+        { Scenario.LosesData: true } when JobRules.DescribeErased(seen, lab.Log.Read(application.StartedAt)) is { } erased => [erased],
         _ when seen.Had(ProxyMode.DeadConnections) && !lab.First.DropsPackets => [NoPacketDrop],
         _ when seen.Scenario.NeedsSecondCluster && !lab.Server.IsReplicated =>
             [$"Both addresses lead to {lab.Server.Name}, so replication was not tested."],

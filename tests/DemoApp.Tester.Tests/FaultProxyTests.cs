@@ -60,7 +60,7 @@ public sealed class FaultProxyTests : IAsyncLifetime
     [Fact]
     public async Task ReadOnly_AnswersOldConnectionsAsARealReplicaDoes()
     {
-        string[] commands = ["SET k 2", "GET k", "MULTI", "INCR k", "EXEC", "PUBLISH news x"];
+        string[] commands = ["SET k 2", "GET k", "MULTI", "INCR k", "EXEC", "PUBLISH news x", "MULTI", "INFO", "ROLE", "DISCARD"];
         using Client old = await Client.ConnectAsync(proxy.Port), blocked = await Client.ConnectAsync(proxy.Port);
         await old.AskAsync(1, "SET k 1");
         await blocked.AskAsync(1, "PING", "BLPOP jobs 0");
@@ -137,6 +137,28 @@ public sealed class FaultProxyTests : IAsyncLifetime
 
         Assert.Equal(["", "2 3", ""], log.Read(default).Select(exchange => string.Join(' ', exchange.Tokens)));
         Assert.Equal(["", "", "lock:* jobs"], log.Read(default).Select(exchange => string.Join(' ', exchange.Queues)));
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Tokens_ComeBack_OnlyToAWorkerOrASubscriber(int protocol)
+    {
+        using Client web = await Client.ConnectAsync(proxy.Port), worker = await Client.ConnectAsync(proxy.Port);
+        await web.AskAsync(
+            5, $"RPUSH jobs {RequestToken.Create(1)}", "LRANGE jobs 0 -1", $"XADD events * id {RequestToken.Create(2)}",
+            $"SET job {RequestToken.Create(3)}", "PUBLISH news early");
+
+        await worker.AskAsync(
+            8, $"HELLO {protocol}", "LPOP jobs", "BLPOP jobs 0.01", "XREAD STREAMS events 0", "MULTI", "GET job", "EXEC", "SUBSCRIBE news");
+        await web.AskAsync(1, $"PUBLISH news {RequestToken.Create(4)}");
+        await worker.AskAsync(1);
+
+        var exchanges = log.Read(default);
+        Assert.Equal(
+            ["LPOP 1", "XREAD 2", "GET 3", "message 4"],
+            exchanges.SelectMany(exchange => exchange.Taken.Select(token => $"{exchange.Activity.Command} {token}")));
+        Assert.Equal(["PUBLISH", "BLPOP"], exchanges.Where(exchange => exchange.IsEmpty).Select(exchange => exchange.Activity.Command));
     }
 
     [Fact]

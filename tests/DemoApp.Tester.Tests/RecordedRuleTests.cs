@@ -15,17 +15,17 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("busy-worker", "PASS")]
-    [InlineData("busy-worker broken", "FAIL.*waited in BLPOP jobs before the fault, and never again")]
+    [InlineData("busy-worker broken", @"FAIL.*\n +The worker stopped taking jobs \(BLPOP jobs\)\. Its loop has ended[^\n]*\n\n")]
     public Task TakesJobsAgain_WorkerWithABacklog_NeedNotBlock(string app, string result) => AssertAsync(result, app, "outage");
 
     [Theory]
-    [InlineData("polling-worker", "steadily sends LPOP jobs.*PASS")]
-    [InlineData("polling-worker broken", "FAIL.*steadily sent LPOP jobs before the fault, and never again.\n")]
+    [InlineData("polling-worker", "polls with LPOP jobs, at most 3.0 s apart.*PASS")]
+    [InlineData("polling-worker broken", @"FAIL.*The worker stopped taking jobs \(LPOP jobs\)\.")]
     public Task Periodic_WorkerThatPollsEvery3Seconds_IsJudged(string app, string result) => AssertAsync(result, app, "outage", Url);
 
     [Fact]
     public Task Unlearned_RarerWork_IsListed() =>
-        AssertAsync("PASS.*Seen, not judged.*--learn.*DEL expired", "rare-cleanup", "outage", Url);
+        AssertAsync("PASS[^\n]*; not judged: DEL expired\n.*Seen, not judged.*--learn", "rare-cleanup", "outage", Url);
 
     [Fact]
     public Task AlwaysFailing_Read_IsNoBasis() =>
@@ -33,7 +33,7 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("consumer-group", "PASS")]
-    [InlineData("consumer-group broken", "FAIL.*XREADGROUP orders before the fault, and now gets NOGROUP. On NOGROUP, create the group")]
+    [InlineData("consumer-group broken", "FAIL.*taking jobs. XREADGROUP orders now gets NOGROUP. On NOGROUP, create the group")]
     public Task ReadsAgain_AfterDataLoss_NeedsItsGroup(string app, string result) => AssertAsync(result, app, "data-loss");
 
     [Theory]
@@ -107,7 +107,7 @@ public sealed class RecordedRuleTests
         var file = Path.Combine(AppContext.BaseDirectory, name);
         if (Environment.GetEnvironmentVariable("RECORD") is "1")
         {
-            (await Recorder.RecordAsync(options, TestContext.Current.CancellationToken)).Write(file = Recorder.GetSourcePath(name));
+            (await Recorder.RecordAsync(options, TestContext.Current.CancellationToken)).Write(file = RealLab.GetSourcePath(name));
         }
 
         var recording = Recording.Read(file, url ?? "");
@@ -126,7 +126,7 @@ public sealed class RecordedRuleTests
             options.Scenarios[0], options, report.Baseline, beganAt, recording.ReturnedAt, recording.Now,
             [.. recording.Exchanges.Where(exchange => exchange.LastedUntil(beganAt - Observation.LeadIn))],
             [.. recording.Requests.Where(request => request.LastedUntil(beganAt - Observation.LeadIn))]);
-        report.Results.Add(new Judge(seen with { Modes = recording.Modes }).Decide());
+        report.Results.Add(new Judge(new(seen with { Modes = recording.Modes, PausedAt = recording.PausedAt })).Decide());
         return report;
     }
 

@@ -1,41 +1,20 @@
-using System.Net;
-using System.Runtime.CompilerServices;
-using DemoApp.Tester.Proxy;
-using DemoApp.Tester.Servers;
-using DemoApp.Tester.Wire;
-
 namespace DemoApp.Tester.Tests;
 
 /// <summary>Records an application of tests/libraries/verdicts.py in one scenario, on a real redis-server.</summary>
 internal static class Recorder
 {
-    private static readonly TimeProvider Time = TimeProvider.System;
-
-    public static string GetSourcePath(string path, [CallerFilePath] string caller = "") =>
-        Path.Combine(Path.GetDirectoryName(caller)!, path);
-
     /// <param name="options">Its command has only the arguments of verdicts.py, and its URL no port.</param>
     public static async Task<Recording> RecordAsync(AppTestOptions options, CancellationToken ct)
     {
-        var (folder, port, log) = (Directory.CreateTempSubdirectory("demoapp-recording-"), FreePort.Next(), new WireLog(Time));
+        var port = FreePort.Next();
         options = options with
         {
-            Command = [CondaTools.Find("python3"), GetSourcePath("../libraries/verdicts.py"), .. options.Command],
+            Command = [CondaTools.Find("python3"), RealLab.GetSourcePath("../libraries/verdicts.py"), .. options.Command],
             Requests = new([.. options.Requests.Urls.Select(url => url.Replace("app", $"127.0.0.1:{port}", StringComparison.Ordinal))]),
         };
-        try
-        {
-            await using var server = new ServerProcess(CondaTools.Find("redis-server"), FreePort.Next(), folder.FullName, Time);
-            await server.StartAsync(ct);
-            var flags = await ServerProbe.InspectAsync(server, null, Time, ct);
-            await using var proxy = new FaultProxy(0, new(IPAddress.Loopback, FreePort.Next()), server, new(flags), _ => false, log, Time);
-            await proxy.SetModeAsync(ProxyMode.Serving, ct);
-            return await RunAsync(new(options, server, [proxy], new Dictionary<string, string> { ["PORT"] = $"{port}" }, log, Time), ct);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+        Recording recording = null!;
+        await RealLab.UseAsync(options, port, async lab => recording = await RunAsync(lab, ct), ct);
+        return recording;
     }
 
     private static async Task<Recording> RunAsync(TestLab lab, CancellationToken ct)
@@ -44,16 +23,16 @@ internal static class Recorder
         await application.StartAsync(ct);
         try
         {
-            var baseline = await new Learner(lab, application).LearnAsync(null, ct);
+            var baseline = await new Learner(lab, application, TextWriter.Null).LearnAsync(ct);
             // The replay polls at other moments, so its watch may end a little later.
-            await Task.Delay(TimeSpan.FromSeconds(1), Time, ct);
+            await Task.Delay(TimeSpan.FromSeconds(1), lab.Time, ct);
             var seen = (await new ScenarioRunner(lab, application).RunAsync(lab.Options.Scenarios[0], baseline, ct)).Seen!;
-            return new(seen.ReturnedAt, lab.Log.Now, seen.Modes, lab.Log.Read(default), application.Load.Read(default));
+            return new(seen.ReturnedAt, seen.Now, seen.PausedAt, seen.Modes, lab.Log.Read(default), application.Load.Read(default));
         }
         catch (AppTestException)
         {
-            await Task.Delay(TimeSpan.FromSeconds(1), Time, ct);
-            return new(default, lab.Log.Now, [], lab.Log.Read(default), application.Load.Read(default));
+            await Task.Delay(TimeSpan.FromSeconds(1), lab.Time, ct);
+            return new(default, lab.Log.Now, null, [], lab.Log.Read(default), application.Load.Read(default));
         }
     }
 }

@@ -13,7 +13,7 @@ namespace DemoApp.Tester.Tests;
 
 /// <summary>
 /// Each character of a line is half a second: a success (+), a quick error (x), no answer (?), a timeout after 1 s (t), or nothing (.).
-/// The database returns at the bar.
+/// The database returns at the bar. A line that ends in * goes on with successes.
 /// </summary>
 public sealed class VerdictTests
 {
@@ -39,12 +39,15 @@ public sealed class VerdictTests
     }
 
     [Theory]
-    [InlineData("|.+++", null)]
+    [InlineData("|.*", null)]
+    [InlineData("|+++...*", null)]
+    [InlineData("|+++", "and only briefly after it.")]
+    [InlineData("|+...........*", "and again only after 6.1 s.")]
     [InlineData("|", "and never again.")]
     [InlineData("|xxxx", "and now gets READONLY.")]
     [InlineData("|+x+x+x", "and now gets READONLY.")]
     [InlineData("|+", "and only briefly after it.")]
-    [InlineData("|............+++", "and again only after 6.1 s.")]
+    [InlineData("|............*", "and again only after 6.1 s.")]
     public void SteadyCommand_MustWorkAgain_AlsoIfTheUrlServes(string commands, string? failure)
     {
         var result = Decide(Observe("++|++++++++++++++++", (Incr, commands)));
@@ -55,12 +58,12 @@ public sealed class VerdictTests
 
     [Theory]
     [InlineData("|.?", Verdict.Passed)]
-    [InlineData("|.+.+", Verdict.Passed)]
+    [InlineData("|.+.*", Verdict.Passed)]
     [InlineData("|.+", Verdict.Failed)]
     [InlineData("|.x", Verdict.Failed)]
     [InlineData("|", Verdict.Failed)]
     internal void BlockingRead_IsBackWhenItIsSentAgain_AndAHeartbeatIsNot(string reads, Verdict verdict) =>
-        Assert.Equal(verdict, Decide(Observe(null, (Jobs, reads), (Incr, "|++++++"))).Verdict);
+        Assert.Equal(verdict, Decide(Observe(null, (Jobs, reads), (Incr, "|*"))).Verdict);
 
     [Theory]
     [InlineData("|+.+", Verdict.Passed)]
@@ -89,7 +92,7 @@ public sealed class VerdictTests
     }
 
     [Theory]
-    [InlineData("|.+++", Verdict.Passed)]
+    [InlineData("|.*", Verdict.Passed)]
     [InlineData("|", Verdict.Failed)]
     internal void BlockingRead_IsBack_WhenAScriptTakesFromItsQueue(string scripts, Verdict verdict)
     {
@@ -99,8 +102,8 @@ public sealed class VerdictTests
     }
 
     [Theory]
-    [InlineData("|....+++", "In StackExchange.Redis, use ReconnectRetryPolicy = new LinearRetry(500).")]
-    [InlineData("|+++", "A request took longer than 2.0 s.")]
+    [InlineData("|....*", "In StackExchange.Redis, use ReconnectRetryPolicy = new LinearRetry(500).")]
+    [InlineData("|*", "A request took longer than 2.0 s.")]
     public void LongWait_AfterTheReturn_IsNoMatterOfTimeouts(string commands, string ending)
     {
         var seen = Observe("+.?|++++++++", (Incr, commands)) with { Library = ClientLibrary.Find("SE.Redis") };
@@ -148,15 +151,16 @@ public sealed class VerdictTests
         Assert.Equal("no table for 𠮷", xml.XPathSelectElement("//testcase[@name='dead-connections']/error")!.Value);
     }
 
-    private static ScenarioResult Decide(Observation seen) => new Judge(seen).Decide();
+    private static ScenarioResult Decide(Observation seen) => new Judge(new(seen)).Decide();
 
     private static RequestSample ToRequest(TimeSpan startedAt, TimeSpan? endedAt, int status) =>
         new(Url, 0, startedAt) { EndedAt = endedAt, Status = endedAt is null ? null : status };
 
     private static Observation Observe(string? requests, params (Expectation Expected, string Line)[] activities)
     {
-        var now = Returned + (Step * (requests?.Split('|')[1].Length ?? 16));
-        var exchanges = activities.SelectMany(row => Read(row.Line).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
+        var steps = requests?.Split('|')[1].Length ?? 16;
+        var now = Returned + (Step * steps);
+        var exchanges = activities.SelectMany(row => Read(Extend(row.Line, steps)).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
         {
             Queues = row.Expected.Queues,
             BlocksFor = row.Expected.BlocksFor,
@@ -174,6 +178,9 @@ public sealed class VerdictTests
             Modes = [(beganAt, ProxyMode.Silent)],
         };
     }
+
+    private static string Extend(string line, int steps) =>
+        line is [.. var start, '*'] ? start.PadRight(start.IndexOf('|', StringComparison.Ordinal) + 1 + steps, '+') : line;
 
     private static IEnumerable<(TimeSpan At, TimeSpan? EndedAt, bool Failed)> Read(string line) =>
         from one in line.Where(outcome => outcome != '|').Index()

@@ -38,6 +38,7 @@ internal sealed record ClientLibrary(
             Multiplexes = true,
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
+            MinTimeout = TimeSpan.FromSeconds(1),
         },
         new("ioredis", "ioredis",
             Timeout: "commandTimeout: 1000",
@@ -76,6 +77,9 @@ internal sealed record ClientLibrary(
 
     /// <summary>Whether it queues requests for a shared connection, so that a caller's wait can differ from what testdb sees.</summary>
     public bool Multiplexes { get; private init; }
+
+    /// <summary>A shorter timeout gains nothing, because the client checks it no more often, or because a healthy call may take that long.</summary>
+    public TimeSpan MinTimeout { get; private init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Makes a subscriber replace a connection that never responds; null if it has no such setting.</summary>
     public string? Subscriber { get; private init; }

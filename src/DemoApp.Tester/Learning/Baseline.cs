@@ -12,62 +12,97 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
     /// <summary>For each command, the most writes that carried one request's <c>{id}</c>.</summary>
     public IReadOnlyDictionary<string, int> WritesPerToken { get; init; } = new Dictionary<string, int>();
 
+    /// <summary>The patterns of the keys that the requests may have written.</summary>
+    public IReadOnlyList<string> WrittenKeys { get; init; } = [];
+
     /// <summary>The work since the application's start that no expectation stands for.</summary>
     public IReadOnlyList<Exchange> Unlearned { get; init; } = [];
 
-    /// <summary>Learns from the watch between <paramref name="from"/> and <paramref name="now"/>, and rare work also from before.</summary>
+    /// <summary>Work that looks like a worker's, and was too rare or too late to be learned. No scenario passes beside it.</summary>
+    public IReadOnlyList<Activity> PossibleWorkers { get; init; } = [];
+
+    public IEnumerable<Expectation> Workers => Expectations.Where(expected => expected.IsWorker);
+
+    /// <summary>Learns what was steady between <paramref name="from"/> and <paramref name="now"/>, and rare work also from before.</summary>
     /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
     public static Baseline Learn(IReadOnlyList<Exchange> exchanges, IEnumerable<RequestSample> requests, TimeSpan from, TimeSpan now)
     {
         var applied = exchanges.Where(exchange => exchange is { WasApplied: true, Cluster: 0 }).ToList();
-        var expectations = new WorkRules(from, now).Learn(applied.FindAll(exchange => exchange.IsWork));
         var watched = applied.FindAll(exchange => exchange.LastedUntil(from));
-        var urls = requests.Where(request => request.StartedAt >= from).GroupBy(request => request.Url)
-            .Where(byUrl => byUrl.Any(request => request.Succeeded))
-            .Select(byUrl => UrlBaseline.Learn([.. byUrl], watched, expectations))
-            .ToList();
+        var byUrl = requests.Where(request => request.StartedAt >= from).GroupBy(request => request.Url)
+            .Where(ofUrl => ofUrl.Any(request => request.Succeeded)).ToList();
+        var expectations = new WorkRules(from, now).Learn(applied.FindAll(exchange => exchange.IsWork))
+            .ConvertAll(expected => expected with { IsPrompted = expected.Kind == ActivityKind.Command && KeepsUpWithAUrl(expected) });
+        var urls = byUrl.ConvertAll(ofUrl => UrlBaseline.Learn([.. ofUrl], watched, expectations));
         if (urls.Exists(url => url.OnlyPings))
         {
             expectations.Add(new(new(ActivityKind.Housekeeping, "PING", "")));
         }
 
-        var sorted = expectations.OrderBy(expected => expected.Kind).ThenBy(expected => expected.Name, StringComparer.Ordinal);
-        var baseline = new Baseline([.. sorted], urls);
-        return baseline with
+        var prompted = expectations.FindAll(expected => expected.IsPrompted);
+        var writes = watched.Where(exchange => exchange.IsWrite && prompted.Exists(expected => expected.Matches(exchange)));
+        return new(expectations, urls)
         {
-            Unlearned = [.. baseline.FindUnlearned(exchanges)],
+            WrittenKeys = [.. writes.Select(write => write.Activity.Target).Distinct()],
             WritesPerToken = CountTokenWrites(applied).GroupBy(count => count.Key.Command, count => count.Value)
                 .ToDictionary(byCommand => byCommand.Key, byCommand => byCommand.Max()),
         };
+
+        // The rate tells more than the timing, because a busy machine separates a command from the request that caused it.
+        bool KeepsUpWithAUrl(Expectation expected) =>
+            byUrl.Exists(ofUrl => 2 * watched.Where(expected.Matches).Sum(exchange => exchange.Count) >= ofUrl.Count());
     }
 
+    /// <summary>A write that answers nil or 0, such as a lock's failed attempt, adds nothing to an earlier one.</summary>
     public static IEnumerable<KeyValuePair<(long Token, string Command), int>> CountTokenWrites(IEnumerable<Exchange> exchanges) =>
-        exchanges.Where(exchange => exchange.WasApplied)
+        exchanges.Where(exchange => exchange is { WasApplied: true, IsEmpty: false })
             .SelectMany(write => write.Tokens.Select(token => (Token: token, write.Activity.Command)))
             .CountBy(write => write);
 
+    public bool IsPrompted(Exchange exchange) => Expectations.Any(expected => expected.IsPrompted && expected.Matches(exchange));
+
+    /// <summary>Whether no request can have caused it.</summary>
+    /// <param name="quietFrom">When the pause in the requests took effect; null if there is none.</param>
+    public bool IsOwn(Exchange exchange, TimeSpan? quietFrom) => exchange.SentAt >= quietFrom || !IsPrompted(exchange);
+
     public IEnumerable<Exchange> FindUnlearned(IEnumerable<Exchange> exchanges) => exchanges.Where(exchange =>
         exchange is { IsWork: true, Cluster: 0 } && !Refusals.IsRefused(exchange)
-        && !Expectations.Any(expected => expected.Matches(exchange)));
+        && !Expectations.Any(expected => expected.IsSameJob(exchange)));
+
+    /// <summary>Notes the fetches that no worker explains. Beside a worker, only those from a queue that the requests fill count.</summary>
+    public Baseline WithPossibleWorkers(IEnumerable<Exchange> exchanges) => With(exchanges
+        .Where(exchange => exchange is { IsFetch: true, WasApplied: true } && !Workers.Any(worker => worker.IsSameJob(exchange)))
+        .Where(fetch => !Workers.Any() || fetch.Queues.Any(WrittenKeys.Contains)));
+
+    /// <summary>Notes the rare reads of what the requests write, because a worker may also poll without popping.</summary>
+    public Baseline WithPossibleReaders(IReadOnlyList<RequestSample> requests) => Workers.Any() ? this : With(Unlearned
+        .Where(exchange => exchange is { IsWrite: false, Activity.IsLasting: false } && WrittenKeys.Contains(exchange.Activity.Target))
+        .Where(read => !requests.Any(request => request.StartedAt <= read.SentAt && request.LastedUntil(read.SentAt)))
+        // Applications often read a key once while they start, but not a range of a list, a sorted set or a stream.
+        .Where(read => read.SentAt > requests[0].StartedAt || read.Activity.Command.Contains("RANGE", StringComparison.Ordinal)));
 
     /// <summary>
     /// Returns what to expect of a new process. Names often contain a process's random id, so only their first word counts.
     /// </summary>
-    public Baseline ForNewProcess() => this with
+    /// <param name="exchanges">What the new process has sent. An expectation that one of these matches stays as it is.</param>
+    public Baseline ForNewProcess(IReadOnlyList<Exchange> exchanges)
     {
-        Expectations =
-        [
-            .. Expectations.GroupBy(expected => expected.Activity with { Target = GetFirstWord(expected.Activity.Target) })
-                .Select(byWord => byWord.First() with
-                {
-                    Activity = byWord.Key,
-                    IsPrefix = true,
-                    Except = [],
-                    Count = byWord.Sum(expected => expected.Count),
-                    Interval = byWord.Max(expected => expected.Interval),
-                }),
-        ],
-    };
+        var isKept = Expectations.ToLookup(expected => exchanges.Any(expected.Matches));
+        var renamed = isKept[false].GroupBy(expected => expected.Activity with { Target = GetFirstWord(expected.Activity.Target) })
+            .Select(byWord => byWord.First() with
+            {
+                Activity = byWord.Key,
+                IsPrefix = true,
+                Except = [],
+                Count = byWord.Sum(expected => expected.Count),
+                Interval = byWord.Max(expected => expected.Interval),
+                IsPrompted = byWord.Any(expected => expected.IsPrompted),
+            });
+        return this with { Expectations = [.. isKept[true], .. renamed] };
+    }
+
+    private Baseline With(IEnumerable<Exchange> possibleWorkers) =>
+        this with { PossibleWorkers = [.. PossibleWorkers.Union(possibleWorkers.Select(exchange => exchange.Activity))] };
 
     private static string GetFirstWord(string name) => string.Concat(name.TakeWhile(char.IsLetter));
 }

@@ -16,6 +16,8 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <summary>The test does not wait for the end of a read that blocks for longer than this.</summary>
     public static readonly TimeSpan MaxAwaitedBlock = TimeSpan.FromSeconds(5);
 
+    public static readonly Expectation Deliveries = new(new Activity(ActivityKind.Delivery, "{id} in jobs or messages", ""));
+
     /// <summary>The starts of targets that this does not stand for, because they belong to other work.</summary>
     public IReadOnlyList<string> Except { get; init; } = [];
 
@@ -31,6 +33,20 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     /// <inheritdoc cref="Exchange.Queues"/>
     public IReadOnlyList<string> Queues { get; init; } = [];
 
+    /// <summary>Whether it is sent about as often as a URL is requested, or more often, so that the requests may cause it.</summary>
+    public bool IsPrompted { get; init; }
+
+    /// <summary>Whether the application does this without any request. The requests' commands then do not prove that it is back.</summary>
+    public bool IsOwn { get; init; }
+
+    /// <summary>Whether this worker got jobs in the watch.</summary>
+    public bool TookJobs { get; init; }
+
+    /// <summary>Whether this worker found its queue empty in the watch, so that <see cref="Interval"/> includes its sleep.</summary>
+    public bool WasIdle { get; init; }
+
+    public bool IsWorker => IsOwn && Queues is not [];
+
     public ActivityKind Kind => Activity.Kind;
 
     /// <summary>The channel of a subscription, or else the command and its key.</summary>
@@ -44,13 +60,20 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     }
 
     /// <summary>A rare command cannot be back before it is due.</summary>
-    public TimeSpan Allowance => Kind == ActivityKind.Command && Interval > MinStreak ? Interval : TimeSpan.Zero;
+    public TimeSpan Allowance => Interval > MinStreak || Kind == ActivityKind.Delivery ? Interval : TimeSpan.Zero;
+
+    /// <summary>A longer pause means that the work has stopped.</summary>
+    public TimeSpan MaxPause => (1.25 * Interval) + MinStreak;
 
     /// <summary>How much longer than a streak it may take to see that this works again, and not only once.</summary>
-    public TimeSpan ConfirmationTime => BlocksFor <= MaxAwaitedBlock ? BlocksFor.Value : Allowance;
+    public TimeSpan ConfirmationTime => Allowance + (BlocksFor <= MaxAwaitedBlock ? BlocksFor.Value : TimeSpan.Zero);
 
     public bool Matches(Exchange exchange)
     {
+        if (Kind == ActivityKind.Delivery)
+        {
+            return exchange.Taken is not [];
+        }
         var (kind, command, target) = exchange.Activity;
         if (kind != Kind || command != Activity.Command)
         {
@@ -71,5 +94,5 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     }
 
     /// <summary>Whether the exchange is this work, or takes jobs from the same queue in another way.</summary>
-    public bool IsSameJob(Exchange exchange) => Matches(exchange) || exchange.Queues.Any(Queues.Contains);
+    public bool IsSameJob(Exchange exchange) => Matches(exchange) || (exchange.IsFetch && exchange.Queues.Any(Queues.Contains));
 }

@@ -49,6 +49,22 @@ internal static partial class Refusals
         .GroupBy(exchange => exchange.Connection).Select(connection => connection.Last())
         .LastOrDefault(last => last.Error is not null);
 
+    /// <summary>Finds a refused part of a handshake after which the application has done no work for some time.</summary>
+    /// <returns>The last such refusal, and whether the application keeps trying the same.</returns>
+    public static (Exchange Refused, bool IsRepeated)? FindObstacle(IReadOnlyList<Exchange> exchanges, TimeSpan now)
+    {
+        if (exchanges.Any(exchange => exchange is { IsWork: true, WasApplied: true }) || FindLastError(exchanges) is not { } last)
+        {
+            return null;
+        }
+        var attempts = exchanges.Where(exchange => exchange.Activity == last.Activity && IsRefused(exchange)).ToList();
+        if (attempts is [] || now - attempts[0].SentAt < ProbeTimeout)
+        {
+            return null;
+        }
+        return (last, attempts.Count > 2 && last.SentAt - attempts[0].SentAt >= ProbeTimeout);
+    }
+
     private static bool HasFailed(Exchange exchange) =>
         exchange.Error is { } error ? !NothingToDo().IsMatch(error) : exchange is { RepliedAt: null, IsEndedByClient: true };
 

@@ -20,6 +20,24 @@ internal sealed class Rhythm(IEnumerable<Exchange> exchanges)
     /// <summary>The start of each run of commands that follows a pause.</summary>
     public List<TimeSpan> Rounds => [.. times.Where((time, index) => index == 0 || time - times[index - 1] >= MinPause)];
 
+    /// <summary>Returns each time in which none of the exchanges was under way, with the exchange before it.</summary>
+    /// <param name="exchanges">In the order in which they were sent.</param>
+    public static IEnumerable<(Exchange Before, TimeSpan Length, Exchange After)> FindPauses(IEnumerable<Exchange> exchanges)
+    {
+        Exchange? latest = null;
+        foreach (var exchange in exchanges)
+        {
+            if (latest?.EndedAt <= exchange.SentAt)
+            {
+                yield return (latest, exchange.SentAt - latest.EndedAt.Value, exchange);
+            }
+            if (latest is null || (latest.EndedAt is { } end && exchange.LastedUntil(end)))
+            {
+                latest = exchange;
+            }
+        }
+    }
+
     /// <summary>A command is steady if it was sent in each third of the watch, and is not overdue.</summary>
     /// <returns>Its longest pause; null if it is not steady.</returns>
     public TimeSpan? FindSteadyInterval(TimeSpan from, TimeSpan now)
@@ -52,7 +70,7 @@ internal sealed class Rhythm(IEnumerable<Exchange> exchanges)
     /// <param name="maxPause">How long to wait for a second round.</param>
     public bool MayBePeriodic(TimeSpan maxPause, TimeSpan now) => Rounds switch
     {
-        [var only] => now - only < maxPause,
+        [_] => now - times[^1] < maxPause && times[^1] - times[0] < maxPause,
         [var first, var second] => !IsOverdue(second - first, now),
         _ => false,
     };

@@ -15,6 +15,12 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
     /// <summary>Whether the <c>{id}</c> of every request is in a write.</summary>
     public bool WritesTokens { get; init; }
 
+    /// <summary>Whether its <c>{id}</c> comes back out of Redis, in a job or a message.</summary>
+    public bool IsDelivered { get; init; }
+
+    /// <summary>How many commands each request sends at least.</summary>
+    public int Calls { get; init; } = 1;
+
     /// <summary>The first write that each request causes exactly once; null if there is none.</summary>
     public Expectation? CountedWrite { get; init; }
 
@@ -22,12 +28,15 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
 
     public bool IsServed(RequestSample request) => request.Status is { } status && Statuses.Contains(status);
 
+    public bool IsAccepted(RequestSample request) => IsServed(request) || request.Status is >= 200 and < 300;
+
     /// <param name="requests">The URL's requests in the watch. At least one has succeeded.</param>
     /// <param name="exchanges">What got no error, in the order in which it was sent.</param>
     public static UrlBaseline Learn(List<RequestSample> requests, List<Exchange> exchanges, List<Expectation> expectations)
     {
         var served = requests.FindAll(request => request.Succeeded);
-        var sendsCommands = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Kind == ActivityKind.Command));
+        var commands = exchanges.FindAll(exchange => exchange.Activity.Kind == ActivityKind.Command);
+        var sendsCommands = MostCause(served, commands);
         var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
         var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();
         var watched = exchanges.FindAll(exchange => exchange.SentAt >= requests[0].StartedAt);
@@ -35,10 +44,13 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         {
             UsesRedis = sendsCommands || pings,
             OnlyPings = pings && !sendsCommands,
+            Calls = Math.Max(1, served.Min(request => commands
+                .Where(command => command.SentAt >= request.StartedAt && command.SentAt <= request.EndedAt).Sum(command => command.Count))),
             // The writes of the latest requests may still be in a queue of the application's.
             WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
             // A worker's commands may follow each request too, but later and less closely than the request's own.
             CountedWrite = expectations.Where(expected => IsWrittenOnce(requests, watched.FindAll(expected.Matches)))
+                .Where(expected => !FillsACache(expected, requests, watched))
                 .OrderByDescending(expected => CountCauses(requests, watched.FindAll(expected.Matches)))
                 .ThenBy(expected => watched.FindIndex(expected.Matches))
                 .FirstOrDefault(),
@@ -49,6 +61,10 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         writes.TrueForAll(write => write is { IsWrite: true, Queues: [] })
         && Math.Abs(writes.Sum(write => write.Count) - requests.Count) <= 1
         && MostCause(requests, writes);
+
+    /// <summary>A request that reads the key which it writes is meant to do without both while Redis is down.</summary>
+    private static bool FillsACache(Expectation write, List<RequestSample> requests, List<Exchange> exchanges) =>
+        MostCause(requests, exchanges.FindAll(read => read is { IsWrite: false, IsWork: true } && read.Activity.Target == write.Activity.Target));
 
     private static bool MostCause(List<RequestSample> requests, List<Exchange> exchanges) =>
         2 * CountCauses(requests, exchanges) >= requests.Count;

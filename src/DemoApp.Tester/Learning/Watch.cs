@@ -3,12 +3,19 @@ using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Learning;
 
-/// <summary>Decides when the application has been watched for long enough, and whether it gives a basis for a verdict.</summary>
+/// <summary>
+/// Decides when the application has been watched for long enough, and whether it gives a basis for a verdict. It first watches with
+/// requests, and then without.
+/// </summary>
 /// <param name="servedAt">When every URL had served.</param>
 /// <param name="server">The server's name in messages.</param>
 internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string server)
 {
-    private const string StillWatching = "The application was still being watched. --start-timeout must be longer than --learn.";
+    /// <summary>This is no problem, and ends by itself, so no timeout applies to it.</summary>
+    public const string StillWatching = "The application is still being watched.";
+
+    private const string NoSteadyWork =
+        "It has no lasting subscription, no blocking read, and no command that it sends steadily. Give it work, or a --url.";
 
     /// <summary>An application that keeps doing new things is watched for this many times <c>--learn</c>.</summary>
     private const int MaxRounds = 4;
@@ -16,12 +23,21 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     /// <summary>A steady command looks ended during a hiccup, so what was learned must stay the same for this long.</summary>
     private static readonly TimeSpan MinStableTime = TimeSpan.FromSeconds(0.5);
 
+    private static readonly TimeSpan MinQuietTime = TimeSpan.FromSeconds(0.5);
+
     private (string Names, TimeSpan Since)? learned;
+    private Baseline steady = new([], []);
+    private TimeSpan? watchedFrom, pausedAt;
 
     /// <summary>It is complete once <see cref="FindProblem"/> has returned null.</summary>
     public Baseline Baseline { get; private set; } = new([], []);
 
+    public bool PausesRequests => pausedAt is not null;
+
     private bool HasUrls => options.Requests.Urls.Count > 0;
+
+    /// <summary>How long to wait for the next round of work that was seen once.</summary>
+    private TimeSpan MaxSleep => 2 * options.Learn;
 
     /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
     /// <returns>Why the watch must go on; null when it is complete.</returns>
@@ -40,8 +56,51 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         }
 
         var readyAt = HasUrls ? servedAt : work[0].SentAt;
-        var from = now - options.Learn;
         var isOverdue = now - readyAt > MaxRounds * options.Learn;
+        if (pausedAt is { } pause && !isOverdue && HasNewWork(work.FindAll(exchange => exchange.IsFetch || exchange.Activity.IsLasting), pause))
+        {
+            // A worker has started only now, and has yet to show what it does with the requests' jobs.
+            (pausedAt, watchedFrom) = (null, null);
+        }
+        if (pausedAt is null)
+        {
+            if (LearnSteadyWork(exchanges, requests, readyAt, now, isOverdue) is { } problem)
+            {
+                return problem;
+            }
+            watchedFrom ??= now - options.Learn;
+            pausedAt = HasUrls ? now : null;
+        }
+
+        var quietFrom = RequestPause.FindQuietStart(requests, options.MaxWait);
+        if (now - quietFrom < MinQuietTime)
+        {
+            return StillWatching;
+        }
+        var own = new OwnWork(steady, exchanges, watchedFrom!.Value, quietFrom, now, MaxSleep);
+        if (own.IsUndecided && now - (pausedAt ?? watchedFrom) < MaxRounds * MaxSleep)
+        {
+            return StillWatching;
+        }
+        Baseline = own.Complete(requests);
+        if (!isOverdue && AwaitsRareWork(now))
+        {
+            return StillWatching;
+        }
+        if (Baseline.Expectations is [] && !HasUrls)
+        {
+            return NoSteadyWork;
+        }
+        var firstUses = Baseline.Expectations.Select(expected => exchanges.First(expected.Matches).SentAt);
+        Baseline = Baseline with { StartupTime = firstUses.Append(readyAt).Max() - exchanges[0].SentAt };
+        return null;
+    }
+
+    /// <returns>Why the requests must go on; null when the application has done the same for the length of <c>--learn</c>.</returns>
+    private string? LearnSteadyWork(
+        IReadOnlyList<Exchange> exchanges, IReadOnlyList<RequestSample> requests, TimeSpan readyAt, TimeSpan now, bool isOverdue)
+    {
+        var (work, from) = (exchanges.Where(exchange => exchange.IsWork).ToList(), now - options.Learn);
         if (FindFailedRequest(requests, from) is { } failed)
         {
             return Retry($"{failed.Url} fails without any fault: {failed.Outcome}.");
@@ -51,11 +110,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
             return StillWatching;
         }
 
-        Baseline = Baseline.Learn(exchanges, requests, from, now);
-        if (Baseline.Expectations is [] && !HasUrls)
-        {
-            Baseline = Baseline.Learn(exchanges, requests, readyAt, now);
-        }
+        steady = Baseline.Learn(exchanges, requests, from, now);
         if (Refusals.FindAlwaysFailing(exchanges, now) is { } failing)
         {
             return Retry($"{failing.Activity} fails without any fault: {failing.Error ?? "the client gave up before the reply."}");
@@ -64,17 +119,15 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         {
             return Retry(missing);
         }
-        if (!isOverdue && (!IsStable(now) || AwaitsRareWork(now)))
+        if (steady.Expectations is [] && !HasUrls)
         {
-            return StillWatching;
+            steady = Baseline.Learn(exchanges, requests, readyAt, now);
         }
-        if (Baseline.Expectations is [] && Baseline.Urls.All(url => url.UsesRedis))
+        else if (steady.Expectations is [] && steady.Urls.All(url => url.UsesRedis))
         {
-            return "It has no lasting subscription, no blocking read, and no command that it sends steadily. Give it work, or a --url.";
+            return NoSteadyWork;
         }
-        var firstUses = Baseline.Expectations.Select(expected => exchanges.First(expected.Matches).SentAt);
-        Baseline = Baseline with { StartupTime = firstUses.Append(readyAt).Max() - exchanges[0].SentAt };
-        return null;
+        return isOverdue || IsStable(now) ? null : StillWatching;
 
         string Retry(string problem) => isOverdue ? throw new AppTestException(problem) : problem;
     }
@@ -90,15 +143,15 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
 
     private string? FindMissingEvidence(List<Exchange> work)
     {
-        if (options.Requests.Urls.FirstOrDefault(url => Baseline.Urls.All(learnedUrl => learnedUrl.Url != url)) is { } silent)
+        if (options.Requests.Urls.FirstOrDefault(url => steady.Urls.All(learnedUrl => learnedUrl.Url != url)) is { } silent)
         {
             return $"{silent} fails without any fault: no response.";
         }
-        if (HasUrls && work.Count == 0 && Baseline.Expectations is [])
+        if (HasUrls && work.Count == 0 && steady.Expectations is [])
         {
             return $"{options.Requests.Urls[0]} serves, but sends no command to {server}. Use a URL that reads or writes a key.";
         }
-        if (options.Requests.Urls.Any(options.Requests.HasToken) && !Baseline.Urls.Any(url => url.WritesTokens))
+        if (options.Requests.Urls.Any(options.Requests.HasToken) && !steady.Urls.Any(url => url.WritesTokens))
         {
             return $"The requests' {{id}} does not show in a write to {server} each time, so lost writes cannot be found. "
                 + "Put {id} where the application stores it as text, or use {n}.";
@@ -108,8 +161,8 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
 
     private bool IsStable(TimeSpan now)
     {
-        var urls = Baseline.Urls.Select(url => $"{url.Url} {url.UsesRedis}").Order(StringComparer.Ordinal);
-        var names = string.Join('\n', Baseline.Expectations.Select(expected => expected.Name).Concat(urls));
+        var urls = steady.Urls.Select(url => $"{url.Url} {url.UsesRedis}").Order(StringComparer.Ordinal);
+        var names = string.Join('\n', steady.Expectations.Select(expected => expected.Name).Concat(urls).Order(StringComparer.Ordinal));
         if (names != learned?.Names)
         {
             learned = (names, now);
@@ -117,7 +170,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         return now - learned.Value.Since >= MinStableTime;
     }
 
-    /// <summary>A command that was seen only once or twice may belong to a worker that polls.</summary>
+    /// <summary>A command that was seen only once or twice may belong to a timer.</summary>
     private bool AwaitsRareWork(TimeSpan now) => Baseline.Unlearned.GroupBy(exchange => exchange.Activity)
-        .Any(work => !work.Key.IsLasting && new Rhythm(work).MayBePeriodic(2 * options.Learn, now));
+        .Any(work => !work.Key.IsLasting && new Rhythm(work).MayBePeriodic(MaxSleep, now));
 }

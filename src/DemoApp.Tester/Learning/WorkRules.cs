@@ -18,10 +18,14 @@ internal sealed class WorkRules(TimeSpan from, TimeSpan now)
         var watched = work.FindAll(exchange => exchange.LastedUntil(from));
         var lasting = watched.Where(exchange => exchange.Activity.IsLasting).GroupBy(exchange => exchange.Activity);
         var commands = watched.Where(exchange => !exchange.Activity.IsLasting).GroupBy(exchange => exchange.Activity with { Target = "" });
-        List<Expectation> learned = [.. lasting.SelectMany(LearnLasting), .. commands.SelectMany(LearnSteady)];
+        return AddPeriodic([.. lasting.SelectMany(LearnLasting), .. commands.SelectMany(LearnSteady)], work);
+    }
 
+    /// <summary>Adds the work that is too rare to be steady, and comes at even intervals.</summary>
+    public List<Expectation> AddPeriodic(List<Expectation> learned, List<Exchange> work)
+    {
         var rare = work.Where(exchange => !exchange.Activity.IsLasting).GroupBy(exchange => exchange.Activity)
-            .Where(byActivity => !learned.Exists(expected => expected.Matches(byActivity.First())));
+            .Where(byActivity => !learned.Exists(expected => expected.IsSameJob(byActivity.First())));
         return [.. learned, .. rare.SelectMany(LearnPeriodic)];
     }
 
@@ -82,7 +86,7 @@ internal sealed class WorkRules(TimeSpan from, TimeSpan now)
 
     private static Expectation Describe(Expectation expectation, IEnumerable<Exchange> exchanges, TimeSpan interval) => expectation with
     {
-        Interval = interval,
+        Interval = expectation.Kind == ActivityKind.BlockingRead ? TimeSpan.Zero : interval,
         BlocksFor = exchanges.Max(exchange => exchange.BlocksFor),
         Queues = [.. exchanges.SelectMany(exchange => exchange.Queues).Distinct()],
     };

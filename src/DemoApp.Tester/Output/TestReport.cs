@@ -38,16 +38,8 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
     public string Totals => $"{Count(Verdict.Passed)} passed, {Count(Verdict.Failed)} failed"
         + (Count(Verdict.NotJudged) is > 0 and var count ? $", {count} not judged" : "");
 
-    /// <summary>What was learned, in short lines.</summary>
-    public IEnumerable<string> Learned
-    {
-        get
-        {
-            var byVerb = (Baseline?.Expectations ?? []).GroupBy(expected => GetVerb(expected.Kind), expected => expected.Name);
-            var work = byVerb.SelectMany(names => names.Chunk(NamesPerLine).Select(line => $"{names.Key} {string.Join(", ", line)}"));
-            return (Baseline?.Urls ?? []).Select(Describe).Concat(work);
-        }
-    }
+    /// <summary>Whether the terminal leaves out lists of commands, which for a queue library are long and not the user's.</summary>
+    public bool IsBrief => !options.IsVerbose && Baseline?.Workers.Any() is true;
 
     /// <summary>Lists the work that no verdict covers: what was too rare in the watch, and what recurred in the scenarios.</summary>
     public IEnumerable<string> NotJudged
@@ -73,13 +65,32 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
 
     public int Count(Verdict verdict) => Results.Count(result => result.Verdict == verdict);
 
+    /// <summary>Returns what was learned, in short lines.</summary>
+    public IEnumerable<string> DescribeLearned(bool isBrief = false)
+    {
+        var baseline = Baseline ?? new([], []);
+        var others = baseline.Expectations.Where(expected => !expected.IsWorker && expected.Kind != ActivityKind.Delivery).ToList();
+        var lists = others.GroupBy(expected => GetVerb(expected.Kind), expected => expected.Name)
+            .SelectMany(names => names.Chunk(NamesPerLine).Select(line => $"{names.Key} {string.Join(", ", line)}"));
+        if (isBrief && others.Count > NamesPerLine)
+        {
+            lists = [$"sends {others.Count} other commands, which must also work again (--verbose lists them)"];
+        }
+        return [.. baseline.Urls.Select(Describe), .. baseline.Workers.Select(Describe), .. lists];
+    }
+
+    private static string Describe(Expectation worker) => worker.BlocksFor >= Expectation.MinBlock
+        ? $"has a worker that waits in {worker.Name}"
+        : $"has a worker that polls with {worker.Name}, at most {Wording.Format(worker.Interval)} apart";
+
     private static string Describe(IGrouping<string, Activity> command) =>
         command.Count() == 1 ? $"{command.First()}" : $"{command.First()} and {Wording.Count(command.Count() - 1, "other key")}";
 
     private string Describe(UrlBaseline url) => $"answers {url.StatusText} at {url.Url}" + url switch
     {
+        { WritesTokens: true, IsDelivered: true } => ", and writes each {id}, which comes back in a job or a message",
         { WritesTokens: true } => ", and writes each {id}",
-        _ when options.Requests.HasToken(url.Url) => ", and does not write each {id}, so its writes are not judged",
+        _ when options.Requests.HasToken(url.Url) => ", and does not write each {id}",
         _ => "",
     };
 

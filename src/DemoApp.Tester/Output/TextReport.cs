@@ -7,7 +7,7 @@ internal static class TextReport
 {
     public static void WriteBaseline(TestReport report, TextWriter output)
     {
-        foreach (var line in report.Learned.Select(learned => $"It {learned}").Concat(report.Remarks))
+        foreach (var line in report.DescribeLearned(report.IsBrief).Select(learned => $"It {learned}").Concat(report.Remarks))
         {
             output.WriteLine($"  {OutputTail.ToPlainText(line)}");
         }
@@ -18,17 +18,19 @@ internal static class TextReport
         if (report.Results.Count > 0)
         {
             var width = report.Results.Max(result => result.Scenario.Name.Length);
+            var labelWidth = report.Results.Max(result => TestReport.Label(result.Verdict).Length);
             output.WriteLine();
             foreach (var result in report.Results)
             {
-                output.WriteLine($"{TestReport.Label(result.Verdict)}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
-                foreach (var line in result.Failures.Concat(result.Gaps).Concat(result.Remarks))
+                var label = TestReport.Label(result.Verdict).PadRight(labelWidth);
+                output.WriteLine($"{label}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
+                foreach (var line in result.Failures.Concat(report.IsBrief ? [] : result.Details).Concat(result.Gaps).Concat(result.Remarks))
                 {
                     output.WriteLine($"      {line}");
                 }
             }
             output.WriteLine();
-            foreach (var line in report.NotJudged.Append(report.Totals))
+            foreach (var line in (report.IsBrief ? [] : report.NotJudged).Append(report.Totals))
             {
                 output.WriteLine(line);
             }

@@ -49,6 +49,9 @@ internal sealed class ChildProcess : IAsyncDisposable
     /// <summary>Null while it runs.</summary>
     public int? ExitCode => process.HasExited ? process.ExitCode : null;
 
+    /// <summary>Returns the ids of the process and its descendants; none on Windows.</summary>
+    public HashSet<int> FindFamily() => OperatingSystem.IsWindows() ? [] : ProcessFamily.FindRunning([process.Id], adoptsOrphans);
+
     /// <summary>Returns the last lines of its output under a heading, or nothing if it printed nothing.</summary>
     /// <param name="whose">Begins the heading.</param>
     public async Task<string[]> DescribeOutputAsync(string whose = "The command's")

@@ -46,7 +46,7 @@ internal static class ProcessFamily
     }
 
     /// <summary>Returns those of the known processes that still run, with their descendants.</summary>
-    private static HashSet<int> FindRunning(HashSet<int> known, bool includesOrphans)
+    public static HashSet<int> FindRunning(HashSet<int> known, bool includesOrphans)
     {
         var running = (OperatingSystem.IsLinux() ? ReadProc() : ReadPs()).Where(process => !process.IsZombie).ToList();
         var family = running.Where(process => known.Contains(process.Id) || IsOrphan(process)).Select(process => process.Id).ToList();

@@ -15,9 +15,13 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
     private bool isHttp10;
     private (PeriodicTimer Timer, CancellationTokenSource Stop, Task Running)? run;
 
-    /// <summary>Does nothing if it runs already.</summary>
+    /// <summary>While it is set, no request begins. Those under way go on.</summary>
+    public bool IsPaused { get; set; }
+
+    /// <summary>Starts the requests, or resumes them.</summary>
     public void Start()
     {
+        IsPaused = false;
         if (run is null)
         {
             // The URLs take turns, so that a command can be attributed to the request that caused it.
@@ -61,6 +65,10 @@ internal sealed class RequestLoad(RequestTemplate template, WireLog log, TimePro
     {
         while (template.Urls.Count > 0 && await timer.WaitForNextTickAsync(CancellationToken.None))
         {
+            if (IsPaused)
+            {
+                continue;
+            }
             var sample = new RequestSample(template.Urls[sent.Count % template.Urls.Count], template.NextNumber(), log.Now);
             sent.Enqueue((sample, SendAsync(sample, ct)));
         }

@@ -8,9 +8,10 @@ namespace DemoApp.Tester.Verdicts;
 /// <summary>Chooses the advice for the cause that was observed. It gives none where the wire shows no cause.</summary>
 internal sealed class Advice(Observation seen)
 {
-    /// <summary>A request that ends sooner has failed for another reason than a timeout.</summary>
-    private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(200);
+    private const string Supervisor = "Many workers exit on a connection error by design, and rely on a supervisor to start them again. "
+        + "To test with one, run the worker in a loop: sh -c 'while :; do WORKER; sleep 1; done'";
 
+    private readonly TimeoutRules timeouts = new(seen);
     private readonly Framework? framework = Framework.Find(seen.Baseline);
 
     private ClientLibrary Library => seen.Library;
@@ -23,8 +24,41 @@ internal sealed class Advice(Observation seen)
     private bool ReconnectedLate => WasUnreachable && !seen.Exchanges.Any(exchange => exchange.IsForwarded
         && exchange.SentAt >= seen.ReturnedAt && exchange.SentAt < seen.ReturnedAt + Expectation.MinStreak);
 
-    public string? ForExit() => seen.Scenario.StartsApplication
-        ? Use(Library.ColdStart) ?? "Retry the first connection, or connect when Redis is first needed." : null;
+    public string? ForExit()
+    {
+        if (seen.Baseline.Workers.Any())
+        {
+            return Supervisor;
+        }
+        return seen.Scenario.StartsApplication
+            ? Use(Library.ColdStart) ?? "Retry the first connection, or connect when Redis is first needed." : null;
+    }
+
+    public string? ForWorker(Recovery late)
+    {
+        if (late.After is null && seen.HasLostProcess)
+        {
+            return $"One of the application's processes has exited. {Supervisor}";
+        }
+        if (seen.Scenario.NeedsSecondCluster || !WasUnreachable || FindErrorCode(late) is not null)
+        {
+            return ForLateReturn(late);
+        }
+        if (framework is not null)
+        {
+            // If the rest of the application reconnected at once, its retry delays are short already.
+            return AreConnectionsDead || ReconnectedLate || late.After is not null ? ForLateReturn(late) : null;
+        }
+        var blocksFor = seen.Baseline.Workers.Max(worker => worker.BlocksFor);
+        // A worker that came back has a timeout, and only a long block makes that late.
+        if (AreConnectionsDead && (late.After is null || blocksFor > seen.BackWithin / 2))
+        {
+            return blocksFor >= Expectation.MinStreak ? ForDeadConnection(ActivityKind.BlockingRead)
+                : "Only a timeout detects a dead connection. The worker's needs a read timeout, after which the worker reconnects.";
+        }
+        return late.After is null ? "Its loop has ended, hangs or sleeps. It must go on after a connection error, or exit and be restarted."
+            : "Shorten the delay with which it retries after a connection error.";
+    }
 
     public string? ForLongWait()
     {
@@ -36,23 +70,20 @@ internal sealed class Advice(Observation seen)
         {
             return ReconnectedLate ? ForReconnect() : null;
         }
-        if (FindTimeout() is { } timeout)
+        if (timeouts.Explain() is { } explanation)
         {
-            return $"A timeout acts already: one request ended after {Wording.Format(timeout)}. "
-                + "Look for requests that queue behind each other, or call Redis several times.";
+            return explanation;
         }
         if (framework is not null)
         {
             return framework.Advise(framework.Timeout);
         }
-        return Guard(AreConnectionsDead ? Library.DeadConnections : Library.Timeout);
+        return $"{Guard(AreConnectionsDead ? Library.DeadConnections : Library.Timeout)} {timeouts.DescribeShorterTimeout()}".TrimEnd();
     }
 
     public string? ForLateReturn(Recovery late)
     {
-        // One command's error often keeps the application from sending the others.
-        var errors = seen.Baseline.Expectations.OrderBy(expected => expected != late.Expectation).Select(seen.FindError);
-        if (errors.FirstOrDefault(failed => failed is not null) is { ErrorCode: var code })
+        if (FindErrorCode(late) is { } code)
         {
             return ForError(code);
         }
@@ -75,6 +106,10 @@ internal sealed class Advice(Observation seen)
         };
     }
 
+    /// <summary>One command's error often keeps the application from sending the others.</summary>
+    private string? FindErrorCode(Recovery late) => seen.Baseline.Expectations.OrderBy(expected => expected != late.Expectation)
+        .Select(expected => seen.FindError(expected)?.ErrorCode).FirstOrDefault(code => code is not null);
+
     private string? ForError(string? code) => code switch
     {
         "NOSCRIPT" => "On NOSCRIPT, send the script again.",
@@ -94,7 +129,7 @@ internal sealed class Advice(Observation seen)
             ?? "A subscriber sends nothing, so no timeout fires. Send a PING with a timeout every second, and reconnect if it fails.",
         ActivityKind.BlockingRead => "Only a timeout detects a dead connection. Block for at most 2 s, and time out 1 s after that.",
         _ when HasReplacedConnections() => null,
-        _ when Library.DeadConnections == Library.Timeout && FindTimeout() is not null =>
+        _ when Library.DeadConnections == Library.Timeout && timeouts.HasTimeout =>
             "A timeout acts already, but the client keeps using a dead connection. Close the connection when a command times out.",
         _ => Guard(Library.DeadConnections),
     };
@@ -119,7 +154,7 @@ internal sealed class Advice(Observation seen)
     private string? Guard(string setting)
     {
         var expectations = seen.Baseline.Expectations;
-        if (expectations.MaxBy(expected => expected.BlocksFor) is not { BlocksFor: { } timeout } read)
+        if (expectations.MaxBy(expected => expected.BlocksFor) is not { BlocksFor: { } timeout } read || timeout < Expectation.MinBlock)
         {
             var subscribes = !Library.Multiplexes && expectations.Any(expected => expected.Kind == ActivityKind.Subscription);
             return subscribes ? $"{Use(setting)} Do not use that for the subscriber's connection." : Use(setting);
@@ -133,17 +168,5 @@ internal sealed class Advice(Observation seen)
             return $"{others} {read.Name} blocks without a limit, so its connection must have no timeout.";
         }
         return $"{others} {read.Name} blocks for {Wording.Format(timeout)}, so the timeout of its connection must be longer.";
-    }
-
-    /// <summary>Finds a request that gave up within the limit while Redis could not answer it.</summary>
-    private TimeSpan? FindTimeout()
-    {
-        var from = seen.Modes.Where(step => step.Mode is ProxyMode.Silent or ProxyMode.DeadConnections).Min(step => (TimeSpan?)step.At);
-        return seen.Requests
-            .Where(request => request.StartedAt >= from && request.EndedAt < seen.FaultEndedAt)
-            .Where(request => !request.Succeeded || !seen.Exchanges.Any(
-                exchange => exchange.Succeeded && exchange.RepliedAt >= request.StartedAt && exchange.RepliedAt <= request.EndedAt))
-            .Select(request => (TimeSpan?)request.GetWait(seen.Now))
-            .FirstOrDefault(wait => wait >= MinTimeout && wait <= seen.Options.MaxWait);
     }
 }

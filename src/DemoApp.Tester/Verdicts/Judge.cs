@@ -5,73 +5,81 @@ using static DemoApp.Tester.Wording;
 namespace DemoApp.Tester.Verdicts;
 
 /// <summary>Applies all rules to what was seen in one scenario, and words the result.</summary>
-internal sealed class Judge
+internal sealed class Judge(RecoveryStatus status)
 {
     /// <summary>A longer list would be hard to read. The HTML report has all.</summary>
     private const int MaxNamed = 3;
 
-    /// <summary>The watch outlasts a limit by this much, so that a near miss is reported with its time.</summary>
-    private static readonly TimeSpan WatchMargin = Expectation.MinStreak + TimeSpan.FromSeconds(2);
-
-    private readonly Observation seen;
-    private readonly WaitRules waits;
-    private readonly Dictionary<UrlBaseline, StatusRules> statuses;
-    private readonly List<Recovery> recoveries;
-
-    public Judge(Observation seen)
-    {
-        this.seen = seen;
-        waits = new(seen);
-        statuses = seen.Baseline.Urls.ToDictionary(url => url, url => new StatusRules(seen, url));
-        var returns = new ReturnRules(seen.Exchanges, seen.BeganAt, seen.ReturnedAt, seen.Now);
-        recoveries =
-        [
-            .. seen.Baseline.Urls.Select(url => new Recovery(url, null, statuses[url].FindReturn() - seen.ReturnedAt, seen.BackWithin)),
-            .. seen.Baseline.Expectations.Select(expected =>
-                new Recovery(null, expected, returns.Find(expected) - seen.ReturnedAt, seen.BackWithin + expected.Allowance)),
-        ];
-        BackAfter = recoveries.TrueForAll(recovery => recovery.After is not null) ? recoveries.Max(recovery => recovery.After) : null;
-    }
-
-    /// <summary>The time from the database's return until everything worked again; null if something does not.</summary>
-    public TimeSpan? BackAfter { get; }
+    private readonly Observation seen = status.Seen;
 
     /// <summary>Whether watching for longer would not change the verdict.</summary>
     public bool IsComplete
     {
         get
         {
-            if (seen.ExitCode is not null || seen.Now - seen.ReturnedAt >= MaxWatch)
+            if (seen.ExitCode is not null || status.IsOverdue)
             {
                 return true;
             }
-            return BackAfter is { } after
-                && !seen.Requests.Any(request => seen.IsUndecided(request) && request.StartedAt < seen.ReturnedAt + after)
+            return status.IsBack
+                && !seen.Requests.Any(request => seen.IsUndecided(request) && request.StartedAt < seen.ReturnedAt + status.BackAfter)
                 && Writes.All(writes => writes.FindLost() is null);
         }
     }
 
-    private TimeSpan MaxWatch => WatchMargin + recoveries
-        .Select(recovery => recovery.Limit + (recovery.Expectation?.ConfirmationTime ?? TimeSpan.Zero)).Append(seen.Options.MaxWait).Max();
-
     private IEnumerable<WriteRules> Writes => seen.Baseline.Urls.Select(url =>
-        new WriteRules(seen, url, seen.ReturnedAt + new[] { BackAfter + Expectation.MinStreak, seen.BackWithin }.Min()!.Value));
+        new WriteRules(seen, url, seen.ReturnedAt + new[] { status.BackAfter + Expectation.MinStreak, seen.BackWithin }.Min()!.Value));
 
-    private bool IsRateLimited => statuses.Values.Any(status => status.IsRateLimited);
+    private Dictionary<UrlBaseline, StatusRules> Statuses =>
+        field ??= seen.Baseline.Urls.ToDictionary(url => url, url => new StatusRules(seen, url));
+
+    private WaitRules Waits => field ??= new(seen);
+
+    private JobRules Jobs => field ??= new(seen);
+
+    private Advice Advice => field ??= new(seen);
 
     public ScenarioResult Decide()
     {
-        var back = BackAfter is { } after && seen.ExitCode is null
-            ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
-        var costs = Writes.Select(writes => writes.FindLost()).Concat(statuses.Values.Select(status => status.FindUnserved()));
+        // A rate limit also stops the commands that the requests would cause.
+        var isRateLimited = Statuses.Values.Any(url => url.IsRateLimited);
+        var isExplained = status.Recoveries
+            .Where(recovery => recovery.IsLate && (!isRateLimited || recovery.Expectation?.Activity.IsLasting is true))
+            .ToLookup(status.IsExplainedByBacklog);
+        var late = isExplained[false].ToList();
+        var costs = Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
+        var worker = FindStoppedWorker(late);
+        string?[] jobs = [worker is null ? Jobs.DescribeBacklog() : null, Jobs.DescribeUndelivered()];
         return new(seen.Scenario, seen)
         {
-            Summary = $"longest wait {waits.Describe()}, {back}",
-            Recoveries = recoveries,
-            Failures = [.. JoinByAdvice([.. FindFailures()]), .. costs.OfType<string>()],
-            Gaps = [.. StatusRules.FindUrlsWithoutRedis(seen.Baseline), .. DescribeRateLimits()],
-            Remarks = [.. statuses.Values.Select(status => status.Describe()), .. Writes.SelectMany(writes => writes.FindRemarks())],
+            Summary = Summarize(),
+            Recoveries = status.Recoveries,
+            Failures = [.. JoinByAdvice([.. FindFailures(late, worker)]), .. costs],
+            Details = worker is null || seen.ExitCode is not null ? [] : [.. DescribeWork(late).Select(failure => failure.Problem)],
+            Gaps = [.. new GapRules(seen).Find([.. isExplained[true]])],
+            Remarks =
+            [
+                .. Statuses.Values.Select(url => url.Describe()), .. Writes.SelectMany(writes => writes.FindRemarks()),
+                .. jobs.OfType<string>(),
+            ],
         };
+    }
+
+    /// <summary>For the time from the start of <c>--check</c>, with its end as the return, says what has not stayed back.</summary>
+    public IEnumerable<string> FindRelapses()
+    {
+        if (seen.ExitCode is { } code)
+        {
+            return [$"The application was back, and exited with code {code} before the scenario and its check had ended."];
+        }
+        var duringCheck = new ReturnRules(seen with { ReturnedAt = seen.BeganAt });
+        var stopped = status.Recoveries
+            .Where(recovery => (recovery.After is null || HasPaused(recovery)) && !status.IsExplainedByBacklog(recovery))
+            .Select(recovery => recovery.Url?.Url ?? recovery.Expectation!.Name).ToList();
+        return stopped is [] ? [] : [$"It was back, and stopped again during the check: {Join(stopped, MaxNamed)}."];
+
+        bool HasPaused(Recovery recovery) => recovery.Expectation is { IsOwn: true } or { Activity.IsLasting: true }
+            && Rhythm.FindPauses(duringCheck.FindSignsOfLife(recovery.Expectation)).Any(pause => pause.Length > recovery.Limit);
     }
 
     /// <summary>Problems with the same advice share a line, so that it is given once.</summary>
@@ -79,42 +87,76 @@ internal sealed class Judge
         .GroupBy(failure => failure.Advice ?? failure.Problem)
         .Select(line => string.Join(' ', [.. line.Select(failure => failure.Problem), line.First().Advice]).TrimEnd());
 
-    private IEnumerable<string> DescribeRateLimits() => statuses.Where(url => url.Value.IsRateLimited).Select(url =>
-        $"{url.Key.Url} answers 429, so the test cannot tell whether it is back. Its rate limit must allow five requests a second.");
-
-    private IEnumerable<(string Problem, string? Advice)> FindFailures()
+    private string Summarize()
     {
-        var advice = new Advice(seen);
+        var back = status.BackAfter is { } after && seen.ExitCode is null
+            ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
+        var rare = seen.Baseline.Unlearned.Select(exchange => exchange.Activity).DistinctBy(activity => activity.Command).ToList();
+        var unjudged = rare switch
+        {
+            [] => "",
+            _ when seen.Baseline.Workers.Any() => $"; not judged: {Count(rare.Count, "rare command")}",
+            _ => $"; not judged: {Join([.. rare.Select(activity => $"{activity}")], MaxNamed)}",
+        };
+        return $"longest wait {Waits.Describe()}, {back}{unjudged}";
+    }
+
+    /// <summary>Deliveries also end when the requests queue nothing, which is not the worker's failure.</summary>
+    private Recovery? FindStoppedWorker(List<Recovery> late) => late.Find(recovery => recovery.Expectation?.IsWorker is true)
+        ?? late.Find(recovery => recovery.Expectation?.Kind == ActivityKind.Delivery && seen.Baseline.Workers.Any()
+            && (Jobs.DescribeBacklog() is not null || late.TrueForAll(other => other.Url is null && !other.Expectation!.IsPrompted)));
+
+    private IEnumerable<(string Problem, string? Advice)> FindFailures(List<Recovery> late, Recovery? worker)
+    {
         if (seen.ExitCode is { } code)
         {
-            yield return ($"The application exited with code {code}.", advice.ForExit());
+            yield return ($"The application exited with code {code}.", Advice.ForExit());
             yield break;
         }
-        if (waits.IsTooLong)
+        if (Waits.IsTooLong)
         {
-            yield return ($"{NameLongestWait()} took longer than {Format(seen.Options.MaxWait)}.", advice.ForLongWait());
+            yield return ($"{NameLongestWait()} took longer than {Format(seen.Options.MaxWait)}.", Advice.ForLongWait());
         }
-
-        // A rate limit also stops the commands that the requests would cause.
-        var late = recoveries.FindAll(recovery => recovery.IsLate && (!IsRateLimited || recovery.Expectation?.Activity.IsLasting is true));
         foreach (var recovery in late.Where(recovery => recovery.Url is not null))
         {
-            var who = statuses.Count > 1 ? recovery.Url!.Url : "It";
-            var change = statuses[recovery.Url!].DescribeChange();
-            yield return ($"{who} did not serve again within {Format(recovery.Limit)}{change}.", advice.ForLateReturn(recovery));
+            var who = Statuses.Count > 1 ? recovery.Url!.Url : "It";
+            var change = Statuses[recovery.Url!].DescribeChange();
+            yield return ($"{who} did not serve again within {Format(recovery.Limit)}{change}.", Advice.ForLateReturn(recovery));
         }
-        foreach (var alike in late.Where(recovery => recovery.Expectation is not null)
-            .GroupBy(recovery => (Verb: GetVerb(recovery.Expectation!.Kind), Outcome: DescribeOutcome(recovery, recovery.Expectation))))
+        foreach (var failure in worker is null ? DescribeWork(late) : [(DescribeWorker(worker), Advice.ForWorker(worker))])
         {
-            var names = Join([.. alike.Select(recovery => recovery.Expectation!.Name)], MaxNamed);
-            yield return ($"It {alike.Key.Verb} {names} before the fault, and {alike.Key.Outcome}.", advice.ForLateReturn(alike.First()));
+            yield return failure;
         }
     }
 
-    private string NameLongestWait() => waits.LongestRequest switch
+    private string DescribeWorker(Recovery late)
+    {
+        if (late.After is { } after)
+        {
+            return $"The worker took jobs again only after {Format(after)}.";
+        }
+        var error = seen.FindError(late.Expectation!) is { } failed ? $" {late.Expectation!.Name} now gets {failed.ErrorCode}." : "";
+        if (Jobs.DescribeUntaken() is { } untaken)
+        {
+            return $"The worker stopped taking jobs: {untaken}.{error}";
+        }
+        return error is "" ? $"The worker stopped taking jobs ({late.Expectation!.Name})." : $"The worker stopped taking jobs.{error}";
+    }
+
+    /// <summary>Other late work explains late deliveries, so those are named only if they are alone.</summary>
+    private IEnumerable<(string Problem, string? Advice)> DescribeWork(List<Recovery> late) => late
+        .Where(recovery => recovery.Expectation is { } expected && (expected.Kind != ActivityKind.Delivery || late.Count == 1))
+        .GroupBy(recovery => (Verb: GetVerb(recovery.Expectation!.Kind), Outcome: DescribeOutcome(recovery, recovery.Expectation)))
+        .Select(alike =>
+        {
+            var names = Join([.. alike.Select(recovery => recovery.Expectation!.Name)], MaxNamed);
+            return ($"It {alike.Key.Verb} {names} before the fault, and {alike.Key.Outcome}.", Advice.ForLateReturn(alike.First()));
+        });
+
+    private string NameLongestWait() => Waits.LongestRequest switch
     {
         null => "A command",
-        { Url: var url } when statuses.Count > 1 => $"A request to {url}",
+        { Url: var url } when Statuses.Count > 1 => $"A request to {url}",
         _ => "A request",
     };
 
@@ -123,6 +165,7 @@ internal sealed class Judge
         ActivityKind.Subscription => "subscribed to",
         ActivityKind.Tracking => "had switched on",
         ActivityKind.BlockingRead => "waited in",
+        ActivityKind.Delivery => "received",
         _ => "steadily sent",
     };
 
@@ -132,13 +175,15 @@ internal sealed class Judge
         {
             return $"now gets {failed.ErrorCode}";
         }
-        var first = seen.Exchanges.FirstOrDefault(
-            exchange => expected.Matches(exchange) && exchange.Succeeded && exchange.LastedUntil(seen.ReturnedAt));
-        return (late.After ?? first?.RepliedAt - seen.ReturnedAt) switch
+        var successes = seen.Exchanges
+            .Where(exchange => expected.Matches(exchange) && exchange.Succeeded && exchange.LastedUntil(seen.ReturnedAt)).ToList();
+        return (late.After ?? successes.FirstOrDefault()?.RepliedAt - seen.ReturnedAt) switch
         {
             null => "never again",
             { } after when after > late.Limit => $"again only after {Format(after)}",
-            _ when expected.Kind == ActivityKind.Subscription => "on fewer connections after it",
+            _ when expected.Kind == ActivityKind.Subscription && successes.Exists(subscription => subscription.IsOpen) =>
+                "on fewer connections after it",
+            _ when expected is { IsOwn: true, IsPrompted: true } && seen.PausedAt is not null => "after it only for requests",
             _ => "only briefly after it",
         };
     }

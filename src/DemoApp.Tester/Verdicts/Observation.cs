@@ -25,6 +25,15 @@ internal sealed record Observation(
     /// <summary>The application's, if it has exited.</summary>
     public int? ExitCode { get; init; }
 
+    /// <summary>Whether one of the application's lasting processes has exited, while its command may still run.</summary>
+    public bool HasLostProcess { get; init; }
+
+    /// <summary>When the requests were paused, so that the application could show its own work; null if they were not.</summary>
+    public TimeSpan? PausedAt { get; init; }
+
+    /// <summary>From when no command is a request's; null without a pause.</summary>
+    public TimeSpan? QuietFrom => PausedAt is null ? null : RequestPause.FindQuietStart(Requests, Options.MaxWait);
+
     public TimeSpan FaultEndedAt => Scenario.IsPermanent ? Now : ReturnedAt;
 
     /// <summary>An application that starts during the fault gets its usual startup time on top.</summary>

@@ -12,7 +12,7 @@ internal static class RecoveryRules
 
     /// <summary>After a cold start, the names that contain a process's id are no longer those that were learned.</summary>
     public static bool IsWorthWaiting(Observation last) =>
-        last is { ExitCode: null, Scenario.StartsApplication: false } && new Judge(last).BackAfter is not null;
+        last is { ExitCode: null, Scenario.StartsApplication: false } && new RecoveryStatus(last).BackAfter is not null;
 
     /// <param name="seen">The last scenario, continued until now.</param>
     /// <param name="endedAt">When that scenario ended.</param>
@@ -22,7 +22,7 @@ internal static class RecoveryRules
     private static bool WorksNow(Observation seen)
     {
         var since = new[] { seen.ReturnedAt, seen.Now - GetWindow(seen.Baseline) }.Max();
-        return new Judge(seen with { BeganAt = since, ReturnedAt = since }).BackAfter is not null;
+        return new RecoveryStatus(seen with { BeganAt = since, ReturnedAt = since }).BackAfter is not null;
     }
 
     private static bool HasHangingRequest(Observation seen, TimeSpan endedAt) =>

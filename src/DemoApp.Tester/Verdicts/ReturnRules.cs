@@ -3,73 +3,98 @@ using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Verdicts;
 
-/// <summary>The rules for when learned work is back after the database's return.</summary>
-/// <param name="exchanges">In the order in which they were sent.</param>
-internal sealed class ReturnRules(IReadOnlyList<Exchange> exchanges, TimeSpan beganAt, TimeSpan returnedAt, TimeSpan now)
+/// <summary>
+/// The rule for when learned work is back: at the start of a streak without a pause, if it has not stopped again since.
+/// </summary>
+internal sealed class ReturnRules(Observation seen)
 {
-    private readonly List<Exchange> sinceReturn =
-        [.. exchanges.Where(exchange => exchange.IsForwarded && exchange.LastedUntil(returnedAt))];
+    private readonly TimeSpan? quietFrom = seen.QuietFrom;
 
+    private readonly List<Exchange> sinceReturn =
+        [.. seen.Exchanges.Where(exchange => exchange.IsForwarded && exchange.LastedUntil(seen.ReturnedAt))];
+
+    /// <param name="trustsRequests">Whether commands that the requests may have caused count for the application's own work.</param>
     /// <returns>When the work was back; null if it is not.</returns>
-    public TimeSpan? Find(Expectation expected)
+    public TimeSpan? Find(Expectation expected, bool trustsRequests = false)
     {
-        var own = sinceReturn.FindAll(expected.Matches);
-        var backAt = expected.Kind switch
+        // What the requests cause ends with them.
+        var until = expected.IsOwn || expected.Activity.IsLasting ? seen.Now : seen.PausedAt ?? seen.Now;
+        if (expected.Activity.IsLasting && CountUnsubscribed(expected) >= expected.Count)
         {
-            ActivityKind.Subscription or ActivityKind.Tracking => SubscribedAgain(expected, own),
-            ActivityKind.BlockingRead => ReadsAgain(own),
-            _ => SucceedsAgain(own),
-        };
-        backAt = new[] { backAt, TakesJobsAgain(expected, own) }.Min();
-        return backAt < returnedAt ? returnedAt : backAt;
+            return seen.ReturnedAt;
+        }
+        var signs = FindSignsOfLife(expected).FindAll(sign => sign.SentAt <= until);
+        if (signs.MaxBy(sign => sign.EndedAt ?? until) is not { } last || until - last.EndedAt > GetMaxPause(expected, last))
+        {
+            return null;
+        }
+
+        var pauses = Rhythm.FindPauses(signs).Where(pause => pause.Length > GetMaxPause(expected, pause.Before)).ToList();
+        List<TimeSpan> starts = [signs[0].SentAt, .. pauses.Select(pause => pause.After.SentAt), TimeSpan.MaxValue];
+        // A hiccup does not undo a streak, but a pause beyond the limit does.
+        var first = pauses.FindLastIndex(pause => pause.Length > seen.BackWithin + expected.Allowance) + 1;
+        for (var i = first; i < starts.Count - 1; i++)
+        {
+            var run = signs.FindAll(sign => sign.SentAt >= starts[i] && sign.SentAt < starts[i + 1]);
+            if (IsStreak(trustsRequests || !expected.IsOwn ? run : run.FindAll(sign => seen.Baseline.IsOwn(sign, quietFrom))))
+            {
+                return new[] { run[0].BlocksFor is null ? run[0].RepliedAt!.Value : run[0].SentAt, seen.ReturnedAt }.Max();
+            }
+        }
+        return null;
     }
+
+    /// <summary>Returns the exchanges that show the work to be alive, in the order in which they were sent.</summary>
+    public List<Exchange> FindSignsOfLife(Expectation expected)
+    {
+        if (expected.Activity.IsLasting)
+        {
+            return FindCompleteSubscriptions(expected);
+        }
+        // A worker with a backlog does not block, and may fetch its jobs by another command than when it is idle.
+        var attempts = sinceReturn.FindAll(expected.IsSameJob);
+        var signs = attempts.Skip(attempts.FindLastIndex(attempt => IsFaultError(attempt) && expected.Matches(attempt)) + 1)
+            .Where(attempt => attempt.Succeeded || HasBlocked(attempt));
+        return expected.Kind == ActivityKind.Delivery
+            ? [.. signs.Select(delivery => delivery with { SentAt = delivery.RepliedAt!.Value }).OrderBy(delivery => delivery.SentAt)]
+            : [.. signs];
+    }
+
+    /// <summary>A worker that was never idle in the watch may sleep when it finds nothing, but not for longer than the limit.</summary>
+    private TimeSpan GetMaxPause(Expectation expected, Exchange before) =>
+        expected.MaxPause + (expected is { IsWorker: true, WasIdle: false } && before.IsEmpty ? seen.Options.BackWithin : TimeSpan.Zero);
+
+    /// <summary>A client may resend a command or a read for a caller that has given up, so one that ends must be followed by another.</summary>
+    private bool IsStreak(List<Exchange> run) =>
+        (run is [var first, .., var last] && last.SentAt - first.SentAt >= Expectation.MinStreak)
+        || run.Exists(sign => sign.IsOpen && seen.Now - sign.SentAt >= Expectation.MinStreak
+            && (sign.Activity.IsLasting || sign.BlocksFor > Expectation.MaxAwaitedBlock));
+
+    private bool HasBlocked(Exchange read) =>
+        read is { BlocksFor: not null, Error: null } && (read.EndedAt ?? seen.Now) - read.SentAt >= Expectation.MinBlock;
 
     /// <summary>As many connections must have the subscription as before, less those that the application ended itself.</summary>
-    private TimeSpan? SubscribedAgain(Expectation expected, List<Exchange> own)
+    /// <returns>The subscriptions that made the number complete, each ending when it no longer was.</returns>
+    private List<Exchange> FindCompleteSubscriptions(Expectation expected)
     {
-        var ended = exchanges.Count(
-            exchange => expected.Matches(exchange) && exchange.IsUnsubscribed && exchange.SentAt < beganAt && exchange.EndedAt >= beganAt);
-        if (ended >= expected.Count)
+        var needed = Math.Max(1, expected.Count - CountUnsubscribed(expected));
+        var subscriptions = sinceReturn.FindAll(subscription => subscription.Succeeded && expected.Matches(subscription));
+        List<Exchange> complete = [];
+        foreach (var latest in subscriptions)
         {
-            return returnedAt;
+            var open = subscriptions.Where(other => other.SentAt <= latest.SentAt && other.LastedUntil(latest.SentAt));
+            if (open.OrderByDescending(other => other.EndedAt ?? TimeSpan.MaxValue).ElementAtOrDefault(needed - 1) is { } firstToEnd)
+            {
+                complete.Add(latest with { EndedAt = firstToEnd.IsUnsubscribed ? null : firstToEnd.EndedAt });
+            }
         }
-        var subscriptions = own.FindAll(subscription => subscription.Succeeded);
-        return subscriptions.Find(latest => CountOpenAt(latest.SentAt) >= expected.Count - ended)?.SentAt;
-
-        int CountOpenAt(TimeSpan time) => subscriptions.Count(other => other.SentAt <= time && other.LastedUntil(time));
+        return complete;
     }
 
-    /// <summary>A client may resend a read for a caller that has given up, so a read that ends must be followed by another.</summary>
-    private TimeSpan? ReadsAgain(List<Exchange> own)
-    {
-        var reads = own.FindAll(read => read.Error is null);
-        if (reads.Find(read => read.Succeeded || (read.EndedAt ?? now) - read.SentAt >= Expectation.MinBlock) is not { } first)
-        {
-            return null;
-        }
-        var isRepeated = reads.Exists(read => read.SentAt - first.SentAt >= Expectation.MinStreak);
-        var blocksForLong = reads.Exists(
-            read => read.IsOpen && read.BlocksFor > Expectation.MaxAwaitedBlock && now - read.SentAt >= Expectation.MinStreak);
-        return isRepeated || blocksForLong ? first.SentAt : null;
-    }
+    private int CountUnsubscribed(Expectation expected) => seen.Exchanges.Count(exchange =>
+        exchange.IsUnsubscribed && exchange.SentAt < seen.BeganAt && exchange.EndedAt >= seen.BeganAt && expected.Matches(exchange));
 
-    /// <summary>A command must succeed for a whole streak. Errors that no fault causes may be part of its normal work.</summary>
-    private static TimeSpan? SucceedsAgain(List<Exchange> own)
-    {
-        var successes = own.Skip(own.FindLastIndex(IsFaultError) + 1).Where(command => command.Succeeded).ToList();
-        return successes is [var first, .., var last] && last.SentAt - first.SentAt >= Expectation.MinStreak ? first.RepliedAt : null;
-    }
-
-    /// <summary>A worker with a backlog does not block, and may fetch its jobs by another command than when it is idle.</summary>
-    private TimeSpan? TakesJobsAgain(Expectation expected, List<Exchange> own)
-    {
-        if (expected.Queues is [] || own is [.., { Error: not null }])
-        {
-            return null;
-        }
-        return SucceedsAgain(sinceReturn.FindAll(expected.IsSameJob));
-    }
-
+    /// <summary>Errors that no fault causes may be part of an application's normal work.</summary>
     private static bool IsFaultError(Exchange exchange) =>
         exchange.ErrorCode is "READONLY" or "LOADING" or "NOSCRIPT" or "EXECABORT" or "OOM" or "NOGROUP";
 }

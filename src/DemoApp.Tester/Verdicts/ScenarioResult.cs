@@ -36,6 +36,9 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
     /// <summary>Lines that explain the result and do not change it.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
 
+    /// <summary>The commands behind a worker's failure, for <c>--verbose</c> and the reports.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
     public Verdict Verdict => this switch
     {
         { Failures: [_, ..] } => Verdict.Failed,

@@ -14,10 +14,6 @@ internal sealed class StatusRules(Observation seen, UrlBaseline url)
     /// <summary>The test's own requests may have used up a quota, which hides whether the URL is back.</summary>
     public bool IsRateLimited => requests is [.., { Status: TooManyRequests }];
 
-    public static IEnumerable<string> FindUrlsWithoutRedis(Baseline baseline) => baseline.Urls.Where(url => !url.UsesRedis)
-        .Select(url => $"{url.Url} is served without Redis. Use a URL that needs Redis for each request; "
-            + "{n} in --url or --data is a counter that defeats a cache. A worker needs no --url.");
-
     /// <summary>A URL is back when it has had its earlier status for a whole streak, and ever since.</summary>
     /// <returns>The end of the first of those requests; null if it is not back.</returns>
     public TimeSpan? FindReturn()

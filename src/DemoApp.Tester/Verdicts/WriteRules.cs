@@ -10,14 +10,13 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
     private readonly List<RequestSample> requests =
         seen.GetRequests(url).FindAll(request => request.StartedAt >= seen.BeganAt - Observation.LeadIn);
 
-    private readonly ILookup<long, (string Command, int Count)> writes =
-        Baseline.CountTokenWrites(seen.Exchanges).ToLookup(count => count.Key.Token, count => (count.Key.Command, count.Value));
+    private readonly HashSet<long> written = [.. seen.Exchanges.Where(exchange => exchange.WasApplied).SelectMany(write => write.Tokens)];
 
     /// <summary>A request that was accepted must have its <c>{id}</c> in a write that reached Redis.</summary>
     public string? FindLost()
     {
-        var accepted = requests.FindAll(request => request.StartedAt < judgedUntil && IsAccepted(request));
-        var lost = accepted.Count(request => !writes.Contains(request.Number));
+        var accepted = requests.FindAll(request => request.StartedAt < judgedUntil && url.IsAccepted(request));
+        var lost = accepted.Count(request => !written.Contains(request.Number));
         if (!url.WritesTokens || lost == 0)
         {
             return null;
@@ -32,17 +31,17 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
         return remarks.OfType<string>();
     }
 
-    private bool IsAccepted(RequestSample request) => url.IsServed(request) || request.Status is >= 200 and < 300;
-
     private string? FindWrittenAlthoughFailed()
     {
-        var count = requests.Count(request => !request.IsOpen && !IsAccepted(request) && writes.Contains(request.Number));
+        var count = requests.Count(request => !request.IsOpen && !url.IsAccepted(request) && written.Contains(request.Number));
         return count == 0 ? null : $"Written although the request failed: {Wording.Count(count, "request")} to {url.Url}.";
     }
 
     /// <summary>One request may cause several writes, so only more than before the fault count.</summary>
     private string? FindWrittenTwice()
     {
+        var writes = Baseline.CountTokenWrites(seen.Exchanges)
+            .ToLookup(ofToken => ofToken.Key.Token, ofToken => (ofToken.Key.Command, Count: ofToken.Value));
         var count = requests.Count(request => writes[request.Number].Any(
             write => write.Count > seen.Baseline.WritesPerToken.GetValueOrDefault(write.Command, int.MaxValue)));
         return count == 0 ? null : $"Written twice: {Wording.Count(count, "request")} to {url.Url}.";
@@ -58,8 +57,8 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
         var applied = seen.Exchanges.Where(exchange => write.Matches(exchange) && exchange.WasApplied)
             .Where(exchange => exchange.SentAt >= requests[0].StartedAt).Sum(exchange => exchange.Count);
         // A write may precede or follow its response, so the latest requests count for neither remark.
-        var atLeast = requests.Count(request => IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
-        var atMost = requests.Count(request => IsAccepted(request) || request.IsOpen);
+        var atLeast = requests.Count(request => url.IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
+        var atMost = requests.Count(request => url.IsAccepted(request) || request.IsOpen);
         const string hint = "{id} in the request finds out which.";
         if (applied < atLeast)
         {

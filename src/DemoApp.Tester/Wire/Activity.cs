@@ -12,6 +12,9 @@ internal enum ActivityKind
     Tracking,
     BlockingRead,
     Command,
+
+    /// <summary>The requests' <c>{id}</c> comes back out of Redis, by whatever command or message. No exchange has this kind.</summary>
+    Delivery,
 }
 
 /// <summary>What commands have in common that do the same job, such as <c>HSET cart:*</c>.</summary>

@@ -18,7 +18,7 @@ internal sealed class Conversation(WireLog log, int cluster)
     private readonly Dictionary<(string Command, string Channel), long> subscriptions = [];
     private int? missingConfirmations;
     private long? tracking;
-    private bool isResp3, areRepliesOff, skipsReply, isClosed;
+    private bool isResp3, areRepliesOff, skipsReply, isClosed, fetchesJobs;
 
     public bool IsInTransaction { get; private set; }
 
@@ -58,6 +58,7 @@ internal sealed class Conversation(WireLog log, int cluster)
                 Queues = command.FindQueues(handling.Pops),
                 BlocksFor = blocksFor,
             };
+            fetchesJobs |= exchange.IsFetch;
             if (ExpectsReply(command))
             {
                 pending.Enqueue(new(command, log.Begin(exchange), exchange.SentAt, blocksFor is not null, handling.Error));
@@ -97,7 +98,7 @@ internal sealed class Conversation(WireLog log, int cluster)
             {
                 UpdateState(request.Command, reply);
             }
-            Complete(request.Id, error);
+            Complete(request.Id, error, name is "EXEC" ? null : reply);
             return request;
         }
     }
@@ -175,7 +176,13 @@ internal sealed class Conversation(WireLog log, int cluster)
         var kind = mayBePush && reply.Items.Length >= 3 ? reply.Items[0].Text.ToUpperInvariant() : "";
         if (!kind.EndsWith("SUBSCRIBE", StringComparison.Ordinal))
         {
-            return reply.Type == '>' || kind.EndsWith("MESSAGE", StringComparison.Ordinal);
+            var isMessage = kind.EndsWith("MESSAGE", StringComparison.Ordinal);
+            if (isMessage && RequestToken.Find(reply) is [_, ..] tokens)
+            {
+                var message = new Exchange(new(ActivityKind.Housekeeping, "message", ""), cluster, connection, log.Now) { Taken = tokens };
+                Complete(log.Begin(message), error: null);
+            }
+            return reply.Type == '>' || isMessage;
         }
 
         var (command, channel) = (kind.Replace("UNSUB", "SUB", StringComparison.Ordinal), reply.Items[1].Text);
@@ -210,7 +217,7 @@ internal sealed class Conversation(WireLog log, int cluster)
         {
             if (error is not null || index < results.Length)
             {
-                Complete(id, error ?? results[index].Error);
+                Complete(id, error ?? results[index].Error, results.ElementAtOrDefault(index));
             }
             else
             {
@@ -220,7 +227,18 @@ internal sealed class Conversation(WireLog log, int cluster)
         queued.Clear();
     }
 
-    private void Complete(long id, string? error) => log.End(id, exchange => exchange with { RepliedAt = exchange.EndedAt, Error = error });
+    /// <summary>Many workers pop a job's id and then read the job, so every reply on a connection that fetches may deliver one.</summary>
+    private void Complete(long id, string? error, RespValue? reply = null)
+    {
+        var delivered = fetchesJobs && reply is not null && error is null ? RequestToken.Find(reply) : [];
+        log.End(id, exchange => exchange with
+        {
+            RepliedAt = exchange.EndedAt,
+            Error = error,
+            IsEmpty = reply?.IsEmpty is true,
+            Taken = delivered is [] ? exchange.Taken : [.. delivered.Except(exchange.Tokens)],
+        });
+    }
 
     private void Unsubscribe((string Command, string Channel) key)
     {

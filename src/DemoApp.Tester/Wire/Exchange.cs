@@ -19,7 +19,13 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     /// <summary>The numbers of the HTTP requests whose <see cref="RequestToken"/> it writes.</summary>
     public IReadOnlyList<long> Tokens { get; init; } = [];
 
+    /// <summary>The numbers of the HTTP requests whose token it took out of Redis, in a job or a message.</summary>
+    public IReadOnlyList<long> Taken { get; init; } = [];
+
     public TimeSpan? RepliedAt { get; init; }
+
+    /// <summary>Whether its reply was nil, 0 or empty: a fetch that found no job, or a message that reached no subscriber.</summary>
+    public bool IsEmpty { get; init; }
 
     /// <summary>The error reply, if it got one.</summary>
     public string? Error { get; init; }
@@ -45,6 +51,10 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     public bool WasApplied => IsForwarded && Error is null;
 
     public bool IsOpen => EndedAt is null;
+
+    public bool IsFetch => Queues is not [];
+
+    public bool GotJob => IsFetch && Succeeded && !IsEmpty;
 
     /// <summary>Whether it is the application's own work, and no handshake or health check.</summary>
     public bool IsWork => Activity.Kind != ActivityKind.Housekeeping;

@@ -26,4 +26,6 @@ internal static class RequestToken
         }
         return [.. numbers];
     }
+
+    public static long[] Find(RespValue value) => [.. Find(value.Bytes).Union(value.Items.SelectMany(Find))];
 }

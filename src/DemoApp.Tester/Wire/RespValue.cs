@@ -21,6 +21,9 @@ internal sealed record RespValue(char Type, byte[] Bytes, RespValue[] Items)
     /// <summary>Null unless this is an error reply.</summary>
     public string? Error => Type is '-' or '!' ? Text : null;
 
+    /// <summary>Whether it is nil, 0, false or empty, or consists of such values.</summary>
+    public bool IsEmpty => (Type, Bytes) is (_, []) or (':', [(byte)'0']) or ('#', [(byte)'f']) && Items.All(item => item.IsEmpty);
+
     public static byte[] EncodeCommand(params IReadOnlyList<byte[]> words) =>
         [.. Encoding.ASCII.GetBytes($"*{words.Count}\r\n"), .. words.SelectMany(word => EncodeString('$', word))];
 

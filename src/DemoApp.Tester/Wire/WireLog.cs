@@ -10,7 +10,7 @@ internal sealed class WireLog(TimeProvider time)
     private readonly Lock gate = new();
     private readonly Dictionary<long, Exchange> open = [];
     private readonly List<Exchange> ended = [];
-    private readonly Dictionary<(Activity, int Connection, string? Error), int> latest = [];
+    private readonly Dictionary<(Activity, int Connection, string? Error, bool IsEmpty), int> latest = [];
     private long lastId;
     private int lastConnection;
 
@@ -40,9 +40,9 @@ internal sealed class WireLog(TimeProvider time)
             {
                 return;
             }
-            if (exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [] })
+            if (exchange is { RepliedAt: not null, Activity.IsLasting: false, Tokens: [], Taken: [] })
             {
-                var key = (exchange.Activity, exchange.Connection, exchange.Error);
+                var key = (exchange.Activity, exchange.Connection, exchange.Error, exchange.IsEmpty);
                 if (latest.TryGetValue(key, out var index) && exchange.EndedAt - ended[index].SentAt < Resolution)
                 {
                     ended[index] = ended[index] with { Count = ended[index].Count + 1 };

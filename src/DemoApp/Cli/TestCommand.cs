@@ -37,13 +37,14 @@ internal sealed class TestCommand : Command
     private readonly Option<string> name = new("--name");
     private readonly Option<string> junit = new("--junit") { CustomParser = ParseFile };
     private readonly Option<string> report = new("--report") { CustomParser = ParseFile };
+    private readonly Option<bool> verbose = new("--verbose") { Arity = ArgumentArity.Zero };
     private readonly Option<bool> help = new("--help", "-h", "-?");
 
     private TestCommand()
         : base(CommandName) => Array.ForEach<Option>(
         [
             urls, method, headers, data, mustServe, check, checkDuring, server, redis, cacert, port, listen, scenarios, outage, maxWait,
-            backWithin, learn, startTimeout, name, junit, report, help,
+            backWithin, learn, startTimeout, name, junit, report, verbose, help,
         ],
         Options.Add);
 
@@ -63,7 +64,7 @@ internal sealed class TestCommand : Command
           -X, --method METHOD    GET, or POST with --data
           -H, --header HEADER    'NAME: VALUE'; may be repeated
           -d, --data BODY        or @FILE. Here, in a URL or in a header, {n} is a counter, and {id} a
-                                 token that must reach Redis in a write if the request is accepted
+                                 token that is followed from the accepted request to its write and its job
           --must-serve           every request must keep its status during the fault
           --check-during COMMAND must exit with 0; the fault lasts until it ends
           --check COMMAND        must exit with 0 after each scenario
@@ -86,6 +87,7 @@ internal sealed class TestCommand : Command
           --junit FILE           writes JUnit XML
           --report FILE          writes an HTML report with a time axis for each scenario
           --name NAME            names the application in both
+          --verbose              also lists the commands of an application with a worker
 
         --scenario NAME,... or --scenario all (default: those marked *; all leaves out those marked +)
         {{string.Join('\n', Scenario.All.Select(scenario => $"  {GetLabel(scenario),-23}{scenario.Description}"))}}
@@ -181,6 +183,7 @@ internal sealed class TestCommand : Command
             Server = parsed.GetValue(server),
             Redis = parsed.GetValue(redis),
             Authorities = parsed.GetValue(cacert) is { Count: > 0 } authorities ? authorities : null,
+            IsVerbose = parsed.GetValue(verbose),
             JUnitFile = parsed.GetValue(junit),
             ReportFile = parsed.GetValue(report),
         };

@@ -100,7 +100,7 @@ public sealed class AppTestCommandTests : IDisposable
                 "--port", $"{port}", "--listen", "127.0.0.2", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure,cold-start");
 
             Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
-            Assert.Matches("(?s)writes each {id}.*PASS  node-failure .*NOT JUDGED  cold-start .*must start the application", answer.Output);
+            Assert.Matches("(?s)writes each {id}.*PASS {8}node-failure .*NOT JUDGED  cold-start .*must start the application", answer.Output);
             Assert.False(service.HasExited);
         }
         finally
@@ -128,6 +128,28 @@ PASS  data-loss .*
 FAIL  slow .*
  +The check during the fault exited with code 3\.",
             answer.Output);
+    }
+
+    [Fact]
+    public async Task Application_ThatExitsDuringTheCheck_Fails()
+    {
+        var worker = $"echo $$ >{PidFile}; while :; do redis-cli -u $REDIS_URL INCR visits; sleep 0.1; done";
+
+        var answer = await test.RunAsync(
+            "--scenario", "node-failure", "--back-within", "15s", "--check", $"kill $(cat {PidFile})", "--", "sh", "-c", worker);
+
+        Assert.True(answer.ExitCode == 1, answer.Output + answer.Error);
+        Assert.Contains("was back, and exited with code 143", answer.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Application_ThatKeepsSendingARefusedCommand_IsToldBeforeTheTimeout()
+    {
+        var answer = await test.RunAsync(
+            "--url", test.Url, "--start-timeout", "1h", "--", "sh", "-c", "while sleep 0.2; do redis-cli -u $REDIS_URL CLIENT TRACKING ON; done");
+
+        Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
+        Assert.Contains("keeps sending CLIENT TRACKING, and testdb refuses that", answer.Error, StringComparison.Ordinal);
     }
 
     [Fact]

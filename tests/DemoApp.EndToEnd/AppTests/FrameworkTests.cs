@@ -24,7 +24,7 @@ public sealed class FrameworkTests(SideBySide runs)
     [InlineData("celery", "In Celery, use broker_transport_options=")]
     [InlineData("django", "In redis-py, use socket_timeout=1", "dead-connections")]
     [InlineData("hybridcache", "In StackExchange.Redis, use syncTimeout=400,asyncTimeout=400.")]
-    [InlineData("sidekiq", "It waited in BRPOP queue:default before the fault", "outage")]
+    [InlineData("sidekiq", "In Sidekiq, use network_timeout: 1.", "outage")]
     [InlineData("signalr", "use protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry")]
     [InlineData("socket.io", "and never again. In socket.io, use", "outage")]
     public async Task Framework_WithItsDefaults_GetsTheTrueVerdict(string framework, string failure, params string[] passes)

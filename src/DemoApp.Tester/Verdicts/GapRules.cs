@@ -1,0 +1,50 @@
+using DemoApp.Tester.Learning;
+
+namespace DemoApp.Tester.Verdicts;
+
+/// <summary>The rules for when the evidence is not enough for a pass. Each sentence says how to provide it.</summary>
+internal sealed class GapRules(Observation seen)
+{
+    private const int MaxNamed = 3;
+
+    /// <summary>Adds the workers that have first shown themselves in the scenario.</summary>
+    public static Baseline Remember(Baseline baseline, Observation seen) =>
+        baseline.WithPossibleWorkers(seen.Baseline.FindUnlearned(seen.Exchanges.Where(exchange => exchange.SentAt >= seen.BeganAt)));
+
+    public static IEnumerable<string> FindUrlsWithoutRedis(Baseline baseline) => baseline.Urls.Where(url => !url.UsesRedis)
+        .Select(url => $"{url.Url} is served without Redis. Use a URL that needs Redis for each request; "
+            + "{n} in --url or --data is a counter that defeats a cache. A worker needs no --url.");
+
+    /// <param name="afterBacklog">The work that is late, perhaps only because a worker's backlog has ended.</param>
+    public IEnumerable<string> Find(IReadOnlyList<Recovery> afterBacklog)
+    {
+        foreach (var gap in FindUrlsWithoutRedis(seen.Baseline))
+        {
+            yield return gap;
+        }
+        foreach (var url in seen.Baseline.Urls)
+        {
+            if (new StatusRules(seen, url).IsRateLimited)
+            {
+                yield return $"{url.Url} answers 429, so the test cannot tell whether it is back. "
+                    + "Its rate limit must allow five requests a second.";
+            }
+            if (!url.WritesTokens && seen.Options.Requests.HasToken(url.Url))
+            {
+                yield return $"The {{id}} of {url.Url} does not show in a write each time, so its lost writes cannot be found. "
+                    + "Put {id} where the application stores it as text, or use {n}.";
+            }
+        }
+        if (Remember(seen.Baseline, seen).PossibleWorkers is [_, ..] readers)
+        {
+            yield return $"{Wording.Join([.. readers.Select(reader => $"{reader}")], MaxNamed)} may be a worker, and was too rare or "
+                + "too late to be judged. Set --learn to the worker's interval, or to the time that it needs to start.";
+        }
+        if (afterBacklog is not [])
+        {
+            var names = Wording.Join([.. afterBacklog.Select(recovery => recovery.Expectation!.Name)], MaxNamed);
+            yield return $"The worker's backlog ended during the test, which may be why {names} paused. "
+                + "Start with an empty queue, or raise --learn until the backlog is worked off.";
+        }
+    }
+}

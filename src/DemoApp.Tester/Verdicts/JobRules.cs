@@ -1,0 +1,57 @@
+using System.IO.Enumeration;
+using DemoApp.Tester.Learning;
+using DemoApp.Tester.Requests;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Verdicts;
+
+/// <summary>The rules for what became of the jobs and messages that reached Redis.</summary>
+internal sealed class JobRules(Observation seen)
+{
+    private readonly HashSet<long> waiting = FindWaiting(seen.Exchanges, seen.Now);
+
+    private readonly List<RequestSample> accepted = [.. seen.Baseline.Urls.Where(url => url.IsDelivered)
+        .SelectMany(url => seen.GetRequests(url).Where(url.IsAccepted))
+        .Where(request => request.StartedAt >= seen.BeganAt - Observation.LeadIn)];
+
+    /// <summary>Says how many of the accepted jobs no worker took; null without <c>{id}</c>, or if all were taken.</summary>
+    public string? DescribeUntaken() => accepted.Count(request => waiting.Contains(request.Number)) is > 0 and var count
+        ? $"{count} of {accepted.Count} were never taken" : null;
+
+    /// <summary>Counts the jobs that were waiting in Redis when it lost its data.</summary>
+    /// <param name="exchanges">All since the application's start, because a backlog may be older than the scenario.</param>
+    public static string? DescribeErased(Observation seen, IReadOnlyList<Exchange> exchanges) =>
+        HasJobs(seen.Baseline) && FindWaiting(exchanges, seen.BeganAt).Count is > 0 and var count
+            ? $"The restart erased {Wording.Count(count, "job")} that Redis had accepted and no worker had taken." : null;
+
+    /// <summary>A backlog is no failure. The latest jobs do not count, because the worker was not due yet.</summary>
+    public string? DescribeBacklog()
+    {
+        var due = seen.Now - seen.Baseline.Workers.Select(worker => worker.MaxPause).DefaultIfEmpty().Max();
+        var from = seen.Scenario.LosesData ? seen.BeganAt : TimeSpan.Zero;
+        var count = accepted.Count(request => request.StartedAt >= from && request.EndedAt < due && waiting.Contains(request.Number));
+        return HasJobs(seen.Baseline) && count > 0
+            ? $"{count} of {accepted.Count} accepted jobs had not been taken when the scenario ended." : null;
+    }
+
+    /// <summary>Redis keeps no message, so one that is published while the application's subscriber is away is gone.</summary>
+    public string? DescribeUndelivered()
+    {
+        var channels = seen.Baseline.Expectations.Where(expected => expected.Kind == ActivityKind.Subscription).ToList();
+        var messages = seen.Exchanges
+            .Where(exchange => exchange is { Activity.Command: "PUBLISH" or "SPUBLISH", Succeeded: true } && channels.Exists(
+                channel => FileSystemName.MatchesSimpleExpression(channel.Name, exchange.Activity.Target, ignoreCase: false)))
+            .ToList();
+        var lost = messages.Where(message => message.IsEmpty).Sum(message => message.Count);
+        return lost == 0 ? null : $"{lost} of {messages.Sum(message => message.Count)} published messages reached no subscriber.";
+    }
+
+    private static bool HasJobs(Baseline baseline) => baseline.Workers.Any() && baseline.Urls.Any(url => url.IsDelivered);
+
+    /// <summary>Returns the tokens that were written before that time, and have not come back since.</summary>
+    private static HashSet<long> FindWaiting(IReadOnlyList<Exchange> exchanges, TimeSpan until) =>
+    [
+        .. exchanges.Where(exchange => exchange.WasApplied && exchange.SentAt <= until).SelectMany(write => write.Tokens)
+            .Except(exchanges.SelectMany(exchange => exchange.Taken)),
+    ];
+}

@@ -1,0 +1,62 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using DemoApp.Tester.Output;
+using DemoApp.Tester.Verdicts;
+using Xunit;
+
+namespace DemoApp.Tester.Tests.Generated;
+
+/// <summary>Holds the verdicts against the truth of generated applications.</summary>
+public sealed class GeneratedAppTests
+{
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { Converters = { new JsonStringEnumConverter() } };
+
+    [Fact]
+    public void Simulated_NoDefectiveOnePasses_AndNoSoundOneFails()
+    {
+        var count = int.Parse(Environment.GetEnvironmentVariable("APPLICATIONS") ?? "2000", CultureInfo.InvariantCulture);
+
+        var runs = Enumerable.Range(0, count).Select(GeneratedApp.Create)
+            .Select(app => (App: app, Result: SimulatedTest.Run(app) with { Seen = null })).ToList();
+
+        foreach (var ((isSound, verdict), total) in runs.CountBy(run => (run.App.IsSound, run.Result.Verdict)).OrderBy(kind => kind.Key))
+        {
+            TestContext.Current.TestOutputHelper!.WriteLine($"{(isSound ? "sound" : "defective")}, {verdict}: {total}");
+        }
+        var wrong = runs.FindAll(run => IsWrong(run.App, run.Result.Verdict));
+        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(10).Select(run => Describe(run.App, run.Result)))}");
+        var sound = runs.FindAll(run => run.App.IsSound);
+        Assert.InRange(sound.Count(run => run.Result.Verdict == Verdict.NotJudged), 0, sound.Count / 20);
+    }
+
+    /// <summary>The sample has the first sound and the first defective application beside a URL for each way of fetching.</summary>
+    [Fact]
+    [FullTier]
+    public async Task Real_GetsTheVerdictOfItsSimulation()
+    {
+        var first = int.Parse(Environment.GetEnvironmentVariable("FIRST_SEED") ?? "0", CultureInfo.InvariantCulture);
+        var sample = Enumerable.Range(first, 500).Select(GeneratedApp.Create).Where(app => app.HasUrl)
+            .DistinctBy(app => (app.Fetch, app.IsSound));
+
+        var runs = await Task.WhenAll(sample.Select(async app => (App: app, Real: await RunAsync(app))));
+
+        Assert.All(runs, run => Assert.True(run.Real.Verdict == SimulatedTest.Run(run.App).Verdict, Describe(run.App, run.Real)));
+    }
+
+    private static bool IsWrong(GeneratedApp app, Verdict verdict) => verdict == (app.IsSound ? Verdict.Failed : Verdict.Passed);
+
+    private static string Describe(GeneratedApp app, ScenarioResult result) =>
+        string.Join("\n  ", [$"{app}", $"{result.Verdict}: {result.Summary}", .. result.Failures, .. result.Details, .. result.Gaps]);
+
+    private static async Task<ScenarioResult> RunAsync(GeneratedApp app)
+    {
+        var (port, ct) = (FreePort.Next(), TestContext.Current.CancellationToken);
+        string[] command =
+            [CondaTools.Find("python3"), RealLab.GetSourcePath("../libraries/generated.py"), JsonSerializer.Serialize(app, Json)];
+        var report = new TestReport(app.GetOptions(command, port), default);
+        await RealLab.UseAsync(report.Options, port, lab => new AppTest(lab, report, TextWriter.Null).RunAsync(ct), ct);
+        Assert.True(report.Error is null, $"{app}\n{report.Error}");
+        return report.Results[0];
+    }
+}

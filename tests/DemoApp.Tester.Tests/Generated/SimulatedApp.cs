@@ -1,0 +1,265 @@
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Requests;
+using DemoApp.Tester.Wire;
+using Steps = System.Collections.Generic.IEnumerable<System.TimeSpan>;
+
+namespace DemoApp.Tester.Tests.Generated;
+
+/// <summary>
+/// Writes the wire log and the requests that a generated application would cause on a busy machine. Each of its threads is an
+/// iterator that yields how long it sleeps.
+/// </summary>
+internal sealed class SimulatedApp : TimeProvider
+{
+    private const long NoToken = 0;
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly GeneratedApp app;
+    private readonly Random random;
+    private readonly PriorityQueue<IEnumerator<TimeSpan>, TimeSpan> threads = new();
+    private readonly Queue<long> jobs;
+    private readonly List<RequestSample> requests = [];
+    private readonly List<(TimeSpan At, ProxyMode Mode)> modes = [];
+    private readonly Link web = new(), worker = new();
+    private bool isSubscribed;
+
+    public SimulatedApp(GeneratedApp app, IReadOnlyList<string> urls)
+    {
+        (this.app, random, jobs, Log) = (app, new(app.Seed), new(Enumerable.Repeat(NoToken, app.Backlog)), new(this));
+        Start(Work());
+        Start(app.HasHeartbeat ? Beat() : []);
+        Start(urls is [var url] ? SendRequests(url) : []);
+    }
+
+    public WireLog Log { get; }
+
+    public TimeSpan Now { get; private set; }
+
+    public bool ArePaused { get; set; }
+
+    public int? ExitCode { get; private set; }
+
+    public IReadOnlyList<RequestSample> Requests => requests;
+
+    /// <summary>The modes from the fault on.</summary>
+    public IReadOnlyList<(TimeSpan At, ProxyMode Mode)> Modes => modes;
+
+    public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+    private ProxyMode Mode => modes is [.., var last] ? last.Mode : ProxyMode.Serving;
+
+    public override long GetTimestamp() => Now.Ticks;
+
+    public void SetMode(ProxyMode mode) => modes.Add((Now, mode));
+
+    public void Advance(TimeSpan duration)
+    {
+        var end = Now + duration;
+        while (threads.TryPeek(out _, out var due) && due <= end && ExitCode is null)
+        {
+            Now = due;
+            var thread = threads.Dequeue();
+            if (thread.MoveNext())
+            {
+                threads.Enqueue(thread, Now + thread.Current);
+            }
+        }
+        Now = end;
+    }
+
+    private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
+
+    private static Exchange Write(string command, string key) => new(new(ActivityKind.Command, command, key), 0, 0, default)
+    {
+        IsWrite = true,
+        Queues = command is "LPOP" or "script" ? [key] : [],
+    };
+
+    private void Start(Steps thread) => threads.Enqueue(thread.GetEnumerator(), Now);
+
+    /// <summary>Now and then a thread has to wait for the CPU.</summary>
+    private TimeSpan Jitter() => TimeSpan.FromMilliseconds(random.Next(100) == 0 ? random.Next(50, 300) : random.Next(1, 15));
+
+    private Steps SendRequests(string url)
+    {
+        while (true)
+        {
+            yield return Seconds(0.2);
+            if (!ArePaused)
+            {
+                requests.Add(new(url, requests.Count + 1, Now));
+                Start(Serve(requests.Count - 1));
+            }
+        }
+    }
+
+    private Steps Serve(int index)
+    {
+        var token = app.HasId ? requests[index].Number : NoToken;
+        var command = app.Fetch switch
+        {
+            Fetch.SharedScript => Write("script", "jobs"),
+            Fetch.Stream => Write("XADD", "jobs"),
+            Fetch.Subscription => Write("PUBLISH", "jobs") with { IsWrite = false },
+            _ => Write("RPUSH", "jobs"),
+        };
+        var isQueued = false;
+        foreach (var sleep in Call(web, command with { Tokens = app.HasId ? [token] : [] }, Enqueue))
+        {
+            yield return sleep;
+        }
+        yield return Jitter();
+        requests[index] = requests[index] with { EndedAt = Now, Status = isQueued || app.Defect == Defect.Drops ? 202 : 503 };
+
+        Exchange Enqueue(Exchange sent)
+        {
+            isQueued = true;
+            if (app.Fetch == Fetch.Subscription && !isSubscribed)
+            {
+                return sent with { IsEmpty = true };
+            }
+            jobs.Enqueue(token);
+            return sent;
+        }
+    }
+
+    private Steps Beat()
+    {
+        var link = new Link();
+        while (true)
+        {
+            foreach (var sleep in Call(link, Write("SET", "heartbeat"), sent => sent))
+            {
+                yield return sleep;
+            }
+            yield return Seconds(0.5);
+        }
+    }
+
+    private Steps Work()
+    {
+        yield return Seconds(app.StartDelay);
+        var hasFailed = false;
+        while (true)
+        {
+            foreach (var sleep in app.Fetch == Fetch.Subscription ? Listen() : TakeJob())
+            {
+                yield return sleep;
+            }
+            var showsDefect = app.Resends ? hasFailed && !worker.HasFailed : worker.HasFailed;
+            hasFailed = worker.HasFailed;
+            if (showsDefect && app.Defect is Defect.Exits or Defect.Hangs)
+            {
+                ExitCode = app is { Defect: Defect.Exits, HasUrl: false } ? 1 : null;
+                yield break;
+            }
+            if (showsDefect && app.Defect == Defect.PausesTooLong)
+            {
+                yield return Seconds(app.Pause);
+            }
+            yield return hasFailed ? Seconds(app.RetryDelay) : TimeSpan.Zero;
+        }
+    }
+
+    private Steps TakeJob()
+    {
+        var command = app.Blocks
+            ? Write("LPOP", "jobs") with
+            {
+                Activity = new(ActivityKind.BlockingRead, app.Fetch == Fetch.Stream ? "XREADGROUP" : "BLPOP", "jobs"),
+                BlocksFor = Seconds(app.Wait),
+            }
+            : Write(app.Fetch == Fetch.SharedScript ? "script" : "LPOP", "jobs");
+        var gotJob = false;
+        foreach (var sleep in Call(worker, command, Dequeue))
+        {
+            yield return sleep;
+        }
+        if (worker.HasFailed || !gotJob)
+        {
+            yield return worker.HasFailed || app.Blocks ? TimeSpan.Zero : Seconds(app.Wait);
+            yield break;
+        }
+        yield return Seconds(app.JobTime);
+        foreach (var sleep in app.Acknowledges ? Call(worker, Write("INCR", "done"), sent => sent) : [])
+        {
+            yield return sleep;
+        }
+
+        Exchange Dequeue(Exchange sent)
+        {
+            gotJob = jobs.TryDequeue(out var token);
+            return sent with { IsEmpty = !gotJob, Taken = token == NoToken ? [] : [token] };
+        }
+    }
+
+    /// <summary>A PING with a timeout tells the subscriber of a dead connection within two seconds.</summary>
+    private Steps Listen()
+    {
+        var ping = new Exchange(new(ActivityKind.Housekeeping, "PING", ""), 0, 0, default);
+        foreach (var sleep in Call(worker, ping, sent => sent))
+        {
+            yield return sleep;
+        }
+        if (worker.HasFailed)
+        {
+            yield break;
+        }
+        var subscription = Log.Begin(new(new(ActivityKind.Subscription, "SUBSCRIBE", "jobs"), 0, worker.Id, Now) { RepliedAt = Now });
+        for (isSubscribed = true; !IsCut(worker.OpenedAt); jobs.Clear())
+        {
+            if (jobs.Where(token => token != NoToken).ToList() is [_, ..] tokens)
+            {
+                var message = ping with { Activity = ping.Activity with { Command = "message" }, SentAt = Now, Taken = tokens };
+                Log.End(Log.Begin(message), ended => ended with { RepliedAt = Now });
+            }
+            yield return Step;
+        }
+        Log.End(subscription, ended => ended);
+        (isSubscribed, worker.HasFailed, worker.OpenedAt) = (false, true, null);
+        yield return Mode == ProxyMode.DeadConnections ? 2 * CallTimeout : TimeSpan.Zero;
+    }
+
+    /// <summary>Whether the fault began after the connection was opened.</summary>
+    private bool IsCut(TimeSpan? openedAt) => modes is [var fault, ..] && openedAt <= fault.At;
+
+    /// <summary>Sends a command with a timeout, and notes in the link whether it has failed.</summary>
+    /// <param name="run">Runs it on the server, and adds the reply.</param>
+    private Steps Call(Link link, Exchange command, Func<Exchange, Exchange> run)
+    {
+        yield return Jitter();
+        if (link.OpenedAt is null)
+        {
+            (link.OpenedAt, link.Id) = (Now, Log.NextConnection());
+        }
+        var (openedAt, sentAt, mode) = (link.OpenedAt, Now, Mode);
+        var timeoutAt = sentAt + CallTimeout + (command.BlocksFor ?? TimeSpan.Zero);
+        if (mode != ProxyMode.Refusing && !IsCut(openedAt))
+        {
+            var id = Log.Begin(command with { Connection = link.Id, SentAt = Now, IsForwarded = mode != ProxyMode.Silent });
+            while (Mode == mode && (mode == ProxyMode.Silent ? Now < timeoutAt : jobs.Count == 0 && Now < sentAt + command.BlocksFor))
+            {
+                yield return Step;
+            }
+            if (Mode == mode && mode != ProxyMode.Silent)
+            {
+                Log.End(id, sent => run(sent) with { RepliedAt = Now });
+                link.HasFailed = false;
+                yield break;
+            }
+            Log.End(id, sent => sent with { IsEndedByClient = mode == ProxyMode.Silent });
+        }
+        (link.HasFailed, link.OpenedAt) = (true, null);
+        yield return Mode == ProxyMode.DeadConnections ? timeoutAt - Now : TimeSpan.Zero;
+    }
+
+    /// <summary>A client's connection. After a failure, its next command opens a new one.</summary>
+    private sealed class Link
+    {
+        public int Id { get; set; }
+
+        public TimeSpan? OpenedAt { get; set; }
+
+        public bool HasFailed { get; set; }
+    }
+}

@@ -1,0 +1,68 @@
+using DemoApp.Tester.Learning;
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Verdicts;
+
+namespace DemoApp.Tester.Tests.Generated;
+
+/// <summary>Takes a simulated application through the watch and one scenario, with the rules that the real test uses.</summary>
+internal static class SimulatedTest
+{
+    /// <summary>The real test polls more often, which changes no verdict and would make thousands of these slow.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(700);
+
+    public static ScenarioResult Run(GeneratedApp generated)
+    {
+        var options = generated.GetOptions(["app"], port: 80);
+        var app = new SimulatedApp(generated, options.Requests.Urls);
+        var watch = new Watch(options, TimeSpan.Zero, "Redis");
+        while (watch.FindProblem(app.Log.Read(default), app.Requests, app.Now) is { } problem)
+        {
+            app.ArePaused = watch.PausesRequests;
+            app.Advance(PollInterval);
+            if (app.Now > options.StartTimeout)
+            {
+                throw new AppTestException($"{problem} {generated}");
+            }
+        }
+
+        app.ArePaused = false;
+        app.Advance(ScenarioRunner.RunUp);
+        var (scenario, beganAt) = (options.Scenarios[0], app.Now);
+        foreach (var (mode, duration) in scenario.Steps(options))
+        {
+            app.SetMode(mode);
+            app.Advance(duration);
+        }
+        if (!scenario.IsPermanent)
+        {
+            app.SetMode(ProxyMode.Serving);
+        }
+        return Observe(app, new(scenario, options, watch.Baseline, beganAt, app.Now, app.Now, [], []) { Modes = app.Modes });
+    }
+
+    private static ScenarioResult Observe(SimulatedApp app, Observation seen)
+    {
+        var since = seen.BeganAt - Observation.LeadIn;
+        while (true)
+        {
+            app.Advance(PollInterval);
+            seen = seen with
+            {
+                Now = app.Now,
+                Exchanges = app.Log.Read(since),
+                Requests = [.. app.Requests.Where(request => request.LastedUntil(since))],
+                ExitCode = app.ExitCode,
+            };
+            var status = new RecoveryStatus(seen);
+            var judge = new Judge(status);
+            if (judge.IsComplete)
+            {
+                return judge.Decide();
+            }
+            if (status.NeedsPause)
+            {
+                (app.ArePaused, seen) = (true, seen with { PausedAt = app.Now });
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+using DemoApp.Tester.Learning;
+using DemoApp.Tester.Verdicts;
+using DemoApp.Tester.Wire;
+using Xunit;
+
+namespace DemoApp.Tester.Tests.Generated;
+
+/// <summary>What the result says about a simulated web process with a worker.</summary>
+public sealed class WorkerResultTests
+{
+    private static readonly GeneratedApp Sound =
+        new(1, "node-failure", Fetch.Polling, HasUrl: true, HasId: true, Defect.None) { Wait = 0.2, JobTime = 0.01, RetryDelay = 0.9 };
+
+    [Theory]
+    [InlineData(true, @"^The worker stopped taking jobs: (\d\d) of \d\d were never taken\.")]
+    [InlineData(false, @"^The worker stopped taking jobs \(script jobs\)\.")]
+    public void Worker_ThatSharesAScriptAndEnds_FailsInOneSentence(bool hasId, string failure)
+    {
+        var result = SimulatedTest.Run(Sound with { Fetch = Fetch.SharedScript, HasId = hasId, Defect = Defect.Exits });
+
+        Assert.Matches(failure, Assert.Single(result.Failures));
+    }
+
+    [Fact]
+    public void Worker_ThatIsSlowerThanTheRequests_Passes_AndItsBacklogIsCounted()
+    {
+        var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Blocking, Wait = 1, JobTime = 0.9 });
+
+        Assert.Equal(Verdict.Passed, result.Verdict);
+        Assert.Matches(@"^\d+ of \d+ accepted jobs had not been taken", result.Remarks[^1]);
+    }
+
+    [Fact]
+    public void Messages_ThatReachedNoSubscriber_AreARemark()
+    {
+        var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Subscription });
+
+        Assert.Equal(Verdict.Passed, result.Verdict);
+        Assert.Matches(@"^[3-5] of \d+ published messages reached no subscriber", result.Remarks[^1]);
+    }
+
+    [Theory]
+    [InlineData(20, 0)]
+    [InlineData(0.2, 6)]
+    public void Worker_ThatIsTooRareOrTooLate_IsNotJudged(double wait, double startDelay)
+    {
+        var result = SimulatedTest.Run(Sound with { Wait = wait, StartDelay = startDelay });
+
+        Assert.Equal(Verdict.NotJudged, result.Verdict);
+        Assert.Matches("^LPOP jobs may be a worker.*--learn", Assert.Single(result.Gaps));
+    }
+
+    [Fact]
+    public void Url_WhoseIdIsInNoWrite_IsNotJudged()
+    {
+        var seen = SimulatedTest.Run(Sound).Seen!;
+        var baseline = seen.Baseline with { Urls = [seen.Baseline.Urls[0] with { WritesTokens = false }] };
+
+        Assert.Equal(Verdict.NotJudged, new Judge(new(seen with { Baseline = baseline })).Decide().Verdict);
+    }
+
+    [Fact]
+    public void Restart_ForgetsNothing_AndLoosensOnlyTheNamesThatHaveChanged()
+    {
+        var baseline = new Baseline(
+            [new(new Activity(ActivityKind.Command, "LPOP", "jobs:mail")), new(new Activity(ActivityKind.Command, "SET", "worker:ada"))], []);
+
+        var restarted = baseline.ForNewProcess([new(baseline.Expectations[0].Activity, 0, 1, default)]);
+
+        Assert.Equal(["LPOP jobs:mail", "SET worker*"], restarted.Expectations.Select(expected => expected.Name));
+    }
+}
