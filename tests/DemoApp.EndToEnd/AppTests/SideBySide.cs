@@ -40,6 +40,10 @@ public sealed class SideBySide : IAsyncDisposable
         {
             runs[row] = RunAsync(Repository.Output("frameworks", row, "junit.xml"), row, FrameworkTests.GetArguments);
         }
+        foreach (var row in QueueTests.Rows)
+        {
+            runs[row] = RunAsync(Repository.Output("queues", row, "junit.xml"), row, QueueTests.GetArguments);
+        }
     }
 
     internal Task<TestRun> this[string row] => runs[row];
