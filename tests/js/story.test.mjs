@@ -47,13 +47,14 @@ test("Cues_ClaimAnOutcome_OnlyOnceItWasObserved", () => {
 test("Room_AfterTheTalk_StaysInTheLastActForItsLines", () => {
   const history = record([]), ended = { ...told({ act: "reset", next: null }, "succeeded"), finishedAt: iso(100) };
   const titleAt = (second, story) => followCaption()(feedOf(history, second, [story]), at(second), history).caption.title;
-  assert.deepEqual([titleAt(150, ended), titleAt(161, ended), titleAt(101, { ...ended, status: "cancelled" })], ["Reset", "Healthy", "Healthy"]);
+  assert.deepEqual([titleAt(150, ended), titleAt(161, ended), titleAt(101, { ...ended, status: "cancelled" })],
+    ["Reset", "Healthy", "Healthy"]);
 });
 
 test("Bands_OfATalk_LeaveOutTheOutageOfItsRehearsal", () => {
   const history = record(STORY), rehearsal = { ...told({ rehearsal: true }, "succeeded"), startedAt: iso(9), finishedAt: iso(91) };
-  const statesAt = (second, ...operations) => bandsOf(feedOf(history, second).clusters, at(second), history, at(second), storyStart(operations))
-    .database.map(({ state }) => state);
+  const statesAt = (second, ...operations) =>
+    bandsOf(feedOf(history, second).clusters, at(second), history, at(second), storyStart(operations)).database.map(({ state }) => state);
   assert.deepEqual(statesAt(100), ["Serving", "Down", "Silent", "Serving"]);
   assert.deepEqual(statesAt(80, { ...rehearsal, finishedAt: null }), ["Serving", "Down", "Silent", "Serving"]);
   assert.deepEqual(statesAt(100, rehearsal), ["Serving"]);

@@ -120,5 +120,6 @@ public sealed class TalkTests
     }
 
     private static Task<string> RunsHaveEndedAsync(DemoProgram program, int count) => Until.SeenAsync(
-        $"{count} saved runs", () => program.Http.GetStringAsync("/api/v1/reports"), list => JsonNode.Parse(list)!.AsArray().Count == count);
+        $"{count} saved runs", () => program.Http.GetStringAsync("/api/v1/reports"),
+        list => JsonNode.Parse(list)!.AsArray().Count == count);
 }

@@ -30,7 +30,7 @@ public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shar
 
     private async Task<string> NodeAsync(params string[] arguments)
     {
-        var environment = new Dictionary<string, string> { ["DEMOAPP_URL"] = $"{Lab.Address}", ["DEMOAPP_PASSCODE"] = DemoProgram.Passcode };
+        Dictionary<string, string> environment = new() { ["DEMOAPP_URL"] = $"{Lab.Address}", ["DEMOAPP_PASSCODE"] = DemoProgram.Passcode };
         return (await Tool.RunAsync("node", arguments, TimeSpan.FromMinutes(3), environment)).Succeeded().Output;
     }
 }

@@ -13,6 +13,8 @@ import { createStoryBar } from "./story-bar.js";
 import { createTalkView } from "./talk-view.js";
 import { createWatchPanel } from "./watch-panel.js";
 
+/** @import { Notes } from "./cues.js" */
+/** @import { Explanation } from "./explanations.js" */
 /** @import { Feed, OperationRequest } from "./types.js" */
 /**
  * @typedef {object} Room
@@ -31,7 +33,7 @@ const PURPOSES = {
   reset: "Reset everything, from any state.",
 };
 
-/** @param {{ onSignedOut: () => void, explanations: import("./explanations.js").Explanation[], notes: import("./cues.js").Notes }} options */
+/** @param {{ onSignedOut: () => void, explanations: Explanation[], notes: Notes }} options */
 export function createActs({ onSignedOut, explanations, notes }) {
   const storyBar = createStoryBar({ onSignedOut }), talk = createTalkView({ notes, onSignedOut, onClose: () => select("healthy") });
   const tabs = el("div.acts", { role: "tablist", "aria-label": "Acts of the story" });

@@ -20,7 +20,8 @@ const PAUSES = { PT5S: "5 s", PT10S: "10 s", PT20S: "20 s", PT30S: "30 s", PT1M:
 
 /** @param {{ onSignedOut: () => void, onBreak: () => void }} options */
 export function createStartPanel({ onSignedOut, onBreak }) {
-  const cluster = createSelect("Break", () => planner.onChoice()), pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
+  const cluster = createSelect("Break", () => planner.onChoice());
+  const pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
   const story = (/** @type {object} */ fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
   const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render, onSignedOut });
   const talk = createButton("button.start-talk", "Start the talk", () => planner.start(story({ pause: "next" })));

@@ -13,7 +13,8 @@ import { cueOf, upcomingCue } from "./cues.js";
 
 /** @param {{ notes: import("./cues.js").Notes, onSignedOut: () => void, onClose: () => void }} options */
 export function createTalkView({ notes, onSignedOut, onClose }) {
-  const heading = el("h2", { "aria-live": "polite" }), clock = el("span.talk-clock", { role: "timer", "aria-label": "Time since the start" });
+  const heading = el("h2", { "aria-live": "polite" });
+  const clock = el("span.talk-clock", { role: "timer", "aria-label": "Time since the start" });
   const sayTitle = el("h3"), say = el("div.talk-say");
   const manualSlot = el("div"), manual = el("details.fold.talk-manual", {}, el("summary", {}, "Steps and manual controls"), manualSlot);
   const nextTitle = el("h3"), sees = el("p.soft"), instruction = el("p.talk-instruction");

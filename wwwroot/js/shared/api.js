@@ -7,7 +7,7 @@ export async function whoAmI() {
   return answer.ok ? answer.body : null;
 }
 
-/** Returns the shop's address and the settings that phones still need, or null. With `toForm` it is the address of the form for findings. */
+/** Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings. */
 export async function getInvitation(toForm = false) {
   const answer = await call(`/stage/invitation${toForm ? "?form" : ""}`, {});
   return answer.ok ? answer.body : null;

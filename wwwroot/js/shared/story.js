@@ -38,7 +38,10 @@ export function isTold(story) {
  * @returns {(feed: { epoch: string | null, operations: any[] }) => Story | null}
  */
 export function followStory() {
-  let last = null, epoch = null;
+  /** @type {Story | null} */
+  let last = null;
+  /** @type {string | null} */
+  let epoch = null;
   return (feed) => {
     if (feed.epoch !== epoch) [last, epoch] = [null, feed.epoch];
     const all = feed.operations.filter((operation) => operation.kind === "story");

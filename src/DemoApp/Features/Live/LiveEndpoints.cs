@@ -79,7 +79,8 @@ internal static class LiveEndpoints
     }
 
     private static IResult StreamAsync(
-        LiveFeeds feeds, LiveClients clients, HttpContext http, [FromHeader(Name = "Last-Event-ID")] string? last, string? after, int? limit)
+        LiveFeeds feeds, LiveClients clients, HttpContext http, [FromHeader(Name = "Last-Event-ID")] string? last, string? after,
+        int? limit)
     {
         if (limit < 1)
         {

@@ -149,7 +149,8 @@ function replicationOf(clusters, incidents, operations, now, samples) {
   if (clusters.length < 2 || !hasPeers) return clusters.map(() => null);
   const sample = samples.findLast((one) => one.at <= now && one.until > now - SAMPLE_MAX_AGE_MS);
   // For a few seconds after an outage, the lag that a peer reports is still the length of that outage.
-  const isCatchingUp = Object.values(incidents).some(({ incident }) => incident?.downtime && now - (incident.endedAt ?? now) < SAMPLE_MAX_AGE_MS);
+  const isCatchingUp = Object.values(incidents)
+    .some(({ incident }) => incident?.downtime && now - (incident.endedAt ?? now) < SAMPLE_MAX_AGE_MS);
   const isInterrupted = cuts.length > 0 || isCatchingUp || clusters.some((one) => clusterState(one) !== "Serving");
 
   return clusters.map((cluster) => {

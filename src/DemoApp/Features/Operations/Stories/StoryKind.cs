@@ -18,7 +18,8 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
 
     public override OperationDriver Driver => (id, services, ct) => services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
 
-    public override OperationVerbs Verbs(string clusters) => new($"Story ({clusters})", $"Story ({clusters})", $"Story ({clusters}) finished");
+    public override OperationVerbs Verbs(string clusters) =>
+        new($"Story ({clusters})", $"Story ({clusters})", $"Story ({clusters}) finished");
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
