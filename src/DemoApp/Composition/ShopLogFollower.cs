@@ -1,3 +1,4 @@
+using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Redis;
 
@@ -23,21 +24,33 @@ internal sealed class ShopLogFollower(TestdbSites sites, LabControl lab, TimePro
         _ => ("INFO", $"{health.Service}: answers"),
     };
 
+    private static string DescribeRefusal(TestdbSite site, string route) =>
+        $"route: ConfigMap {ClusterConfig.RouteMap} names '{route}', for which the shop has no address. "
+        + $"It knows {string.Join(", ", site.Services)}, and keeps using {site.Route.Service}.";
+
     private async Task FollowAsync(TestdbSite site, CancellationToken ct)
     {
         using var timer = new PeriodicTimer(PollInterval, time);
-        var (last, loggedAt) = (default((string, TestdbStatus, string)), time.GetTimestamp());
+        var (last, loggedAt) = (default((string, TestdbStatus, string, string?)), time.GetTimestamp());
         while (await timer.WaitForNextTickAsync(ct))
         {
-            var health = site.Health;
+            var (health, refusedRoute) = (site.Health, site.RefusedRoute);
             var (level, text) = Describe(health);
-            var state = (health.Service, health.Status, level);
-            var isDue = state != last || (level != "INFO" && time.GetElapsedTime(loggedAt) >= RepeatInterval);
+            var state = (health.Service, health.Status, level, refusedRoute);
+            var hasProblem = level != "INFO" || refusedRoute is not null;
+            var isDue = state != last || (hasProblem && time.GetElapsedTime(loggedAt) >= RepeatInterval);
             if (isDue && health.Status != TestdbStatus.Unknown)
             {
-                lab.WriteShopLog(health.Site, $"{time.GetUtcNow():s}Z {level} Redis {text}");
+                Write(site, level, text);
+                if (refusedRoute is not null)
+                {
+                    Write(site, "ERROR", DescribeRefusal(site, refusedRoute));
+                }
                 (last, loggedAt) = (state, time.GetTimestamp());
             }
         }
     }
+
+    private void Write(TestdbSite site, string level, string text) =>
+        lab.WriteShopLog(site.Config.Name, $"{time.GetUtcNow():s}Z {level} Redis {text}");
 }
