@@ -110,7 +110,7 @@ test("Diagram_OfAFullDatabase_SaysNeitherRefusedNorPaused", () => {
   const history = record([[1, { Database: "Refused" }]]), feed = feedOf(history, 5);
   feed.clusters[0].database.rejects = true;
   const [full] = sitesOf(feed, at(5), history);
-  assert.deepEqual([full.failure[0], full.replication.text], ["error reply", "unknown"]);
+  assert.deepEqual([full.failure[0], full.database.status[0], full.replication.text], ["error reply", "returns errors", "unknown"]);
   assert.deepEqual(sitesAt(story, 23)[0].failure, ["refused"]);
 });
 

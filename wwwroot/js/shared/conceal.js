@@ -17,5 +17,6 @@ export function withoutCause(feed) {
  * @returns {Site}
  */
 export function withoutDiagnosis(site) {
+  if (site.database.rejects) return site;
   return { ...site, database: { state: site.database.state, status: [site.database.state.toLowerCase()] } };
 }

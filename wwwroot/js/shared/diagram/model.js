@@ -17,7 +17,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  * @property {{ name: string, kind: string }} service
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
- * @property {{ state: string, status: string[] }} database
+ * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
  * @property {import("../pods.js").Pods} pods
  * @property {string | null} rec
  * @property {Replication | null} replication Null if no database has reported a peer.
@@ -116,6 +116,7 @@ function databaseOf(cluster, incident, operations, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
   if (state === "Serving" && recentRepair(cluster, incident, operations, now)) return { state, status: ["repaired, serving", "repaired"] };
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
+  if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
   if (awaitsRepair(cluster, incident, operations)) return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
 }
