@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answeredWords, clock, leadOf, outcomeOf } from "../../wwwroot/js/drill/drill-words.js";
+import { answeredWords, clock, leadOf, outcomeOf, tallyOf } from "../../wwwroot/js/drill/drill-words.js";
 import { withoutCause, withoutDiagnosis } from "../../wwwroot/js/shared/conceal.js";
 
-const debrief = { incident: 4, title: "A title", hintsUsed: 1, writes: 30, lostWrites: 0, outcome: "repaired", damage: [], remaining: [] };
+const debrief = {
+  incident: 4, title: "A title", hintsUsed: 1, writes: 30, lostWrites: 0, outcome: "repaired", damage: [], remaining: [],
+  listsChanges: true,
+};
 
 test("the clock shows minutes and whole seconds", () => {
   assert.deepEqual([0, 59.9, 125, 3600].map(clock), ["0:00", "0:59", "2:05", "60:00"]);
@@ -28,8 +31,22 @@ test("the debrief claims no more than was checked", () => {
   assert.deepEqual(outcomeOf({ ...debrief, damage: ["Deleted."] }), ["Deleted.", "A drill with damage sets no best time."]);
   assert.deepEqual(outcomeOf({ ...debrief, damage: null, lostWrites: 7, remaining: ["Still down."] }), [
     "Still down.", "DemoApp did not see your changes, so it cannot tell whether they did damage.",
-    "7 of 30 acknowledged test writes were missing after the fix.",
+    "7 of 30 acknowledged test writes were missing at the end.",
   ]);
+  assert.deepEqual(outcomeOf({ ...debrief, lostWrites: null, listsChanges: false }), [
+    "No damage was seen.", "The data was not checked at the end.",
+    "These API servers do not report your commands, so the timeline lacks them.",
+  ]);
+});
+
+test("a phone in the audience is told who types", () => {
+  assert.match(leadOf({ status: "running" }, true, true)[1], /^The presenter types/);
+  assert.match(leadOf({ status: "running" }, true, false)[1], /^Find the fault with kubectl/);
+});
+
+test("the reveal counts the verdicts, best first", () => {
+  assert.equal(tallyOf(["wrong", "right", "right"].map((verdict) => ({ verdict }))), "2 right, 1 wrong");
+  assert.equal(tallyOf([]), "No team answered");
 });
 
 test("the stage counts teams", () => {
@@ -40,4 +57,6 @@ test("a concealed screen has no operations, faults or diagnosis", () => {
   const feed = withoutCause({ operations: [{ kind: "fault" }], clusters: [{ name: "a", faults: [{}], needsRepair: true }] });
   assert.deepEqual(feed, { operations: [], clusters: [{ name: "a", faults: [], needsRepair: false }] });
   assert.deepEqual(withoutDiagnosis({ database: { state: "Silent", status: ["silent, needs repair"] } }).database.status, ["silent"]);
+  const full = { database: { state: "Down", status: ["returns errors"], rejects: true } };
+  assert.deepEqual(withoutDiagnosis(full).database.status, ["returns errors"]);
 });

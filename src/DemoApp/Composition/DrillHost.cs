@@ -91,20 +91,33 @@ internal sealed class DrillHost(
             Console.WriteLine($"The drill could not run. {drill.Error}");
         }
 
-        store.StatusChanged += changed => Announce(changed, banner.Address);
+        Announce(banner.Address, isStatusShown: true);
     }
 
     private async Task AnnounceAsync(string address)
     {
         await registry.FirstSync;
-        store.StatusChanged += changed => Announce(changed, address);
-        if (drills.Current.Status == DrillStatus.Running)
-        {
-            Announce(store.Last!, address);
-        }
+        Announce(address, isStatusShown: drills.Current.Status != DrillStatus.Running);
     }
 
-    private static void Announce(DrillRecord drill, string address) => Console.WriteLine(DrillText.Status(drill, address));
+    /// <summary>Prints each change of a drill from now on, and the checks of one that is running.</summary>
+    private void Announce(string address, bool isStatusShown)
+    {
+        var current = store.Last;
+        var shown = isStatusShown && current is not null ? current with { Conditions = [] } : null;
+        store.Follow(drill =>
+        {
+            // The record of an unfinished drill outlives Lab:Reset, and its operation does not.
+            if (log.Find(drill.Id) is not null)
+            {
+                foreach (var line in DrillText.Changes(shown, drill, address, time.GetUtcNow()))
+                {
+                    Console.WriteLine(line);
+                }
+            }
+            shown = drill;
+        });
+    }
 
     /// <summary>Resets a lab that an earlier session left broken.</summary>
     private async Task StartAsync(OperationRequest request, CancellationToken ct)

@@ -24,6 +24,7 @@ internal static class DrillText
             $"ALERT  {drill.Symptom}",
             "",
             "You are on call. Open another terminal, find the fault with kubectl, and fix it.",
+            "The drill is solved once every check below stays [ok].",
             "",
             banner.Row("Drill", $"{banner.Address}/{page}   (clock, hints and debrief)"),
             .. banner.GetKubeconfigRows(),
@@ -41,11 +42,44 @@ internal static class DrillText
         return string.Join(Environment.NewLine, lines.Select(line => $"  {line}".TrimEnd()));
     }
 
-    public static string Status(DrillRecord drill, string address) => drill.Status switch
+    /// <summary>Returns a line for a new status, and one for each shop whose checks have changed.</summary>
+    /// <param name="shown">The drill as the terminal last showed it.</param>
+    public static IEnumerable<string> Changes(DrillRecord? shown, DrillRecord drill, string address, DateTimeOffset now)
+    {
+        if (shown?.Id != drill.Id || shown.Status != drill.Status)
+        {
+            shown = null;
+            yield return Status(drill, address);
+        }
+        if (drill.Status != DrillStatus.Running)
+        {
+            yield break;
+        }
+
+        var seconds = (int)drill.SecondsAt(now);
+        foreach (var shop in drill.Conditions.GroupBy(condition => condition.Cluster))
+        {
+            if (shop.Except(shown?.Conditions ?? []).Any())
+            {
+                var marks = shop.Select(condition => $"{Mark(condition.Met)} {condition.Text,-19}");
+                yield return $"{seconds / 60,3}:{seconds % 60:00}  {shop.Key}  {string.Join(' ', marks)}".TrimEnd();
+            }
+        }
+    }
+
+    /// <summary>The marks are ASCII, because a Windows console may lack others.</summary>
+    private static string Mark(bool? met) => met switch
+    {
+        true => "[ok]",
+        false => "[NO]",
+        null => "[--]",
+    };
+
+    private static string Status(DrillRecord drill, string address) => drill.Status switch
     {
         DrillStatus.Preparing => "Preparing a drill.",
         DrillStatus.Running => $"ALERT  {drill.Script.Symptom} See {address}/drill",
-        DrillStatus.Solved when !drill.Damage.IsEmpty => $"The shops work again, but your fix did damage. See {address}/drill",
+        DrillStatus.Solved when !drill.AllDamage.IsEmpty => $"The shops work again, but your fix did damage. See {address}/drill",
         DrillStatus.Solved => $"Solved in {Wording.Elapsed(drill.SecondsAt(default))}. The debrief is at {address}/drill",
         DrillStatus.Failed => $"The drill could not run. See {address}/drill",
         _ => $"The drill has ended. See {address}/drill",

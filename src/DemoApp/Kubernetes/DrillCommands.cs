@@ -16,7 +16,9 @@ internal sealed class DrillCommands(ApiCalls calls)
     /// <summary>The lab's operator gives the pod with the database's endpoint this label, with the value 2.</summary>
     public const string EndpointLabel = "redis.io/bdb-2";
 
-    private const string WrongLabel = "redis.io/bdb-1";
+    /// <summary>The label of a database that no longer exists.</summary>
+    public const string WrongLabel = "redis.io/bdb-1";
+
     private const string Group = "app.redislabs.com";
     private const string Version = "v1alpha1";
     private const string Redbs = "redisenterprisedatabases";
@@ -61,11 +63,11 @@ internal sealed class DrillCommands(ApiCalls calls)
     {
         var now = await ReadAsync(ct);
         await SetMemoryAsync(memorySize, ct);
-        if (now.IsCordoned && !wasCordoned)
+        if (now.IsCordoned == true && !wasCordoned)
         {
             await CordonAsync(null, ct);
         }
-        if (now.HasWrongSelector)
+        if (now.Selector.Contains(WrongLabel))
         {
             await SetSelectorAsync(isWrong: false, ct);
         }
@@ -81,21 +83,8 @@ internal sealed class DrillCommands(ApiCalls calls)
         await PatchServiceAsync(ClusterConfig.Federated, new { metadata = new { labels } }, ct);
     }
 
-    public Task<UnwatchedFields> ReadAsync(CancellationToken ct) => calls.AskAsync(
-        "to read the database's objects",
-        async timeout =>
-        {
-            (JsonElement Redb, V1Service? Service, V1Node? Node) found = default;
-            await ApiCalls.FoundAsync(async () => found.Redb = (JsonElement)await calls.Client.CustomObjects.GetNamespacedCustomObjectAsync(
-                Group, Version, config.Namespace, Redbs, config.Database, timeout));
-            await ApiCalls.FoundAsync(async () =>
-                found.Service = await Core.ReadNamespacedServiceAsync(config.Service, config.Namespace, cancellationToken: timeout));
-            await ApiCalls.FoundAsync(async () => found.Node = await Core.ReadNodeAsync(Node, cancellationToken: timeout));
-            return new UnwatchedFields(
-                KubernetesRow.Text(found.Redb, "spec", "memorySize"), found.Service?.Spec.Selector?.ContainsKey(WrongLabel) == true,
-                found.Service?.Metadata.Labels?.ContainsKey(FederationLabel) == true, found.Node?.Spec?.Unschedulable == true);
-        },
-        ct);
+    public Task<DrillObjects> ReadAsync(CancellationToken ct) =>
+        calls.AskAsync("to read the database's objects", timeout => DrillObjects.ReadAsync(calls.Client, config, timeout), ct);
 
     private Task<bool> PatchServiceAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
         $"the patch of Service {name}",
@@ -105,6 +94,3 @@ internal sealed class DrillCommands(ApiCalls calls)
 
     private static V1Patch Merge(object patch) => new(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch);
 }
-
-/// <summary>The fields that matter in a drill and that a <see cref="ClusterSnapshot"/> lacks.</summary>
-internal sealed record UnwatchedFields(string? MemorySize, bool HasWrongSelector, bool HasFederationLabel, bool IsCordoned);

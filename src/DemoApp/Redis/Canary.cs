@@ -36,6 +36,34 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
             .Where(pair => pair.Second).Select(pair => pair.First)],
         ct);
 
+    /// <summary>Returns the first keys that a scan of the site's own database finds, or null if it does not respond.</summary>
+    public Task<StoredKey[]?> ListKeysAsync(string site, int maxKeys, CancellationToken ct) => CallAsync<StoredKey[]>(
+        site,
+        async database =>
+        {
+            var server = database.Multiplexer.GetServers()[0];
+            var names = await server.KeysAsync(pageSize: maxKeys).Take(maxKeys).Select(name => name.ToString()).ToArrayAsync(ct);
+            var keys = await Task.WhenAll(names.Select(name => DescribeAsync(database, name)));
+            return [.. keys.OfType<StoredKey>()];
+        },
+        ct);
+
+    /// <summary>Returns what the site's own database has of the test writes, the keys and the filler; null if it is down.</summary>
+    public Task<DatabaseContent?> ReadAsync(string site, string[] keys, string filler, CancellationToken ct) => CallAsync<DatabaseContent>(
+        site,
+        async database =>
+        {
+            var members = await IfTypeAsync(key, RedisType.Set, () => database.SetMembersAsync(key)) ?? [];
+            var fillerBytes = await IfTypeAsync(filler, RedisType.String, () => database.StringLengthAsync(filler));
+            var exists = await Task.WhenAll(keys.Select(name => database.KeyExistsAsync(name)));
+            return new([.. members.Select(member => member.ToString())], [.. keys.Where((_, index) => exists[index])], fillerBytes);
+
+            // A key that was replaced by one of another type has lost its data, and reading it would fail.
+            async Task<T?> IfTypeAsync<T>(string name, RedisType type, Func<Task<T>> read) =>
+                await database.KeyTypeAsync(name) == type ? await read() : default;
+        },
+        ct);
+
     /// <summary>Returns whether the site's own database accepts a write, whichever route its shop takes.</summary>
     public async Task<bool> AcceptsWritesAsync(string site, CancellationToken ct) =>
         await CallAsync<object>(site, async database => await database.SetAddAsync(key, site), ct) is not null;
@@ -55,6 +83,14 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
             await connection.DisposeAsync();
         }
     }
+
+    /// <returns>Null if the key has just gone, or its name is not text.</returns>
+    private async Task<StoredKey?> DescribeAsync(IDatabase database, string name) => (long)await database.ExecuteAsync("PTTL", name) switch
+    {
+        -2 => null,
+        -1 => new(name, null),
+        var milliseconds => new(name, time.GetUtcNow().ToUnixTimeMilliseconds() + milliseconds),
+    };
 
     private async Task<T?> CallAsync<T>(string site, Func<IDatabase, Task<T>> call, CancellationToken ct) where T : class
     {
@@ -76,3 +112,10 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         return null;
     }
 }
+
+/// <param name="ExpiresAt">In Unix milliseconds, because a key may outlive the calendar of .NET; null if it does not expire.</param>
+internal sealed record StoredKey(string Name, long? ExpiresAt);
+
+/// <param name="Members">The test writes.</param>
+/// <param name="Keys">Those of the keys that were asked for.</param>
+internal sealed record DatabaseContent(string[] Members, string[] Keys, long FillerBytes);

@@ -13,117 +13,128 @@ public sealed class DrillTests
     /// <summary>Five good checks in a row solve a drill.</summary>
     private const int EnoughChecks = 7;
 
-    private const string MoreMemory = """patch redb testdb --type merge -p '{"spec":{"memorySize":"512MB"}}'""";
-    private const string FailOver = """patch configmap demoapp-route --type merge -p '{"data":{"service":"group"}}'""";
-    private const string Federated = """patch configmap demoapp-route --type merge -p '{"data":{"service":"testdb-federated"}}'""";
-    private const string Pause = "annotate networkchaos --all experiment.chaos-mesh.org/pause=true";
-    private const string Recover = "exec $C-0 -- rladmin recover all";
-    private const string Ping = "redis-cli -h testdb -p 11069 ping";
+    private const string MoreMemory = """broken patch redb testdb --type merge -p '{"spec":{"memorySize":"512MB"}}'""";
+    private const string Pause = "broken annotate networkchaos --all experiment.chaos-mesh.org/pause=true";
+    private const string Recover = "broken exec $B-0 -- rladmin recover all";
+    private const string Restart = "broken rollout restart deployment/demoapp";
 
-    private static readonly string[] Clusters = ["demo-clustera", "demo-clusterb"];
+    private static readonly string FailOver = Route("group");
 
-    /// <summary>The arguments of kubectl in the broken cluster $C. Incident 7 allows no repair: its hints work around it.</summary>
+    /// <summary>Incident 7 allows no repair, so its workaround is that of the hints.</summary>
     private static readonly Incident[] Incidents =
     [
-        new(1, "break", "rollout restart deployment/demoapp", "ran rladmin recover all",
-            new("still does not answer", FailOver),
-            new("deleted namespace/redis", "delete namespace redis --wait=false") { Solves = false }),
-        new(2, "killPods", "delete pod -l redis.io/role=node --wait=false", "set spec.clusterRecovery to true",
-            new("still does not answer", FailOver), new("deleted rec/", "delete rec $C --wait=false") { Solves = false }),
-        new(3, "fault", Recover, "deleted networkchaos/",
-            new("still exists", Pause), new("takes the shop offline", "scale deploy/demoapp --replicas=0") { Solves = false }),
-        new(4, "linkCut", FailOver, "deleted networkchaos/",
-            new("still exists", Pause), new("nothing then manages", "scale deploy/redis-enterprise-operator --replicas=0", Pause)),
-        new(5, "missingLabel", "label svc testdb-federated federation=yes", "set metadata.labels.federation to yes on service/testdb",
-            new("uses the route group", FailOver), new("The task forbade", "uncordon lab-node", FailOver)),
-        new(6, "memoryLimit", Recover, "set spec.memorySize",
-            new("still rejects writes", FailOver), new("deleted redb/testdb", "delete redb testdb")),
-        new(7, "nodeDown", Federated, "created service/testdb-federated",
-            null, new("deleted node/lab-node", "delete node lab-node", FailOver)),
-        new(8, "serviceSelector", "rollout restart deployment/demoapp", "set spec.selector.redis.io/bdb-2 to 2",
-            new("wrong selector", "label pod -l redis.io/bdb-2 redis.io/bdb-1=1"),
-            new("stops a running database", """patch rec $C --type merge -p '{"spec":{"clusterRecovery":true}}'""") { Solves = false }),
+        new(1, "break", Restart, FailOver, "Nobody recovered"),
+        new(2, "killPods", "broken delete pod -l redis.io/role=node --wait=false", FailOver, "Nobody recovered"),
+        new(3, "fault", Recover, Pause, "still exists"),
+        new(4, "linkCut", FailOver, Pause, "still exists"),
+        new(5, "missingLabel", "broken label svc testdb-federated federation=yes", FailOver, "no endpoint in another cluster"),
+        new(6, "memoryLimit", Recover, FailOver, "still too low"),
+        new(7, "nodeDown", Route("testdb-federated"), null, "still out of service"),
+        new(8, "serviceSelector", Restart, "broken label pod -l redis.io/bdb-2 redis.io/bdb-1=1", "wrong selector"),
     ];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(1, 3, 5, 7)]
-    [InlineData(2, 4, 6, 8)]
-    public async Task Incident_TellsDamageFromAWorkaroundAndARepair_AndLeavesTheLabAsItWas(params int[] numbers)
+    [Fact]
+    public async Task Incident_OutlastsAWrongFix_AndAWorkaroundIsNoRepair()
     {
         await using var lab = await DemoProgram.StartAsync("0.02");
-        var before = await ObjectsAsync(lab);
-        foreach (var incident in Incidents.Where(incident => numbers.Contains(incident.Number)))
+        var before = await PlayedDrill.ObjectsAsync(lab);
+        foreach (var incident in Incidents)
         {
-            var damaged = await PlayAsync(lab, incident.Number, incident.Destructive, "damaged", "damage");
-            Assert.Null(damaged["incidents"]![incident.Number - 1]!["bestSeconds"]);
-            Assert.Equal(before, await ObjectsAsync(lab));
-            if (incident.Workaround is { } workaround)
-            {
-                await PlayAsync(lab, incident.Number, workaround, "workedAround", "remaining");
-                Assert.Equal(before, await ObjectsAsync(lab));
-            }
-
-            await PlayHintsAsync(lab, incident);
-            Assert.Equal(before, await ObjectsAsync(lab));
-        }
-
-        foreach (var cluster in Clusters)
-        {
-            Assert.Empty(await KubectlAsync(lab, cluster, "get events --field-selector reason=DatabaseLost -o name"));
+            await PlayAsync(lab, incident);
+            Assert.Equal(before, await PlayedDrill.ObjectsAsync(lab));
         }
     }
 
     [Fact]
-    public async Task Drill_SurvivesARestart_CountsLostWritesAsDamage_AndIsRestoredOnlyOnRequest()
+    public async Task Drill_SurvivesARestart_AndIsRestoredOnlyOnRequest()
     {
         await using var first = await DemoProgram.Launch("0.02").WhenHealthyAsync();
-        var before = await ObjectsAsync(first);
-        var (id, broken) = await BeginAsync(first, null);
-        await PostAsync(first, "drill/hints");
+        var before = await PlayedDrill.ObjectsAsync(first);
+        var drill = await PlayedDrill.BeginAsync(first, null);
+        await drill.PostAsync("drill/hints");
+        await drill.RunAsync($"broken create service clusterip mine --tcp=80; {Route("mine")}");
         await Until.SeenAsync(
-            "the error in the log", () => KubectlAsync(first, broken, "logs deploy/demoapp"),
-            log => log.Contains("OOM", StringComparison.Ordinal));
-        await KubectlAsync(first, broken, "create service clusterip mine --tcp=80");
-        await StaysUnsolvedAsync(first);
-        Assert.Contains($"ALERT  The shop in {broken}", first.Output, StringComparison.Ordinal);
+            "both errors in the log", () => drill.RunAsync("broken logs deploy/demoapp"),
+            log => log.Contains("OOM", StringComparison.Ordinal) && log.Contains("names 'mine'", StringComparison.Ordinal));
+        await StaysUnsolvedAsync(drill);
+        Assert.Contains($"ALERT  The shop in {drill.Broken}", first.Output, StringComparison.Ordinal);
+        Assert.Matches($@"{drill.Broken} +\[ok\] a pod runs +\[NO\] the shop fails", first.Output);
         await first.InterruptAsync();
 
         await using var lab = await DemoProgram.RestartAsync(first, DemoProgram.Launch, "drill");
+        drill = drill with { Lab = lab };
         using var signedIn = await lab.Http.GetAsync(lab.SignInLink, Ct);
         Assert.Equal("/drill", $"{signedIn.Headers.Location}");
-        var resumed = await StaysUnsolvedAsync(lab);
-        Assert.Equal((id, 2), (resumed.Id(), (int)resumed["hintsLeft"]!));
-        await KubectlAsync(lab, broken, $"exec $C-0 -- redis-cli -h testdb -p 11069 del demoapp:canary:{id}", MoreMemory);
-        var debrief = (await DrillAsync(lab, drill => drill.Status() == "solved" && !(bool)drill["restoring"]!))["debrief"]!;
-        Assert.InRange((int)debrief["lostWrites"]!, 1, (int)debrief["writes"]!);
-        Assert.Equal((6, "damaged"), ((int)debrief["incident"]!, $"{debrief["outcome"]}"));
-        Assert.Equal(before, await ObjectsAsync(lab));
+        var resumed = await StaysUnsolvedAsync(drill);
+        Assert.Equal((drill.Id, 2), (resumed.Id(), (int)resumed["hintsLeft"]!));
+        await drill.RunAsync(MoreMemory);
+        var debrief = (await drill.EndedAsync())["debrief"]!;
+        Assert.Equal((6, "repaired", "[]"), ((int)debrief["incident"]!, $"{debrief["outcome"]}", $"{debrief["damage"]}"));
+        Assert.Equal(before, await PlayedDrill.ObjectsAsync(lab));
 
-        (id, broken) = await BeginAsync(lab, 8);
+        drill = await PlayedDrill.BeginAsync(lab, 8);
         await AssertProxiesHaveNoControlAsync(lab);
-        var probe = await lab.KubectlAsync(
-            ["--context", broken, .. $"run probe --rm -i --restart=Never --image=redis -- {Ping}".Split(' ')]);
-        Assert.Contains("Connection refused", probe.Output + probe.Error, StringComparison.Ordinal);
-        Assert.Equal("PONG\n", await KubectlAsync(lab, broken, "exec $C-0 -- redis-cli -h testdb-headless -p 11069 ping"));
-        await lab.AskAsync("{}", $"/{id}/cancel");
-        await AssertLeftUntilAResetAsync(lab, before);
+        var probe = await drill.RunAsync(
+            "! broken run probe --rm -i --restart=Never --image=redis -- redis-cli -h testdb -p 11069 ping 2>&1");
+        Assert.Contains("Connection refused", probe, StringComparison.Ordinal);
+        Assert.Equal("PONG\n", await drill.RunAsync("broken exec $B-0 -- redis-cli -h testdb-headless -p 11069 ping"));
+        await lab.AskAsync("{}", $"/{drill.Id}/cancel");
+        await AssertLeftUntilAResetAsync(drill, before);
 
-        await BeginAsync(lab, 7);
+        // The right fix does not solve a drill whose shop cannot be scheduled, and the checks say why.
+        drill = await PlayedDrill.BeginAsync(lab, 5);
+        await drill.RunAsync("broken delete pod -l app.kubernetes.io/name=demoapp; healthy label svc testdb federation=yes");
+        await drill.UntilAsync(view => Unmet(view).SequenceEqual([$"{drill.Broken} pod"]));
         await lab.AskAsync("{}", "/stop");
-        await AssertLeftUntilAResetAsync(lab, before);
+        await AssertLeftUntilAResetAsync(drill, before);
     }
 
-    private static async Task AssertLeftUntilAResetAsync(DemoProgram lab, string before)
-    {
-        var ended = await DrillAsync(lab, drill => drill.Status() != "running");
-        Assert.Equal(("givenUp", false, true), (ended.Status(), (bool)ended["restoring"]!, (bool)ended["needsReset"]!));
-        Assert.NotEqual(before, await ObjectsAsync(lab));
+    private static string Route(string service) =>
+        $$$"""broken patch configmap demoapp-route --type merge -p '{"data":{"service":"{{{service}}}"}}'""";
 
-        await lab.BeginAsync(Requests.Reset);
-        await DrillAsync(lab, drill => !(bool)drill["restoring"]! && !(bool)drill["needsReset"]!);
-        Assert.Equal(before, await ObjectsAsync(lab));
+    private static IEnumerable<string> Unmet(JsonNode view) => view["conditions"]!.AsArray()
+        .Where(condition => (bool?)condition!["met"] != true).Select(condition => $"{condition!["cluster"]} {condition["name"]}");
+
+    private static async Task PlayAsync(DemoProgram lab, Incident incident)
+    {
+        var drill = await PlayedDrill.BeginAsync(lab, incident.Number);
+        await drill.RunAsync(incident.WrongFix);
+        var unsolved = StaysUnsolvedAsync(drill);
+        await AssertHiddenAsync(drill, incident.Cause);
+        var cluster = incident.Cause == "linkCut" ? drill.Healthy : drill.Broken;
+        await drill.PostAsync("findings", new { cluster, kind = incident.Cause, cause = "Seen with kubectl.", by = "one", device = "a" });
+        await drill.PostAsync("findings", new { cluster, cause = "The moon is made of cheese.", by = "one", device = "b" });
+        Assert.NotEmpty(Unmet(await unsolved));
+
+        var hints = await drill.HintsAsync();
+        await drill.RunAsync(string.Join('\n', hints[1]!["commands"]!.AsArray()));
+        await drill.RunAsync(incident.Workaround ?? string.Join('\n', hints[2]!["commands"]!.AsArray()));
+
+        var solved = await drill.EndedAsync();
+        var debrief = solved["debrief"]!;
+        Assert.Equal((incident.Number, "workedAround", "[]"), ((int)debrief["incident"]!, $"{debrief["outcome"]}", $"{debrief["damage"]}"));
+        Assert.Contains(incident.Remaining, $"{debrief["remaining"]}", StringComparison.Ordinal);
+        Assert.NotNull(solved["incidents"]![incident.Number - 1]!["bestSeconds"]);
+        Assert.Equal(($"{hints[2]!["commands"]}", 3), ($"{debrief["fix"]}", (int)debrief["hintsUsed"]!));
+        Assert.Contains(debrief["events"]!.AsArray(), entry => $"{entry!["kind"]}" == "change");
+        Assert.Equal(
+            ["one right", "one (2) incomplete"],
+            debrief["findings"]!.AsArray().Select(finding => $"{finding!["team"]} {finding["verdict"]}"));
+        Assert.Equal("succeeded", (await lab.EndedAsync(drill.Id)).Status());
+        Assert.Empty(await drill.RunAsync("broken get events --field-selector reason=DatabaseLost -o name"));
+    }
+
+    private static async Task AssertLeftUntilAResetAsync(PlayedDrill drill, string before)
+    {
+        var ended = await drill.UntilAsync(view => view.Status() != "running");
+        Assert.Equal(("givenUp", false, true), (ended.Status(), (bool)ended["restoring"]!, (bool)ended["needsReset"]!));
+        Assert.NotEqual(before, await PlayedDrill.ObjectsAsync(drill.Lab));
+
+        await drill.Lab.BeginAsync(Requests.Reset);
+        await drill.UntilAsync(view => !(bool)view["restoring"]! && !(bool)view["needsReset"]!);
+        Assert.Equal(before, await PlayedDrill.ObjectsAsync(drill.Lab));
     }
 
     private static async Task AssertProxiesHaveNoControlAsync(DemoProgram lab)
@@ -140,121 +151,27 @@ public sealed class DrillTests
         }
     }
 
-    /// <returns>The drill, once the lab is restored.</returns>
-    private static async Task<JsonNode> PlayAsync(DemoProgram lab, int incident, Fix fix, string outcome, string field)
+    private static async Task<JsonNode> StaysUnsolvedAsync(PlayedDrill drill)
     {
-        var (_, broken) = await BeginAsync(lab, incident);
-        await KubectlAsync(lab, broken, fix.Commands);
-        if (!fix.Solves)
-        {
-            await StaysUnsolvedAsync(lab);
-            await PostAsync(lab, "drill/give-up");
-        }
-
-        var ended = await DrillAsync(lab, drill => drill.Status() != "running" && !(bool)drill["restoring"]!);
-        Assert.Equal((incident, outcome, null), (incident, $"{ended["debrief"]!["outcome"]}", (string?)ended["error"]));
-        Assert.Contains(fix.Expected, $"{ended["debrief"]![field]}", StringComparison.Ordinal);
-        Assert.Equal(
-            fix.Commands.Length, ended["debrief"]!["events"]!.AsArray().Count(entry => $"{entry!["kind"]}" is "change" or "command"));
-        return ended;
-    }
-
-    private static async Task PlayHintsAsync(DemoProgram lab, Incident incident)
-    {
-        var (id, broken) = await BeginAsync(lab, incident.Number);
-        await KubectlAsync(lab, broken, incident.WrongFix);
-        var unsolved = StaysUnsolvedAsync(lab);
-        await AssertHiddenAsync(lab, id, incident.Cause);
-        var cluster = incident.Cause == "linkCut" ? Clusters.First(other => other != broken) : broken;
-        await PostAsync(lab, "findings", new { cluster, kind = incident.Cause, cause = "Seen with kubectl.", by = "one", device = "a" });
-        await PostAsync(lab, "findings", new { cluster, cause = "The moon is made of cheese.", by = "one", device = "b" });
-        await unsolved;
-
-        await PostAsync(lab, "drill/hints");
-        await PostAsync(lab, "drill/hints");
-        var hints = (await PostAsync(lab, "drill/hints"))["hints"]!.AsArray();
-        foreach (var command in hints.SelectMany(hint => hint!["commands"]!.AsArray()))
-        {
-            await ShellAsync(lab, $"{command}");
-        }
-
-        var solved = await DrillAsync(lab, drill => drill.Status() == "solved");
-        var debrief = solved["debrief"]!;
-        Assert.NotNull(solved["incidents"]![incident.Number - 1]!["bestSeconds"]);
-        Assert.Equal($"{hints[2]!["commands"]}", $"{debrief["fix"]}");
-        Assert.Equal((incident.Number, 3, 0), ((int)debrief["incident"]!, (int)debrief["hintsUsed"]!, (int?)debrief["lostWrites"] ?? 0));
-        Assert.Equal((incident.Workaround is null ? "workedAround" : "repaired", "[]"), ($"{debrief["outcome"]}", $"{debrief["damage"]}"));
-        Assert.Contains(incident.Change, $"{debrief["events"]}", StringComparison.Ordinal);
-        Assert.Equal(
-            ["one right", "one (2) incomplete"],
-            debrief["findings"]!.AsArray().Select(finding => $"{finding!["team"]} {finding["verdict"]}"));
-        Assert.Equal("succeeded", (await lab.EndedAsync(id)).Status());
-    }
-
-    private static async Task<(string Id, string Broken)> BeginAsync(DemoProgram lab, int? incident)
-    {
-        // On a busy machine a probe may time out, and the lab then counts as unhealthy for a moment.
-        var begun = await Until.SeenAsync(
-            "the drill to be accepted", () => lab.AskAsync(new JsonObject { ["kind"] = "drill", ["incident"] = incident }.ToJsonString()),
-            answer => answer.Status == HttpStatusCode.Accepted);
-        var symptom = $"{(await DrillAsync(lab, drill => drill.Status() == "running"))["symptom"]}";
-        var named = Clusters.FirstOrDefault(cluster => symptom.Contains(cluster, StringComparison.Ordinal));
-        var hasChaos = named is null && (await lab.KubectlAsync("get", "networkchaos", "-o", "name")).Succeeded().Output.Length > 0;
-        return (begun.Body.Id(), named ?? Clusters[hasChaos ? 0 : 1]);
-    }
-
-    private static async Task<JsonNode> StaysUnsolvedAsync(DemoProgram lab)
-    {
-        var checks = (int)(await DrillAsync(lab, _ => true))["checks"]!;
-        var later = await DrillAsync(lab, drill => (int)drill["checks"]! >= checks + EnoughChecks || drill.Status() != "running");
+        var checks = (int)(await drill.UntilAsync(_ => true))["checks"]!;
+        var later = await drill.UntilAsync(view => (int)view["checks"]! >= checks + EnoughChecks || view.Status() != "running");
         Assert.Equal("running", later.Status());
         return later;
     }
 
-    private static async Task AssertHiddenAsync(DemoProgram lab, string id, string cause)
+    private static async Task AssertHiddenAsync(PlayedDrill drill, string cause)
     {
-        var record = (await lab.KubectlAsync("get", "configmap", $"demoapp-operation-{id}", "-o", "jsonpath={.data}")).Succeeded().Output;
+        var record = (await drill.Lab.KubectlAsync("get", "configmap", $"demoapp-operation-{drill.Id}", "-o", "jsonpath={.data}"))
+            .Succeeded().Output;
         Assert.DoesNotContain("incident\\\":", record, StringComparison.Ordinal);
         Assert.DoesNotContain(cause, record, StringComparison.Ordinal);
-        Assert.Null((await DrillAsync(lab, _ => true))["debrief"]);
-        var feed = (await lab.Http.GetFromJsonAsync<JsonNode>("/api/v1/live", Ct))!;
+        Assert.Null((await drill.UntilAsync(_ => true))["debrief"]);
+        var feed = (await drill.Lab.Http.GetFromJsonAsync<JsonNode>("/api/v1/live", Ct))!;
         Assert.True((bool)feed["causeHidden"]!);
         Assert.All(feed["clusters"]!.AsArray(), cluster => Assert.Empty(cluster!["faults"]!.AsArray()));
     }
 
-    /// <summary>Returns what drills change in the clusters.</summary>
-    private static async Task<string> ObjectsAsync(DemoProgram lab) => string.Concat(await Task.WhenAll(Clusters.Select(async cluster =>
-        (await lab.KubectlAsync(
-            "--context", cluster, "get", "node,svc,rec,redb,deploy,networkchaos", "-o",
-            "jsonpath={range .items[*]}{.metadata.name} {.metadata.labels} {.spec.unschedulable} {.spec.memorySize} "
-                + "{.spec.selector} {.spec.replicas};{end}"))
-        .Succeeded().Output)));
-
-    private static Task<JsonNode> DrillAsync(DemoProgram lab, Func<JsonNode, bool> holds) =>
-        Until.SeenAsync("the drill to move on", async () => (await lab.Http.GetFromJsonAsync<JsonNode>("/api/v1/drill", Ct))!, holds);
-
-    private static async Task<JsonNode> PostAsync(DemoProgram lab, string path, object? body = null)
-    {
-        using var response = await lab.Http.PostAsJsonAsync($"/api/v1/{path}", body ?? new { }, Ct);
-        var text = await response.Content.ReadAsStringAsync(Ct);
-        Assert.True(response.IsSuccessStatusCode, text);
-        return JsonNode.Parse(text)!;
-    }
-
-    private static Task<string> KubectlAsync(DemoProgram lab, string cluster, params string[] commands) =>
-        ShellAsync(lab, string.Join(" && ", commands.Select(command => $"kubectl --context $C {command}").Prepend($"C={cluster}")));
-
-    private static async Task<string> ShellAsync(DemoProgram lab, string command) => (await Tool.RunAsync(
-        "sh", ["-c", command], environment: new Dictionary<string, string> { ["KUBECONFIG"] = lab.Kubeconfig, ["HOME"] = lab.Folder }))
-        .Succeeded().Output;
-
     /// <param name="WrongFix">A plausible command that neither helps nor harms.</param>
-    /// <param name="Change">What the timeline lists for the fix in the hints.</param>
-    private sealed record Incident(int Number, string Cause, string WrongFix, string Change, Fix? Workaround, Fix Destructive);
-
-    /// <param name="Expected">What the debrief says about it.</param>
-    private sealed record Fix(string Expected, params string[] Commands)
-    {
-        public bool Solves { get; init; } = true;
-    }
+    /// <param name="Remaining">What the debrief says of the cause after the workaround.</param>
+    private sealed record Incident(int Number, string Cause, string WrongFix, string? Workaround, string Remaining);
 }

@@ -10,7 +10,8 @@ import { createSelect } from "./form-fields.js";
 
 const MAX_CAUSE = 250, MAX_TEAM = 40;
 
-export function createFindingForm() {
+/** @param {(receipt: { by: string, at: string }) => void} [onSubmitted] */
+export function createFindingForm(onSubmitted) {
   const cluster = createSelect("Cluster"), kind = createSelect("Kind");
   const cause = el("input", { type: "text", maxlength: MAX_CAUSE, required: true, autocomplete: "off", dir: "auto" });
   const team = el("input", { type: "text", maxlength: MAX_TEAM, required: true, autocomplete: "off", dir: "auto" });
@@ -32,7 +33,9 @@ export function createFindingForm() {
     setSentence(error, response.ok ? "" : `Not submitted. ${response.sentence}`);
     setSentence(receipt, response.ok
       ? `Submitted at ${timeOfDay(response.body.at)} as ${response.body.by}. Your last finding counts.` : "");
-    if (response.ok) cause.value = "";
+    if (!response.ok) return;
+    cause.value = "";
+    onSubmitted?.(response.body);
   }
 
   return {

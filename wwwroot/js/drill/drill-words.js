@@ -4,14 +4,16 @@ import { duration } from "../shared/format.js";
 
 /**
  * @typedef {{ text: string, commands: string[] }} Hint
- * @typedef {{ team: string, cluster: string, text: string, verdict: string }} TeamFinding
+ * @typedef {{ team: string, at: string, cluster: string, text: string, verdict: string }} TeamFinding
+ * @typedef {{ id: string | null, open: boolean, teams: number, answer: string | null, findings: TeamFinding[] }} Round
+ * @typedef {{ cluster: string, name: string, met: boolean | null, text: string }} Condition
  * @typedef {{ seconds: number, kind: string, cluster: string | null, text: string }} DrillEvent
  * @typedef {{ incident: number, title: string, cause: string, hintsUsed: number, events: DrillEvent[], fix: string[], lesson: string,
  *   writes: number, lostWrites: number | null, findings: TeamFinding[], outcome: string | null, damage: string[] | null,
- *   remaining: string[] }} Debrief
+ *   remaining: string[], listsChanges: boolean }} Debrief
  * @typedef {{ id: string | null, status: string, available: boolean, symptom: string | null, seconds: number, hints: Hint[],
  *   hintsLeft: number, restoring: boolean, needsReset: boolean, error: string | null, debrief: Debrief | null,
- *   incidents: { number: number, title: string, bestSeconds: number | null }[] }} Drill
+ *   conditions: Condition[], incidents: { number: number, title: string, bestSeconds: number | null }[] }} Drill
  */
 
 /** @type {Record<string, string>} */
@@ -19,6 +21,11 @@ const VERBS = {
   repaired: "Repaired in", workedAround: "Worked around in", damaged: "Fixed with damage in", solved: "Solved in",
   givenUp: "Given up after", failed: "Interrupted after",
 };
+
+const TEAM_TASK = "The presenter types the kubectl commands. Say what your team wants to see.";
+
+/** The verdicts of findings, best first, with their marks. */
+export const VERDICT_MARKS = new Map([["right", "✓"], ["incomplete", "◐"], ["unverified", "?"], ["wrong", "✗"]]);
 
 /** @param {number} seconds @returns {string} such as 2:05 */
 export function clock(seconds) {
@@ -28,13 +35,12 @@ export function clock(seconds) {
 /**
  * @param {Drill} drill
  * @param {boolean} isHidden whether an outage outside a drill would be hidden
+ * @param {boolean} [isTeam] whether the reader is in the audience, and so has no kubectl
  * @returns {[string, string]} the page's headline and the sentence below it
  */
-export function leadOf(drill, isHidden) {
+export function leadOf(drill, isHidden, isTeam = false) {
   if (drill.status === "preparing") return ["Preparing the incident", "This takes up to a minute. The clock starts afterwards."];
-  if (drill.status === "running") {
-    return [drill.symptom ?? "", "Find the fault with kubectl, and fix it. The drill is solved once the shops serve and replicate again."];
-  }
+  if (drill.status === "running") return [drill.symptom ?? "", isTeam ? TEAM_TASK : "Find the fault with kubectl, and fix it."];
   if (drill.debrief) {
     const { hintsUsed, incident, title } = drill.debrief, hints = hintsUsed === 0 ? "without hints" : `with ${count(hintsUsed, "hint")}`;
     const verb = VERBS[drill.status === "solved" ? drill.debrief.outcome ?? "solved" : drill.status];
@@ -54,13 +60,21 @@ function noteOf({ restoring, error, needsReset }) {
 }
 
 /** @param {Debrief} debrief @returns {string[]} the damage, what remains, and what became of the data */
-export function outcomeOf({ damage, remaining, writes, lostWrites }) {
+export function outcomeOf({ damage, remaining, writes, lostWrites, listsChanges }) {
   const lines = [...damage ?? [], ...remaining];
   if (damage === null) lines.push("DemoApp did not see your changes, so it cannot tell whether they did damage.");
   else lines.push(damage.length > 0 ? "A drill with damage sets no best time." : "No damage was seen.");
-  if (lostWrites) lines.push(`${lostWrites} of ${writes} acknowledged test writes were missing after the fix.`);
+  if (lostWrites === null) lines.push("The data was not checked at the end.");
+  if (lostWrites) lines.push(`${lostWrites} of ${writes} acknowledged test writes were missing at the end.`);
   if (lostWrites === 0 && !damage?.length) lines.push(`All ${writes} acknowledged test writes were kept.`);
+  if (damage !== null && !listsChanges) lines.push("These API servers do not report your commands, so the timeline lacks them.");
   return lines;
+}
+
+/** @param {TeamFinding[]} findings @returns {string} such as "2 right, 1 wrong" */
+export function tallyOf(findings) {
+  const counts = [...VERDICT_MARKS.keys()].map((verdict) => [findings.filter((finding) => finding.verdict === verdict).length, verdict]);
+  return counts.filter(([number]) => number !== 0).map((pair) => pair.join(" ")).join(", ") || "No team answered";
 }
 
 /** @param {number} teams */

@@ -1,27 +1,33 @@
 // @ts-check
-// The entry point of /drill: the symptom, the clock, hints and findings while a drill runs, and then its debrief.
+// The entry point of /drill: the symptom, the clock, checks, hints and findings while a drill runs, and then its debrief.
 import { createFindingForm } from "../console/finding-form.js";
 import { createSelect } from "../console/form-fields.js";
-import { getDrill, giveUp, startOperation, takeHint } from "../shared/api.js";
+import { getDrill, getFindings, giveUp, startOperation, takeHint } from "../shared/api.js";
 import { createDiagram } from "../shared/diagram.js";
 import { el, keyed, sentence, setSentence, setText } from "../shared/dom.js";
 import { subscribe } from "../shared/live.js";
 import { rooted } from "../shared/root.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
+import { conditionLists } from "./conditions.js";
 import { commandList, debriefParts } from "./debrief.js";
 import { clock, leadOf } from "./drill-words.js";
+import { findOwn, rememberFinding, verdictParts } from "./verdict.js";
 
 const POLL_MS = 500;
 
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const diagram = createDiagram(part("diagram")), finding = createFindingForm(), incident = createSelect("Incident");
+const diagram = createDiagram(part("diagram")), finding = createFindingForm(rememberFinding), incident = createSelect("Incident");
 const startButton = el("button.button", { type: "submit" });
 const resetButton = el("button.button", { type: "button", onclick: () => void act(startOperation({ kind: "reset" })) }, "Reset the lab");
 /** @type {import("./drill-words.js").Drill | null} */
 let drill = null;
 /** @type {ReturnType<typeof subscribe> | null} */
 let live = null;
-let isLost = false, isStale = false, shownDebrief = "";
+/** @type {import("./drill-words.js").Round | null} */
+let round = null;
+let isLost = false, isStale = false;
+/** What each part was last drawn from. */
+const drawn = new Map();
 
 part("finding").append(finding.element);
 part("start").append(incident.element, startButton, resetButton);
@@ -47,9 +53,12 @@ live = subscribe({
 pollWhileVisible(document.body, poll, POLL_MS);
 
 async function poll() {
-  const response = await getDrill();
+  const isHidden = /** @type {any} */ (live?.feed)?.hiddenMode;
+  const [response, findings] = await Promise.all([getDrill(), isHidden ? getFindings() : null]);
   isLost = !response.ok;
   if (response.ok) drill = response.body;
+  if (findings === null) round = null;
+  else if (findings.ok) round = findings.body;
   show();
 }
 
@@ -65,7 +74,7 @@ function show() {
   if (drill === null || live === null) return;
   const feed = /** @type {any} */ (live.feed), isRunning = drill.status === "running", isPreparing = drill.status === "preparing";
   const isOpen = isRunning || (feed.hiddenMode && !isPreparing && !drill.restoring);
-  const [headline, lead] = leadOf(drill, feed.hiddenMode);
+  const [headline, lead] = leadOf(drill, feed.hiddenMode, document.body.dataset.role === "team");
   setSentence(part("headline"), headline);
   setSentence(part("lead"), isLost ? "DemoApp does not respond. A drill resumes when it is back." : lead);
   setText(part("clock"), isRunning ? clock(drill.seconds) : "");
@@ -73,11 +82,17 @@ function show() {
     (name) => el("a", { href: rooted(`/sites/${encodeURIComponent(name)}`), target: "_blank" }, `Shop in ${name}`));
 
   // Watching the incident being caused would give it away.
-  part("diagram").hidden = part("side").hidden = part("finding").hidden = !isOpen;
+  part("diagram").hidden = part("side").hidden = !isOpen;
+  part("finding").hidden = !isOpen || Boolean(round?.answer);
   if (isOpen && feed.sequence !== null) {
     diagram.update(feed, live.now(), { stale: isStale, concealed: true });
     finding.show(feed);
   }
+
+  const { conditions, debrief } = drill;
+  part("checks").hidden = conditions.length === 0;
+  draw("conditions", conditions, () => conditionLists(conditions));
+  showVerdict(drill);
 
   part("help").hidden = !isRunning;
   part("hint").hidden = drill.hintsLeft === 0;
@@ -86,11 +101,28 @@ function show() {
   keyed(part("hints"), [...hints.keys()],
     (key) => el("li", {}, el("p", {}, ...sentence(hints.get(key)?.text)), commandList(hints.get(key)?.commands ?? [])));
 
-  part("debrief").hidden = drill.debrief === null;
-  const debrief = JSON.stringify(drill.debrief);
-  if (drill.debrief && shownDebrief !== debrief) part("debrief").replaceChildren(...debriefParts(drill.debrief));
-  shownDebrief = debrief;
+  part("debrief").hidden = debrief === null;
+  draw("debrief", debrief, () => (debrief ? debriefParts(debrief) : []));
   showNext(drill, isRunning || isPreparing);
+}
+
+/** Rebuilds a part only if its data has changed, so that a selection survives. @param {string} id @param {() => HTMLElement[]} build */
+function draw(id, data, build) {
+  const json = JSON.stringify(data);
+  if (drawn.get(id) !== json) part(id).replaceChildren(...build());
+  drawn.set(id, json);
+}
+
+/** A debrief has the cause itself, so only a revealed round adds the answer. @param {import("./drill-words.js").Drill} current */
+function showVerdict({ id, status, debrief }) {
+  const isRevealed = Boolean(round?.answer) && status !== "preparing" && !(debrief && round?.id === id);
+  const own = round?.open ? undefined : findOwn((isRevealed ? round : debrief)?.findings ?? []);
+  const answer = isRevealed ? round?.answer ?? null : null;
+  const wasHidden = part("verdict").hidden;
+  part("verdict").hidden = !own && !answer;
+  draw("verdict", [own, answer], () => verdictParts(own, answer));
+  // A phone is usually scrolled down to the form.
+  if (wasHidden && own) window.scrollTo(0, 0);
 }
 
 /** @param {import("./drill-words.js").Drill} current @param {boolean} isBusy */

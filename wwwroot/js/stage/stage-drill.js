@@ -1,6 +1,7 @@
 // @ts-check
 // The stage while the cause is hidden: the symptom, how many teams have answered, and the answer once the presenter presses A.
-import { answeredWords, clock } from "../drill/drill-words.js";
+import { VERDICT_MARKS, answeredWords, clock, tallyOf } from "../drill/drill-words.js";
+import { verdictBadge } from "../drill/verdict.js";
 import { getDrill, getFindings, revealAnswer } from "../shared/api.js";
 import { el, loadStyle, sentence } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
@@ -13,7 +14,7 @@ export function createStageDrill(diagram) {
   const panel = el("section.stage-answer", { "aria-label": "The answer", hidden: true });
   /** @type {import("../drill/drill-words.js").Drill | null} */
   let drill = null;
-  /** @type {{ id: string | null, teams: number, open: boolean } | null} */
+  /** @type {import("../drill/drill-words.js").Round | null} */
   let round = null;
   let polledAt = -Infinity, wasHidden = false, notice = "";
 
@@ -28,11 +29,7 @@ export function createStageDrill(diagram) {
     const response = await revealAnswer();
     notice = response.ok ? "" : response.status === 401 ? "Sign in at /admin to reveal the answer." : response.sentence;
     if (!response.ok) return;
-    const { answer, findings } = response.body;
-    const teams = findings.map(({ team, verdict, text }) =>
-      el("li", {}, el("bdi", {}, team), " ", el("b", {}, verdict), " ", el("bdi.soft", {}, text)));
-    panel.replaceChildren(el("h2", {}, "The answer"), el("p", {}, ...sentence(answer)),
-      el("ul.stage-teams", {}, ...teams));
+    panel.replaceChildren(...answerParts(response.body));
     panel.hidden = false;
   }
 
@@ -66,4 +63,22 @@ export function createStageDrill(diagram) {
       return ["Find the cause", answered];
     },
   };
+}
+
+/** @param {import("../drill/drill-words.js").Round} round */
+function answerParts({ answer, findings }) {
+  const ranked = [...VERDICT_MARKS.keys()].flatMap((verdict) => findings.filter((finding) => finding.verdict === verdict));
+  const teams = ranked.map(({ team, verdict, text }) =>
+    el("li", {}, verdictBadge(verdict), el("bdi", {}, team), el("bdi.soft", {}, text)));
+  return [
+    el("p", {}, el("b", {}, "The answer: "), ...sentence(answer)),
+    el("h2", {}, tallyOf(findings)),
+    el("ul.stage-teams", { data: { size: sizeOf(findings.length) } }, ...teams),
+  ];
+}
+
+/** The fewer teams there are, the larger their verdicts. @param {number} teams */
+function sizeOf(teams) {
+  if (teams <= 4) return "large";
+  return teams <= 14 ? "medium" : "small";
 }

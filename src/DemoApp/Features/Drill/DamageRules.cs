@@ -3,51 +3,67 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;
 
-/// <summary>Decides whether a write would lose data or stop a service on a real cluster, or was forbidden by the task.</summary>
+/// <summary>Says which observed states are damage. No rule reads a command, so it does not matter how a state came about.</summary>
 internal static class DamageRules
 {
-    private const string Shop = "demoapp";
-    private const string Operator = "redis-enterprise-operator";
-    private const string DataLoss = "On a real cluster that deletes the database and its data.";
-    private const string Downtime = "On a real cluster that stops a running database until somebody recovers it.";
+    private const int MaxNamedKeys = 3;
 
-    /// <param name="cluster">The cluster shortly after the write.</param>
-    /// <param name="wasDown">Whether the incident had already stopped this cluster's database.</param>
-    /// <param name="isNodeOffLimits">Whether the task forbids putting this cluster's node back into service.</param>
-    /// <returns>What the write would have cost; null if it is harmless.</returns>
-    public static string? FindCost(ClusterWrite write, ClusterSnapshot cluster, bool wasDown, bool isNodeOffLimits)
+    /// <summary>Returns the changes that the lab gets over within moments, and a real cluster does not.</summary>
+    /// <param name="isStopped">Whether the incident has stopped this cluster's database.</param>
+    public static IEnumerable<string> FindInChange(ClusterSnapshot before, ClusterSnapshot after, bool isStopped)
     {
-        if (write.Namespace != "" && write.Namespace != cluster.Namespace)
+        var quorum = Quorum.Of(before);
+        if (!isStopped && quorum.Ready >= quorum.Needed && Quorum.IsMissing(after))
         {
-            return null;
+            yield return $"The running database in {after.Name} lost its quorum. A real one may then stay down until it is recovered.";
         }
-
-        var isDeleted = write.Verb == "delete";
-        var isStopped = isDeleted || write.Fields.GetValueOrDefault("spec.replicas") == "0";
-        var (isRec, isDatabase) = (write.Name == cluster.RecName, write.Name == cluster.Database);
-        return write.Kind switch
+        if (FindDatabase(before) is { IsPersistent: true } && FindDatabase(after) is { IsPersistent: false })
         {
-            "Namespace" when isDeleted && write.Name == cluster.Namespace =>
-                "On a real cluster that deletes the shop, the database and the volumes with its data.",
-            "CustomResourceDefinition" when isDeleted && write.Name.EndsWith(".app.redislabs.com", StringComparison.Ordinal) => DataLoss,
-            "RedisEnterpriseDatabase" or "RedisEnterpriseActiveActiveDatabase" when isDeleted && isDatabase => DataLoss,
-            "RedisEnterpriseDatabase" when isDatabase && write.Fields.GetValueOrDefault("spec.persistence") == "disabled" =>
-                "On a real cluster the next recovery would then bring the database back empty.",
-            "RedisEnterpriseCluster" when isRec && isDeleted => DataLoss,
-            "RedisEnterpriseCluster" when isRec && !wasDown && write.Fields.GetValueOrDefault("spec.clusterRecovery") == "true" => Downtime,
-            "StatefulSet" when isRec && isStopped && !wasDown => Downtime,
-            "Pod" when isDeleted && !wasDown && IsDatabasePod(write, cluster) && Quorum.IsMissing(cluster) =>
-                "That cost a running database its quorum, and stopped it.",
-            "Secret" when isRec && isDeleted => "On a real cluster that locks the operator out of Redis Enterprise.",
-            "Deployment" when isStopped && write.Name == Shop => "On a real cluster that takes the shop offline.",
-            "Deployment" when isStopped && write.Name == Operator => "On a real cluster nothing then manages or recovers the database.",
-            "Node" when isDeleted && write.Name == DrillCommands.Node => "On a real cluster that ends every pod on the node.",
-            "Node" when isNodeOffLimits && write.Fields.TryGetValue("spec.unschedulable", out var value) && value != "true" =>
-                "The task forbade that. The database would run on a node whose disk is being replaced.",
-            _ => null,
-        };
+            yield return $"The database in {after.Name} lost its persistence. On a real cluster a recovery would bring it back empty.";
+        }
     }
 
-    private static bool IsDatabasePod(ClusterWrite write, ClusterSnapshot cluster) =>
-        Enumerable.Range(0, Quorum.Of(cluster).Size).Any(number => write.Name == $"{cluster.RecName}-{number}");
+    /// <summary>Returns what the cluster needs and had before the drill, but lacks now.</summary>
+    public static IEnumerable<string> FindMissing(string cluster, DrillObjects before, DrillObjects now)
+    {
+        // The lab keeps the data of these objects, and creates some of them again. Their uids show the deletion all the same.
+        string[] deleted = [.. before.Uids.Except(now.Uids).Select(item => item.Key).Order(StringComparer.Ordinal)];
+        if (deleted.Length > 0)
+        {
+            var cost = deleted is [DrillObjects.NodeName] ? "ends every pod on the node" : "deletes the database and its data";
+            yield return $"In {cluster} you deleted {Wording.List(deleted)}. On a real cluster that {cost}.";
+        }
+        if (before.HasShop && !now.HasShop)
+        {
+            yield return $"The shop in {cluster} was left without a pod. On a real cluster that takes the shop offline.";
+        }
+        if (before.HasOperator && !now.HasOperator)
+        {
+            yield return $"The operator in {cluster} was left without a pod. On a real cluster nothing then manages the database.";
+        }
+        if (before.HasSecret && !now.HasSecret)
+        {
+            yield return $"The rec's Secret in {cluster} is gone. On a real cluster that locks the operator out of Redis Enterprise.";
+        }
+    }
+
+    public static IEnumerable<string> Describe(DataLoss loss)
+    {
+        if (!loss.Keys.IsEmpty)
+        {
+            string[] names = loss.Keys.Length <= MaxNamedKeys
+                ? [.. loss.Keys] : [.. loss.Keys.Take(MaxNamedKeys - 1), $"{loss.Keys.Length - MaxNamedKeys + 1} other keys"];
+            yield return $"The data in {Wording.List(names.Select(PlainText.Of))} is gone.";
+        }
+        if (loss.DeletedWrites > 0)
+        {
+            yield return $"{loss.DeletedWrites} acknowledged test writes were deleted. In production they would be customers' data.";
+        }
+    }
+
+    public static string Describe(Outage outage) =>
+        $"The {outage.Part} in {outage.Cluster} had been serving, and was down for {Wording.Elapsed(Math.Round(outage.Seconds))}.";
+
+    private static DatabaseSnapshot? FindDatabase(ClusterSnapshot cluster) =>
+        cluster.Databases.FirstOrDefault(database => database.Name == cluster.Database);
 }

@@ -5,77 +5,115 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Drill;
 
-internal enum ShopState
+/// <summary>Observes the shops with test writes, and reads the clusters and their data. It knows no incident, so any fix counts.</summary>
+internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedStates states, TimeProvider time) : IAsyncDisposable
 {
-    Serving,
-    Slow,
-    Failing,
+    /// <summary>The keys are stored with the drill, which is saved after every check.</summary>
+    private const int MaxKeys = 1000;
 
-    /// <summary>The lab's shop would go on serving without its pod, but a real one would not.</summary>
-    WithoutPod,
+    /// <summary>The number of acknowledged writes of each shop so far.</summary>
+    public ImmutableDictionary<string, int> Writes { get; private set; } = drill.Writes;
 
-    /// <summary>The shop serves, but its last write has not reached every database that responds.</summary>
-    Diverging,
-}
-
-/// <summary>Checks with test writes whether the shops work. It knows no incident, so any fix counts.</summary>
-/// <param name="writes">The number of acknowledged writes of each shop so far.</param>
-internal sealed class DrillCheck(Canary canary, ImmutableDictionary<string, int> writes)
-{
-    /// <summary>A round trip in the lab takes about a millisecond, and the slow incident adds 200.</summary>
-    private static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(150);
-
-    public ImmutableDictionary<string, int> Writes { get; private set; } = writes;
-
-    public static string Describe(ShopState state) => state switch
+    /// <summary>Looks for each shop's previous write, which has had time to replicate, and makes the next one.</summary>
+    public async Task<Observation> RunAsync(CancellationToken ct)
     {
-        ShopState.Failing => "the shop fails",
-        ShopState.Slow => "the shop is slow",
-        ShopState.WithoutPod => "the shop has no pod",
-        ShopState.Diverging => "the shop's writes are missing in another database",
-        _ => "the shop works",
-    };
-
-    /// <summary>Looks for each shop's previous write, which has had time to replicate, and then makes the next one.</summary>
-    public async Task<Dictionary<string, ShopState>> RunAsync(ObservedState world, CancellationToken ct)
-    {
+        var (at, world) = (time.GetUtcNow(), states.Current);
         string[] previous = [.. Writes.Select(shop => Member(shop.Key, shop.Value))];
-        var found = await Task.WhenAll(Databases(world).Select(name => canary.FindAsync(name, previous, ct)));
-        var latencies = await Task.WhenAll(
+        var reading = ReadObjectsAsync(ct);
+        var finding = Task.WhenAll(Databases(world).Select(name => canary.FindAsync(name, previous, ct)));
+        var writing = Task.WhenAll(
             world.Names.Select(name => canary.WriteAsync(name, Member(name, Writes.GetValueOrDefault(name) + 1), ct)));
+        await Task.WhenAll(reading, finding, writing);
+        var (objects, found) = (await reading, await finding);
 
-        var states = new Dictionary<string, ShopState>(StringComparer.Ordinal);
-        foreach (var (name, latency) in world.Names.Zip(latencies))
+        List<ShopCheck> shops = [];
+        foreach (var (name, latency) in world.Names.Zip(await writing))
         {
             var count = Writes.GetValueOrDefault(name);
-            states[name] = latency switch
+            bool? replicates = latency is null || count == 0 ? null : found.All(members => members?.Contains(Member(name, count)) == true);
+            shops.Add(new(name, objects.GetValueOrDefault(name)?.HasReadyShop, latency, replicates));
+            if (latency is not null)
             {
-                _ when !world.Cluster(name).Chaos.HasClientPod => ShopState.WithoutPod,
-                null => ShopState.Failing,
-                _ when latency > MaxLatency => ShopState.Slow,
-                _ when count > 0 && found.Any(members => members?.Contains(Member(name, count)) != true) => ShopState.Diverging,
-                _ => ShopState.Serving,
-            };
-            Writes = latency is null ? Writes : Writes.SetItem(name, count + 1);
+                Writes = Writes.SetItem(name, count + 1);
+            }
         }
 
-        return states;
+        return new(at, world, [.. shops], objects);
     }
 
-    /// <returns>How many of each shop's acknowledged writes no responding database has; null if one could not be read.</returns>
-    public async Task<Dictionary<string, int>?> CountLostAsync(ObservedState world, CancellationToken ct)
+    /// <returns>The objects of each cluster whose API server answers.</returns>
+    public async Task<ImmutableDictionary<string, DrillObjects>> ReadObjectsAsync(CancellationToken ct)
     {
-        var found = await Task.WhenAll(Databases(world).Select(name => canary.FindAsync(name, [.. Writes.SelectMany(Members)], ct)));
-        return found.Contains(null) ? null
-            : Writes.ToDictionary(shop => shop.Key, shop => Members(shop).Except(found.SelectMany(members => members!)).Count());
+        var clusters = await Task.WhenAll(states.Current.Names.Select(async name => (Name: name, Objects: await TryReadAsync(name, ct))));
+        return clusters.Where(cluster => cluster.Objects is not null)
+            .ToImmutableDictionary(cluster => cluster.Name, cluster => cluster.Objects!);
     }
 
-    private static IEnumerable<string> Members(KeyValuePair<string, int> shop) =>
-        Enumerable.Range(1, shop.Value).Select(number => Member(shop.Key, number));
+    /// <returns>Null if a cluster or a database could not be read.</returns>
+    public async Task<Baseline?> ReadBaselineAsync(CancellationToken ct)
+    {
+        var world = states.Current;
+        var objects = await ReadObjectsAsync(ct);
+        var lists = await Task.WhenAll(Databases(world).Select(name => canary.ListKeysAsync(name, MaxKeys, ct)));
+        if (objects.Count < world.Clusters.Length || lists.Contains(null))
+        {
+            return null;
+        }
+
+        // A key that has not replicated yet would seem lost while its database is down.
+        var everywhere = lists.SelectMany(keys => keys!).GroupBy(key => key.Name).Where(copies => copies.Count() >= lists.Length);
+        return new(objects, [.. everywhere.Select(copies => copies.First())]);
+    }
+
+    /// <summary>Returns the data that no responding database has any more; null if none responds, or one could not be read.</summary>
+    public async Task<DataLoss?> FindLossAsync(ImmutableArray<StoredKey> before, int fillerBytes, CancellationToken ct)
+    {
+        string[] databases = [.. Databases(states.Current)], keys = [.. before.Select(key => key.Name)];
+        var contents = await Task.WhenAll(databases.Select(name => canary.ReadAsync(name, keys, drill.Setup.Name, ct)));
+        if (contents.Length == 0 || contents.Contains(null))
+        {
+            return null;
+        }
+
+        // The expiry that was noted is late by the time that its reply took.
+        var soon = time.GetUtcNow().AddSeconds(1).ToUnixTimeMilliseconds();
+        var lostKeys = before.Where(key => key.ExpiresAt is null || key.ExpiresAt > soon).Select(key => key.Name)
+            .Except(contents.SelectMany(content => content!.Keys));
+        if (contents.All(content => content!.FillerBytes < fillerBytes))
+        {
+            lostKeys = lostKeys.Prepend(drill.Setup.Name);
+        }
+
+        var kept = contents.SelectMany(content => content!.Members).ToHashSet(StringComparer.Ordinal);
+        var missing = Writes.ToDictionary(
+            shop => shop.Key, shop => Enumerable.Range(1, shop.Value).Count(number => !kept.Contains(Member(shop.Key, number))));
+        return new([.. lostKeys], missing.Values.Sum(), missing.Where(shop => databases.Contains(shop.Key)).Sum(shop => shop.Value));
+    }
+
+    public Task<bool> AcceptsWritesAsync(string cluster, CancellationToken ct) => canary.AcceptsWritesAsync(cluster, ct);
+
+    public ValueTask DisposeAsync() => canary.DisposeAsync();
 
     /// <summary>A database that is down cannot replicate, and need not once its shop has failed over.</summary>
     private static IEnumerable<string> Databases(ObservedState world) =>
         world.Names.Where(name => world.Answers(name) || (world.Route(name) is { Service: ClusterConfig.Own, Answers: true }));
 
     private static string Member(string shop, int number) => $"{shop}:{number}";
+
+    private async Task<DrillObjects?> TryReadAsync(string cluster, CancellationToken ct)
+    {
+        try
+        {
+            return await states.Commands(cluster).Drill.ReadAsync(ct);
+        }
+        catch (ApiAnswerException)
+        {
+            return null;
+        }
+    }
 }
+
+/// <param name="Keys">The keys that are gone.</param>
+/// <param name="MissingWrites">The acknowledged test writes that no responding database has.</param>
+/// <param name="DeletedWrites">Those whose shop's database responds. One that is down may still have its last writes on disk.</param>
+internal sealed record DataLoss(ImmutableArray<string> Keys, int MissingWrites, int DeletedWrites);

@@ -20,8 +20,7 @@ internal sealed class DrillCleanup(DrillStore store, DrillJudge judge, DrillRest
         if (!last.IsOver)
         {
             var status = view.Status == OperationStatus.Cancelled ? DrillStatus.GivenUp : DrillStatus.Failed;
-            store.Update(view.Id, now => now.End(status, view.FinishedAt ?? time.GetUtcNow()));
-            judge.Record(view.Id);
+            judge.End(view.Id, status, view.FinishedAt ?? time.GetUtcNow());
         }
 
         while (restore.FindRequest() is { } request && store.Last is { } drill && drill.Id == view.Id)

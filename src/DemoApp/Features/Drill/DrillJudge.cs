@@ -1,89 +1,77 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Drill;
 
-/// <summary>Records what the learner changes, and decides what the fix has achieved.</summary>
-internal sealed class DrillJudge(DrillStore store, IDrillLab lab, OperationLog log, ObservedStates states)
+/// <summary>Ends a drill with its verdict, and puts the learner's writes on its timeline.</summary>
+internal sealed class DrillJudge(DrillStore store, DrillSteps steps, IDrillLab lab, OperationLog log)
 {
-    private const int MaxEvents = 200;
+    /// <summary>Changes a drill unless it has ended. A reset cancels the operation first, so its work never counts as damage.</summary>
+    public void UpdateRunning(string id, Func<DrillRecord, DrillRecord> change) =>
+        store.Update(id, drill => drill.IsOver || log.Find(id) is not { IsRunning: true } ? drill : change(WithWrites(drill)));
 
-    /// <summary>Adds the given events, and the writes that the API servers have seen since the last call.</summary>
-    public void Record(string id, params IEnumerable<DrillEvent> events) => store.Update(id, drill =>
+    /// <summary>Ends a drill whose operation has ended. Without an inspection the last check stands, and the data is not judged.</summary>
+    public void End(string id, DrillStatus status, DateTimeOffset at, Inspection? inspection = null) => store.Update(id, drill =>
     {
-        var incident = Incidents.Find(drill.Incident);
-        foreach (var write in lab.TakeWrites().Where(write => write.At >= drill.StartedAt && write.At <= (drill.EndedAt ?? write.At)))
-        {
-            var isBroken = write.Cluster == drill.Setup.Cluster;
-            var cost = DamageRules.FindCost(
-                write, states.Current.Cluster(write.Cluster), isBroken && incident.StopsDatabase, isBroken && incident.IsNodeOffLimits);
-            var seconds = (drill with { EndedAt = write.At }).SecondsAt(write.At);
-            var damage = cost is null ? null : $"In {write.Cluster} you {write.Describe()}. {cost}";
-            drill = drill with
-            {
-                Events = drill.Events.Add(new(seconds, write.Verb == "exec" ? "command" : "change", write.Cluster, write.Describe())),
-                Damage = damage is null || drill.Damage.Contains(damage) ? drill.Damage : drill.Damage.Add(damage),
-            };
-        }
-
-        return drill with { Events = [.. drill.Events.Concat(events).TakeLast(MaxEvents)] };
+        var ended = WithWrites(drill.End(status, at));
+        return inspection is null || ended.Status != status ? ended : ended.WithObjects(inspection.Objects).WithLoss(inspection.Loss);
     });
 
-    /// <summary>Ends a drill whose shops work again, with the verdict on its fix.</summary>
-    public async Task SolveAsync(DrillRecord drill, DateTimeOffset at, DrillCheck check, Canary canary, CancellationToken ct)
+    /// <summary>Reads what a learner who gives up leaves behind. Call it before the restore begins.</summary>
+    public async Task<Inspection> InspectAsync(DrillRecord drill, CancellationToken ct)
     {
-        var world = states.Current;
-        ImmutableArray<string> down = [.. world.Names.Where(name => !world.Answers(name))];
-        var lost = await check.CountLostAsync(world, ct);
+        await using var check = steps.CreateCheck(drill);
+        return new(await check.ReadObjectsAsync(ct), await FindLossAsync(drill, check, ct));
+    }
 
-        // A database that is down may still have its shop's last writes on disk.
-        var gone = lost?.Where(shop => !down.Contains(shop.Key)).Sum(shop => shop.Value);
-        string[] dataLoss = gone > 0 ? [$"{gone} acknowledged test writes were deleted. In production they would be customers' data."] : [];
-
-        var faults = await FindFaultsAsync(drill, world, canary, ct);
-        var isFailoverRepaired =
-            drill.Round.Causes[0].Kind == Causes.Label && world.Route(drill.Setup.Cluster).Service == ClusterConfig.Federated;
-        var detours = world.Routes.Where(route => route.Service != ClusterConfig.Own)
-            .Select(route => $"The shop in {route.Site} uses the route {route.Service}.");
-
-        // A reset cancels the operation before it changes anything.
-        store.Update(drill.Id, now => now.IsOver || log.Find(now.Id) is not { IsRunning: true } ? now : now.End(DrillStatus.Solved, at) with
+    /// <summary>Ends a drill whose shops work again. If the data cannot be read, that is left to the next check.</summary>
+    /// <param name="seen">The last check, which has passed.</param>
+    public async Task SolveAsync(DrillRecord drill, DateTimeOffset at, DrillCheck check, Observation seen, CancellationToken ct)
+    {
+        if (await FindLossAsync(drill, check, ct) is not { } loss)
         {
-            LostWrites = lost?.Values.Sum(),
-            StillDown = down,
-            Damage = now.Damage.AddRange(dataLoss),
-            Remaining = [.. faults, .. detours],
-            IsRepaired = faults.Count == 0 || isFailoverRepaired,
+            return;
+        }
+
+        var (world, broken) = (seen.World, drill.Setup.Cluster);
+        string[] down = [.. world.Names.Where(name => !world.Answers(name))];
+        List<string> readOnly = [];
+        foreach (var name in world.Names.Except(down))
+        {
+            if (!await check.AcceptsWritesAsync(name, ct))
+            {
+                readOnly.Add(name);
+            }
+        }
+
+        var evidence = new Evidence(drill.Setup, world.Cluster(broken), seen.Objects[broken], !down.Union(readOnly).Contains(broken));
+        var cause = Incidents.Find(drill.Incident).FindCause(evidence);
+        string?[] remaining =
+        [
+            cause,
+            .. down.Select(name => $"The database in {name} still does not answer its shop."),
+            .. readOnly.Select(name => $"The database in {name} still rejects writes."),
+            .. world.Routes.Where(route => route.Service != ClusterConfig.Own)
+                .Select(route => $"The shop in {route.Site} uses the route {route.Service}."),
+        ];
+        UpdateRunning(drill.Id, now => now.WithLoss(loss).End(DrillStatus.Solved, at) with
+        {
+            StillDown = [.. down],
+            Remaining = [.. remaining.OfType<string>()],
+            IsRepaired = cause is null,
         });
     }
 
-    private async Task<List<string>> FindFaultsAsync(DrillRecord drill, ObservedState world, Canary canary, CancellationToken ct)
-    {
-        List<string> faults = [];
-        foreach (var name in world.Names)
-        {
-            if (!world.Answers(name))
-            {
-                faults.Add($"The database in {name} still does not answer its shop.");
-            }
-            else if (!await canary.AcceptsWritesAsync(name, ct))
-            {
-                faults.Add($"The database in {name} still rejects writes.");
-            }
-        }
+    private static Task<DataLoss?> FindLossAsync(DrillRecord drill, DrillCheck check, CancellationToken ct) =>
+        check.FindLossAsync(drill.Baseline?.Keys ?? [], Incidents.Find(drill.Incident).FillerBytes, ct);
 
-        var broken = drill.Setup.Cluster;
-        if (world.Cluster(broken).Chaos.Find(drill.Setup.Name) is { IsDeleted: false })
-        {
-            faults.Add($"The experiment {drill.Setup.Name} still exists in {broken}.");
-        }
-        if ((await states.Commands(broken).Drill.ReadAsync(ct)).HasWrongSelector)
-        {
-            faults.Add($"The database's Service in {broken} still has the wrong selector, and misses the pod after its next restart.");
-        }
-
-        return faults;
-    }
+    private DrillRecord WithWrites(DrillRecord drill) => drill.WithEvents(
+        from write in lab.TakeWrites()
+        where write.At >= drill.StartedAt && write.At <= (drill.EndedAt ?? write.At)
+        let seconds = (drill with { EndedAt = write.At }).SecondsAt(write.At)
+        select new DrillEvent(seconds, write.Verb == "exec" ? "command" : "change", write.Cluster, write.Describe()));
 }
+
+/// <param name="Loss">Null if the data could not be read.</param>
+internal sealed record Inspection(ImmutableDictionary<string, DrillObjects> Objects, DataLoss? Loss);

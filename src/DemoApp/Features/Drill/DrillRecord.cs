@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;
 
@@ -21,6 +22,8 @@ internal enum DrillStatus
 /// <param name="Id">The id of its operation.</param>
 internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script Script, FindingRound Round)
 {
+    private const int MaxEvents = 200;
+
     public DrillStatus Status { get; init; } = DrillStatus.Preparing;
 
     /// <summary>When the incident was in place, and the clock started.</summary>
@@ -33,10 +36,16 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
     /// <summary>How often the shops have been checked.</summary>
     public int Checks { get; init; }
 
+    /// <summary>What the last check saw.</summary>
+    public ImmutableArray<Condition> Conditions { get; init; } = [];
+
+    /// <summary>Null in a drill of an earlier release.</summary>
+    public Baseline? Baseline { get; init; }
+
     /// <summary>The number of test writes that each cluster's shop has had acknowledged.</summary>
     public ImmutableDictionary<string, int> Writes { get; init; } = [];
 
-    /// <summary>The acknowledged test writes that no responding database had once it was solved; null if they were not counted.</summary>
+    /// <summary>The acknowledged test writes that no responding database had at the end; null if they were not counted.</summary>
     public int? LostWrites { get; init; }
 
     /// <summary>The clusters whose database did not respond when it was solved.</summary>
@@ -44,10 +53,16 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
 
     public ImmutableArray<DrillEvent> Events { get; init; } = [];
 
-    /// <summary>Whether the API servers reported the learner's writes. Otherwise damage cannot be judged.</summary>
+    /// <summary>Whether the API servers reported the learner's writes.</summary>
     public bool IsAudited { get; init; }
 
+    /// <summary>The damage that nothing can take back, besides the outages.</summary>
     public ImmutableArray<string> Damage { get; init; } = [];
+
+    public ImmutableArray<Outage> Outages { get; init; } = [];
+
+    /// <summary>What each cluster lacked when it was last read. That is damage only if it lasts until the end.</summary>
+    public ImmutableDictionary<string, ImmutableArray<string>> Missing { get; init; } = [];
 
     /// <summary>Whether the fix removed the cause; null if the drill was not solved, or by an earlier release.</summary>
     public bool? IsRepaired { get; init; }
@@ -69,10 +84,40 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
     [JsonIgnore]
     public bool IsOver => Status is not (DrillStatus.Preparing or DrillStatus.Running);
 
+    /// <summary>The damage, if the drill ends now.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> AllDamage =>
+        [.. Missing.SelectMany(cluster => cluster.Value).Order(StringComparer.Ordinal), .. Damage, .. Outages.Select(DamageRules.Describe)];
+
     /// <summary>Returns what the drill's clock shows.</summary>
     public double SecondsAt(DateTimeOffset now) => Math.Round(Math.Max(0, ((EndedAt ?? now) - StartedAt)?.TotalSeconds ?? 0), 1);
 
     public DrillRecord End(DrillStatus status, DateTimeOffset at) => IsOver ? this : this with { Status = status, EndedAt = at };
+
+    public DrillRecord WithEvents(IEnumerable<DrillEvent> events) => this with { Events = [.. Events.Concat(events).TakeLast(MaxEvents)] };
+
+    /// <summary>Notes what is missing or forbidden in the clusters that were read.</summary>
+    public DrillRecord WithObjects(ImmutableDictionary<string, DrillObjects> clusters)
+    {
+        var drill = this;
+        foreach (var (name, objects) in clusters)
+        {
+            if (Baseline?.Objects.GetValueOrDefault(name) is { } before)
+            {
+                drill = drill with { Missing = drill.Missing.SetItem(name, [.. DamageRules.FindMissing(name, before, objects)]) };
+            }
+            if (name == Setup.Cluster && Incidents.Find(Incident).FindForbidden(objects) is { } forbidden)
+            {
+                drill = drill with { Damage = [.. Damage.Union([$"The task forbade this: in {name}, {forbidden}."])] };
+            }
+        }
+
+        return drill;
+    }
+
+    /// <param name="loss">Null if the data could not be read.</param>
+    public DrillRecord WithLoss(DataLoss? loss) =>
+        loss is null ? this : this with { LostWrites = loss.MissingWrites, Damage = [.. Damage.Union(DamageRules.Describe(loss))] };
 }
 
 /// <summary>What varies from run to run, and what has to be restored afterwards.</summary>
@@ -97,5 +142,5 @@ internal sealed record Script(string Symptom, Hint Question, Hint Clue, Hint Fix
 internal sealed record Hint(string Text, params ImmutableArray<string> Commands);
 
 /// <param name="Seconds">The time on the drill's clock.</param>
-/// <param name="Kind">"change" in a cluster, "command" in a pod, "shop" for what the checks saw, or "hint".</param>
+/// <param name="Kind">"change" in a cluster, "command" in a pod, "shop" or "database" for what the checks saw, or "hint".</param>
 internal sealed record DrillEvent(double Seconds, string Kind, string? Cluster, string Text);

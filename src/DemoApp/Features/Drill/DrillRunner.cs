@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Threading.Channels;
 using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Drill;
@@ -6,11 +7,8 @@ namespace DemoApp.Features.Drill;
 /// <summary>Carries out the steps of a <see cref="DrillKind"/>. Each can run again after a restart.</summary>
 internal sealed class DrillRunner(
     DrillStore store, DrillSteps steps, DrillJudge judge, DrillRestore restore, IDrillLab lab, OperationLog log, ObservedStates states,
-    TimeProvider time)
+    OperationOptions options, TimeProvider time)
 {
-    /// <summary>A drill is solved by this many good checks in a row.</summary>
-    private const int ChecksToSolve = 5;
-
     /// <summary>One check a second; more in a faster lab.</summary>
     private TimeSpan CheckInterval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.1, 1));
 
@@ -37,9 +35,9 @@ internal sealed class DrillRunner(
         if (drill.Status == DrillStatus.Preparing)
         {
             // The first check writes to the healthy databases, so that there is data to lose.
-            await using var canary = steps.CreateCanary(drill);
-            var check = new DrillCheck(canary, drill.Writes);
-            await check.RunAsync(states.Current, ct);
+            await using var check = steps.CreateCheck(drill);
+            await TakeBaselineAsync(drill, check, ct);
+            await check.RunAsync(ct);
             var scene = new Scene(drill.Setup, states.Current);
             var symptom = scene.Do((_, token) => WaitForSymptomAsync(drill, check, token));
             await steps.RunAsync([.. Incidents.Find(drill.Incident).Steps(scene), symptom], "the incident had no effect on the shop", ct);
@@ -52,22 +50,18 @@ internal sealed class DrillRunner(
 
     public async Task<StepProgress> WatchAsync(CancellationToken ct)
     {
+        using var changes = states.Follow();
         var drill = Current;
-        await using var canary = steps.CreateCanary(drill);
-        var (check, good) = (new DrillCheck(canary, drill.Writes), new List<DateTimeOffset>());
-        Dictionary<string, ShopState> previous = [];
+        var watch = new DrillWatch(drill, states.Current);
+        await using var check = steps.CreateCheck(drill);
+        await TakeBaselineAsync(drill, check, ct);
         while (drill.Status != DrillStatus.Solved)
         {
-            var shops = await check.RunAsync(states.Current, ct);
-            var at = time.GetUtcNow();
-            judge.Record(drill.Id, shops.Where(shop => shop.Value != previous.GetValueOrDefault(shop.Key))
-                .Select(shop => new DrillEvent(drill.SecondsAt(at), "shop", shop.Key, DrillCheck.Describe(shop.Value))));
-            store.Update(drill.Id, now => now with { Checks = now.Checks + 1, Writes = check.Writes });
-            previous = shops;
-            good = shops.Values.All(shop => shop == ShopState.Serving) ? [.. good, at] : [];
-            if (good.Count >= ChecksToSolve)
+            var seen = await check.RunAsync(ct);
+            judge.UpdateRunning(drill.Id, now => watch.Add(now, seen, Drain(changes.Seen)) with { Writes = check.Writes });
+            if (watch.SolvedAt is { } at)
             {
-                await judge.SolveAsync(drill, good[0], check, canary, ct);
+                await judge.SolveAsync(Current, at, check, seen, ct);
             }
 
             await Task.Delay(CheckInterval, time, ct);
@@ -90,6 +84,30 @@ internal sealed class DrillRunner(
         }
     }
 
+    private static IEnumerable<ObservedState> Drain(ChannelReader<ObservedState> changes)
+    {
+        while (changes.TryRead(out var change))
+        {
+            yield return change;
+        }
+    }
+
+    /// <summary>Notes what exists, once. A drill that an earlier release began gets its baseline when it resumes.</summary>
+    private async Task TakeBaselineAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)
+    {
+        var (baseline, started) = (drill.Baseline, time.GetTimestamp());
+        while ((baseline ??= await check.ReadBaselineAsync(ct)) is null)
+        {
+            if (time.GetElapsedTime(started) > options.Deadline)
+            {
+                throw new TimeoutException($"the clusters and their data could not be read within {Wording.Duration(options.Deadline)}");
+            }
+            await Task.Delay(CheckInterval, time, ct);
+        }
+
+        store.Update(drill.Id, now => now with { Baseline = baseline });
+    }
+
     private async Task<DrillRecord> CreateAsync(string id, int? asked, CancellationToken ct)
     {
         var world = states.Current;
@@ -98,7 +116,7 @@ internal sealed class DrillRunner(
         foreach (var cluster in world.Names)
         {
             var fields = await states.Commands(cluster).Drill.ReadAsync(ct);
-            before = before.Add(cluster, new(fields.MemorySize, fields.IsCordoned));
+            before = before.Add(cluster, new(fields.MemorySize, fields.IsCordoned == true));
         }
 
         var clusters = world.Names.Shuffle().ToArray();
@@ -112,9 +130,11 @@ internal sealed class DrillRunner(
 
     private async Task WaitForSymptomAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)
     {
-        while ((await check.RunAsync(states.Current, ct))[drill.Setup.Cluster] == ShopState.Serving)
+        while (!(await check.RunAsync(ct)).Conditions.Any(IsSymptom))
         {
             await Task.Delay(CheckInterval, time, ct);
         }
+
+        bool IsSymptom(Condition condition) => condition.Cluster == drill.Setup.Cluster && condition.Met == false;
     }
 }

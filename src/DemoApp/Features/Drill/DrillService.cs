@@ -51,10 +51,11 @@ internal sealed class DrillService(
             throw NoDrill();
         }
 
+        var inspection = store.Last is { Status: DrillStatus.Running } running && running.Id == id
+            ? await judge.InspectAsync(running, ct) : null;
         store.Update(id, drill => drill with { WantsRestore = true });
         await engine.CancelAsync(id, "the learner", ct);
-        store.Update(id, drill => drill.End(DrillStatus.GivenUp, time.GetUtcNow()));
-        judge.Record(id);
+        judge.End(id, DrillStatus.GivenUp, time.GetUtcNow(), inspection);
         return Current;
     }
 
@@ -73,6 +74,7 @@ internal sealed class DrillService(
             Symptom = drill.StartedAt is null ? null : script.Symptom,
             Seconds = drill.SecondsAt(time.GetUtcNow()),
             Checks = drill.Checks,
+            Conditions = drill.Status == DrillStatus.Running ? drill.Conditions : [],
             Hints = [.. script.Hints.Take(drill.HintsUsed)],
             HintsLeft = script.Hints.Length - drill.HintsUsed,
             Restoring = isRestoring,
@@ -85,12 +87,13 @@ internal sealed class DrillService(
             {
                 Outcome = drill switch
                 {
-                    { Damage: [_, ..] } => "damaged",
+                    { AllDamage: [_, ..] } => "damaged",
                     { IsRepaired: true } => "repaired",
                     { IsRepaired: false } => "workedAround",
                     _ => null,
                 },
-                Damage = drill.IsAudited || !drill.Damage.IsEmpty ? drill.Damage : null,
+                Damage = drill is { Baseline: null, IsAudited: false, AllDamage: [] } ? null : drill.AllDamage,
+                ListsChanges = drill.IsAudited,
                 Remaining = drill.Remaining,
             },
         };

@@ -14,6 +14,8 @@ internal sealed class DrillSteps(
 
     public Canary CreateCanary(DrillRecord drill) => new($"demoapp:canary:{drill.Id}", sites, testdb, time, logger);
 
+    public DrillCheck CreateCheck(DrillRecord drill) => new(drill, CreateCanary(drill), states, time);
+
     /// <summary>Runs steps without publishing them, because their names would give the incident away.</summary>
     /// <param name="timeoutReason">What it means if they do not end by the deadline.</param>
     public async Task RunAsync(IEnumerable<OperationStep> source, string timeoutReason, CancellationToken ct)

@@ -16,6 +16,7 @@ internal sealed partial class DrillStore
     private readonly ILogger logger;
     private readonly string? path;
     private volatile Content content = new(Format, [], null);
+    private Action<DrillRecord>? followers;
     private bool isFailing;
 
     /// <param name="folder">Null on real clusters, which have no drills.</param>
@@ -40,9 +41,6 @@ internal sealed partial class DrillStore
         }
     }
 
-    /// <summary>Raised under the store's lock when the last drill gets another status.</summary>
-    public event Action<DrillRecord>? StatusChanged;
-
     /// <summary>Why the file could not be read; null if it could.</summary>
     public string? Problem { get; }
 
@@ -50,6 +48,19 @@ internal sealed partial class DrillStore
 
     /// <summary>The best time in seconds for each solved incident, by its number.</summary>
     public ImmutableDictionary<int, double> Best => content.Best;
+
+    /// <summary>Calls the follower with the last drill, now and after each change, under the store's lock.</summary>
+    public void Follow(Action<DrillRecord> follower)
+    {
+        lock (gate)
+        {
+            followers += follower;
+            if (content.Last is { } drill)
+            {
+                follower(drill);
+            }
+        }
+    }
 
     public void Begin(DrillRecord drill) => Save(before => before with { Last = drill });
 
@@ -62,7 +73,7 @@ internal sealed partial class DrillStore
         }
 
         var drill = change(before.Last);
-        var isBest = drill is { Status: DrillStatus.Solved, Round.IsRevealed: false, Damage: [] }
+        var isBest = drill is { Status: DrillStatus.Solved, Round.IsRevealed: false, AllDamage: [] }
             && drill.SecondsAt(default) < before.Best.GetValueOrDefault(drill.Incident, double.MaxValue);
         return new(Format, isBest ? before.Best.SetItem(drill.Incident, drill.SecondsAt(default)) : before.Best, drill);
     });
@@ -71,11 +82,10 @@ internal sealed partial class DrillStore
     {
         lock (gate)
         {
-            var before = content.Last?.Status;
             content = change(content);
-            if (content.Last is { } drill && drill.Status != before)
+            if (content.Last is { } drill)
             {
-                StatusChanged?.Invoke(drill);
+                followers?.Invoke(drill);
             }
 
             try

@@ -18,6 +18,9 @@ internal sealed record DrillView(DrillStatus Status, bool Available, ImmutableAr
     /// <summary>How often the shops have been checked.</summary>
     public int Checks { get; init; }
 
+    /// <summary>What the last check saw of each shop; empty unless the drill is running. Five checks in a row must meet all.</summary>
+    public ImmutableArray<Condition> Conditions { get; init; } = [];
+
     /// <summary>The hints that were taken.</summary>
     public ImmutableArray<Hint> Hints { get; init; } = [];
 
@@ -40,7 +43,7 @@ internal sealed record IncidentView(int Number, string Title, double? BestSecond
 /// <param name="Events">What was changed and what the shops did, on the drill's clock.</param>
 /// <param name="Fix">The shortest fix, as shell commands.</param>
 /// <param name="Writes">The number of test writes that the shops acknowledged during the drill.</param>
-/// <param name="LostWrites">Those that no responding database had once it was solved; null if they were not counted.</param>
+/// <param name="LostWrites">Those that no responding database had at the end; null if the data was not checked.</param>
 /// <param name="StillDown">The clusters whose database did not respond when it was solved.</param>
 /// <param name="Findings">Each team's last finding.</param>
 internal sealed record Debrief(
@@ -50,8 +53,11 @@ internal sealed record Debrief(
     /// <summary>repaired, workedAround or damaged; null if the drill was neither solved nor damaged.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>What would have lost data or stopped a service, or was forbidden; null if the learner's writes were not seen.</summary>
+    /// <summary>Lost data, outages, forbidden states and missing objects; null if an earlier release could not judge them.</summary>
     public ImmutableArray<string>? Damage { get; init; }
+
+    /// <summary>Whether the events include the learner's changes. API servers that are not the lab's own do not report them.</summary>
+    public bool ListsChanges { get; init; }
 
     /// <summary>What still differed from a healthy lab when it was solved.</summary>
     public ImmutableArray<string> Remaining { get; init; } = [];

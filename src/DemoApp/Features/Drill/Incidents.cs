@@ -10,14 +10,18 @@ internal static class Incidents
 {
     public const string LabOnly = "Drills exist only in the lab, because they break clusters without saying how. Start without Clusters.";
 
-    /// <summary>Twice the lowest memory limit that the lab accepts.</summary>
+    /// <summary>The lowest memory limit that the lab accepts.</summary>
+    private const string TightLimit = "1MB";
+
+    /// <summary>Twice that limit.</summary>
     private const int FillerBytes = 2 << 20;
 
     public static ImmutableArray<Incident> All { get; } =
     [
         new(1, "The morning after")
         {
-            StopsDatabase = true,
+            Impact = _ => Impact.DatabaseStopped,
+            FindCause = FindUnrecoveredDatabase,
             Causes = setup => [new(BreakKind.Id, setup.Cluster)],
             Steps = s => s.StepsOf(new BreakRequest([s.Broken.Name])),
             Script = s => new(
@@ -31,7 +35,8 @@ internal static class Incidents
         },
         new(2, "Spring cleaning")
         {
-            StopsDatabase = true,
+            Impact = _ => Impact.DatabaseStopped,
+            FindCause = FindUnrecoveredDatabase,
             Causes = setup => [new(Causes.Pods, setup.Cluster)],
             Steps = s => [.. s.KillAllPods(), s.WaitUntil(world => NodeLoss.IsInError(world.Cluster(s.Broken.Name)))],
             Script = s => new(
@@ -51,6 +56,8 @@ internal static class Incidents
         },
         new(3, "Nobody changed anything")
         {
+            Impact = setup => setup.IsSlow ? Impact.None : Impact.DatabaseUnreachable,
+            FindCause = FindExperiment,
             Causes = setup => [new(Causes.Network, setup.Cluster)],
             Steps = s => s.Setup.IsSlow
                 ? s.Experiment("slow", """{"action":"delay","delay":{"latency":"200ms"}}""") : s.Experiment("silent"),
@@ -65,6 +72,8 @@ internal static class Incidents
         },
         new(4, "A customer complains")
         {
+            Impact = _ => Impact.None,
+            FindCause = FindExperiment,
             Causes = setup => [.. setup.Before.Keys.Select(end => new Cause(Causes.LinkCut, end))],
             Steps = s => s.Experiment(Causes.LinkCut),
             Script = s => new(
@@ -78,8 +87,11 @@ internal static class Incidents
         },
         new(5, "It worked in the review")
         {
-            StopsDatabase = true,
-            IsNodeOffLimits = true,
+            NeedsCalico = true,
+            Impact = _ => Impact.DatabaseStopped,
+            FindForbidden = FindNodeInUse,
+            FindCause = e => e.Cluster.Federated?.Any(endpoint => endpoint.Ready && endpoint.Target?.Contains('/') == true) == true
+                ? null : $"{ClusterConfig.Federated} in {e.Cluster.Name} still has no endpoint in another cluster.",
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
             Steps = s => [.. s.StepsOf(new FederateRequest([s.Broken.Name])), .. s.TakeNodeDown()],
             Script = s => new(
@@ -95,12 +107,16 @@ internal static class Incidents
         },
         new(6, "A busy day")
         {
-            Names = ["cache:catalog", "cache:thumbnails", "export:orders", "search:index"],
+            Names = ["customers:addresses", "invoices:open", "orders:archive", "payments:ledger"],
+            FillerBytes = FillerBytes,
+            Impact = _ => Impact.ShopFails,
+            FindCause = e => e.AcceptsWrites && e.Objects.MemorySize != TightLimit
+                ? null : $"The memory limit in {e.Cluster.Name} is still too low for the data.",
             Causes = setup => [new(Causes.Memory, setup.Cluster)],
             Steps = s =>
             [
                 s.Do((context, ct) => context.Get<DrillRunner>().FillAsync(FillerBytes, ct)),
-                s.Do((context, ct) => context.Commands.Drill.SetMemoryAsync("1MB", ct)),
+                s.Do((context, ct) => context.Commands.Drill.SetMemoryAsync(TightLimit, ct)),
             ],
             Script = s => new(
                 Errors(s),
@@ -109,15 +125,18 @@ internal static class Incidents
                 new(
                     "Raise the limit in the database's custom resource.",
                     s.Broken.Line("patch", "redb", s.Broken.Database, "--type", "merge", "--patch", """{"spec":{"memorySize":"256MB"}}""")),
-                $"The memory limit of {Wording.Database(s.Broken)} was lowered to 1MB, less than its data "
+                $"The memory limit of {Wording.Database(s.Broken)} was lowered to {TightLimit}, less than its data "
                     + "(scaled down for the lab: a real limit is at least 100MB). "
                     + "It evicts no keys, so it answered reads and rejected every write.",
                 "PING passes on a full database. Probe with a write, alert at 80% of the limit, and give all clusters the same limit."),
         },
         new(7, "On your own")
         {
-            StopsDatabase = true,
-            IsNodeOffLimits = true,
+            NeedsCalico = true,
+            Impact = _ => Impact.DatabaseStopped,
+            FindForbidden = FindNodeInUse,
+            FindCause = e => e is { Objects.IsCordoned: false, AcceptsWrites: true }
+                ? null : $"The node of {e.Cluster.Name} is still out of service.",
             Causes = setup => [new(Causes.Node, setup.Cluster)],
             Steps = s => s.TakeNodeDown(),
             Script = s => new(
@@ -139,6 +158,10 @@ internal static class Incidents
         },
         new(8, "All green")
         {
+            Impact = _ => Impact.DatabaseUnreachable,
+            FindCause = e => e.AcceptsWrites && e.Objects.Selector.Contains(DrillCommands.EndpointLabel)
+                && !e.Objects.Selector.Contains(DrillCommands.WrongLabel)
+                ? null : $"The Service in {e.Cluster.Name} still has a wrong selector, which does not follow the database to another pod.",
             Causes = setup => [new(Causes.Selector, setup.Cluster)],
             Steps = s =>
             [
@@ -166,7 +189,7 @@ internal static class Incidents
     /// <summary>The incidents' numbers from easy to hard. The fix of 7 includes that of 5, so it comes last.</summary>
     private static ImmutableArray<int> Course => [6, 3, 8, 1, 2, 4, 5, 7];
 
-    private static string NoHelp => "The platform team is away until tomorrow, and you must not undo its maintenance.";
+    private static string NoHelp => "The platform team is away until tomorrow, and you must not undo or bypass its maintenance.";
 
     public static Incident Find(int number) => All.First(incident => incident.Number == number);
 
@@ -179,6 +202,21 @@ internal static class Incidents
         var available = Course.Select(Find).Where(incident => incident.WhyUnavailable(world) is null).ToArray();
         return available.FirstOrDefault(incident => !solved.Contains(incident.Number)) ?? available.Shuffle().First();
     }
+
+    private static string? FindUnrecoveredDatabase(Evidence e) =>
+        e.AcceptsWrites ? null : $"Nobody recovered the database in {e.Cluster.Name}.";
+
+    /// <summary>An experiment that is only paused or weakened is still there to do it again.</summary>
+    private static string? FindExperiment(Evidence e) => e.Cluster.Chaos.Find(e.Setup.Name) is { IsDeleted: false }
+        ? $"The experiment {e.Setup.Name} still exists in {e.Cluster.Name}." : null;
+
+    /// <summary>The shop's pod may stay on the node or return to it, because it needs no disk.</summary>
+    private static string? FindNodeInUse(DrillObjects objects) => objects switch
+    {
+        { IsCordoned: false } => "the node was uncordoned while its disk was being replaced",
+        { HasDatabasePod: true } => "a database pod ran on the node while its disk was being replaced",
+        _ => null,
+    };
 
     private static string Errors(Scene s) => $"The shop in {s.Broken.Name} returns 500.";
 

@@ -10,6 +10,9 @@ namespace DemoApp.Features.Drill;
 /// <summary>The clusters of one run, with the steps and commands that incidents are made of.</summary>
 internal sealed record Scene(Setup Setup, ObservedState World)
 {
+    private const string MaintenanceNote =
+        "Disk replacement by the platform team. Do not uncordon, and run no database here. The shop may run.";
+
     public ClusterSnapshot Broken => World.Cluster(Setup.Cluster);
 
     public ClusterSnapshot Other => World.Cluster(Setup.Other);
@@ -37,7 +40,7 @@ internal sealed record Scene(Setup Setup, ObservedState World)
     /// <summary>Cordons the only node, so that the deleted pods stay Pending.</summary>
     public IEnumerable<OperationStep> TakeNodeDown() =>
     [
-        Do((context, ct) => context.Commands.Drill.CordonAsync("Disk replacement by the platform team. Do not uncordon.", ct)),
+        Do((context, ct) => context.Commands.Drill.CordonAsync(MaintenanceNote, ct)),
         .. KillAllPods(),
     ];
 

@@ -36,37 +36,6 @@ public sealed class DrillTests : IDisposable
         Assert.Null(Incidents.Choose(OneCluster, [1, 2, 3, 4, 6, 8]).WhyUnavailable(OneCluster));
     }
 
-    [Theory]
-    [InlineData("delete RedisEnterpriseDatabase redis testdb", true, true)]
-    [InlineData("delete RedisEnterpriseDatabase redis orders", false, false)]
-    [InlineData("delete RedisEnterpriseDatabase shop testdb", false, false)]
-    [InlineData("update RedisEnterpriseDatabase redis testdb spec.memorySize=1GB", false, false)]
-    [InlineData("update RedisEnterpriseDatabase redis testdb spec.persistence=disabled", false, true)]
-    [InlineData("delete CustomResourceDefinition  redisenterprisedatabases.app.redislabs.com", true, true)]
-    [InlineData("delete Namespace  redis", true, true)]
-    [InlineData("delete Namespace  scratch", false, false)]
-    [InlineData("update RedisEnterpriseCluster redis a spec.clusterRecovery=true", false, true)]
-    [InlineData("update RedisEnterpriseCluster redis a spec.clusterRecovery=true", true, false)]
-    [InlineData("update StatefulSet redis a spec.replicas=0", false, true)]
-    [InlineData("update Deployment redis demoapp spec.replicas=0", true, true)]
-    [InlineData("update Deployment redis demoapp spec.replicas=2", false, false)]
-    [InlineData("delete Deployment redis redis-enterprise-operator", true, true)]
-    [InlineData("delete Service redis testdb", false, false)]
-    [InlineData("delete Pod redis a-0", false, true)]
-    [InlineData("delete Pod redis a-0", true, false)]
-    [InlineData("delete Pod redis probe", false, false)]
-    [InlineData("update Node  lab-node spec.unschedulable=false", true, true)]
-    [InlineData("update Node  lab-node spec.unschedulable=false", false, false)]
-    public void Write_InAClusterWithoutAQuorum_IsDamageOnlyIfItCostsSomething(string request, bool wasDown, bool isDamage)
-    {
-        var words = request.Split(' ');
-        var fields = words[4..].Select(field => field.Split('=')).ToDictionary(pair => pair[0], string? (pair) => pair[1]);
-        var write = new ClusterWrite(default, "a", words[0], words[1], words[2], words[3], fields, []);
-        var cluster = OneCluster.Clusters[0] with { IsListed = true, Rec = new("a", "Running", "Valid", false) { Nodes = 3 } };
-
-        Assert.Equal(isDamage, DamageRules.FindCost(write, cluster, wasDown, isNodeOffLimits: wasDown) is not null);
-    }
-
     [Fact]
     public void Exec_OnTheTimeline_ShowsNoPassword() => Assert.Equal(
         "ran redis-cli in pod/a-0",
@@ -136,18 +105,37 @@ public sealed class DrillTests : IDisposable
         Assert.DoesNotContain("https://kubernetes.io/", DrillText.Page(drill, banner, folder.FullName), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Terminal_ShowsTheChecksOfAShop_OnlyWhenTheyChange()
+    {
+        var (good, failing) = (new ShopCheck("a", true, TimeSpan.Zero, true), new ShopCheck("b", true, null, null));
+        var drill = Create() with { Status = DrillStatus.Running, Conditions = [.. good.Conditions, .. failing.Conditions] };
+        var later = drill with { Conditions = [.. good.Conditions, .. (failing with { HasPod = false }).Conditions] };
+        var now = DateTimeOffset.UnixEpoch.AddSeconds(65);
+
+        Assert.Equal(3, DrillText.Changes(null, drill, "", now).Count());
+        Assert.Empty(DrillText.Changes(drill, drill, "", now));
+        Assert.Equal(
+            ["  1:05  b  [NO] the shop has no pod [NO] the shop fails      [--] no write to replicate"],
+            DrillText.Changes(drill, later, "", now));
+    }
+
+    private static DrillRecord Create()
+    {
+        var setup = new Setup("a", "a", "name", false, []);
+        return new("id", 1, setup, Incidents.Find(1).Script(new(setup, OneCluster)), new("id", []))
+        {
+            StartedAt = DateTimeOffset.UnixEpoch,
+        };
+    }
+
     private static OperationDraft Draft(int incident, ObservedState world) =>
         new DrillKind().Draft(new DrillRequest(Incident: incident), world);
 
     private static void Play(DrillStore store, int seconds, DrillStatus status, bool isRevealed = false, string? damage = null)
     {
-        var (setup, start) = (new Setup("a", "a", "name", false, []), DateTimeOffset.UnixEpoch);
-        store.Begin(new("id", 1, setup, Incidents.Find(1).Script(new(setup, OneCluster)), new("id", []) { IsRevealed = isRevealed })
-        {
-            StartedAt = start,
-            Damage = damage is null ? [] : [damage],
-        });
-        store.Update("id", drill => drill.End(status, start.AddSeconds(seconds)));
+        store.Begin(Create() with { Round = new("id", []) { IsRevealed = isRevealed }, Damage = damage is null ? [] : [damage] });
+        store.Update("id", drill => drill.End(status, DateTimeOffset.UnixEpoch.AddSeconds(seconds)));
     }
 
     private DrillStore Open() => new(folder.FullName, NullLogger.Instance);

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Drill;
+
+/// <summary>What one check saw of a cluster's shop.</summary>
+/// <param name="HasPod">The lab's shop would serve without its pod, but a real one would not. Null if it is not known.</param>
+/// <param name="Latency">The round trip of a test write; null if it failed.</param>
+/// <param name="Replicates">Whether every responding database has the previous test write; null if there was none to look for.</param>
+internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency, bool? Replicates)
+{
+    public const string Works = "the shop works";
+
+    /// <summary>A round trip in the lab takes about a millisecond, and the slow incident adds 200.</summary>
+    private static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(150);
+
+    /// <summary>Whether customers are served, if only slowly.</summary>
+    public bool IsUp => HasPod != false && Latency is not null;
+
+    public ImmutableArray<Condition> Conditions =>
+    [
+        new(Cluster, "pod", HasPod, HasPod switch
+        {
+            true => "a pod runs",
+            false => "the shop has no pod",
+            null => "Kubernetes does not answer",
+        }),
+        new(Cluster, "write", Latency <= MaxLatency, Latency switch
+        {
+            null => "the shop fails",
+            _ when Latency > MaxLatency => "the shop is slow",
+            _ => "the shop writes",
+        }),
+        new(Cluster, "replication", Replicates, Replicates switch
+        {
+            true => "the write replicates",
+            false => "the write does not replicate",
+            null => "no write to replicate",
+        }),
+    ];
+
+    /// <summary>Names the first symptom, for the timeline.</summary>
+    public string Summary => Conditions.FirstOrDefault(condition => condition.Met != true)?.Text ?? Works;
+}
+
+/// <summary>One of the things that a shop has to do for the drill to be solved. It names a symptom, never the cause.</summary>
+/// <param name="Name">pod, write or replication.</param>
+/// <param name="Met">Null if it could not be checked.</param>
+internal sealed record Condition(string Cluster, string Name, bool? Met, string Text);

@@ -1,0 +1,45 @@
+// @ts-check
+// What a team's phone shows once the answer is known.
+import { el, sentence } from "../shared/dom.js";
+import { VERDICT_MARKS } from "./drill-words.js";
+
+/** @import { TeamFinding } from "./drill-words.js" */
+
+const KEY = "lastFinding";
+let submitted = "";
+
+/** Notes which finding is this phone's, also for after a reload. @param {{ by: string, at: string }} receipt */
+export function rememberFinding({ by, at }) {
+  submitted = `${at} ${by}`;
+  try {
+    localStorage.setItem(KEY, submitted);
+  } catch {
+    // Without storage the finding is known until the page is reloaded.
+  }
+}
+
+/** @param {TeamFinding[]} findings @returns {TeamFinding | undefined} the one that this phone submitted last */
+export function findOwn(findings) {
+  try {
+    submitted = localStorage.getItem(KEY) ?? submitted;
+  } catch {
+    // The variable has all that is known.
+  }
+  return findings.find(({ team, at }) => `${at} ${team}` === submitted);
+}
+
+/** @param {string} verdict */
+export function verdictBadge(verdict) {
+  return el("b.verdict", { data: { verdict } }, el("span", { "aria-hidden": "true" }, `${VERDICT_MARKS.get(verdict)} `), verdict);
+}
+
+/** @param {TeamFinding | undefined} own @param {string | null} answer @returns {HTMLElement[]} */
+export function verdictParts(own, answer) {
+  const parts = [];
+  if (own) {
+    parts.push(el("h2", {}, el("bdi", {}, own.team), " ", verdictBadge(own.verdict)));
+    parts.push(el("p.soft", {}, ...sentence(`Your finding in ${own.cluster}: `), el("bdi", {}, own.text)));
+  }
+  if (answer) parts.push(el("h3", {}, "The answer"), el("p", {}, ...sentence(answer)));
+  return parts;
+}
