@@ -6,13 +6,14 @@ namespace DemoApp.Tests.Documents;
 public sealed class PipelineDocumentTests
 {
     [Fact]
-    public void Pipeline_InTheManual_IsTheOneInTheSource() => Assert.Equal(
-        ReadPipeline("src/DemoApp/Redis/TestdbPipeline.cs"), ReadPipeline("docs/writes.md"));
-
-    private static string[] ReadPipeline(string path)
+    public void Example_InTheManual_IsTheWholeFile_AndFits120Lines()
     {
-        var lines = File.ReadLines(Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), path)).Select(line => line.Trim()).ToArray();
-        var first = Array.FindIndex(lines, line => line.StartsWith("pipeline = new", StringComparison.Ordinal));
-        return lines[first..Array.IndexOf(lines, ".Build();")];
+        var example = Read("examples/csharp/Resilient.cs");
+
+        Assert.Equal(example, Read("docs/writes.md").Split("```csharp\n")[1].Split("```")[0]);
+        Assert.InRange(example.Count('\n'), 1, 120);
     }
+
+    private static string Read(string path) =>
+        File.ReadAllText(Path.Combine(ContentRoot.Find(AppContext.BaseDirectory), path)).ReplaceLineEndings("\n");
 }

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Shop;
 
 /// <summary>
 /// The shop's Redis commands. A request sends its commands in one batch, which is one round trip. The pipeline may run a batch again, so
-/// every value that is written is decided outside of it (docs/writes.md). Failures pass through to FailuresMiddleware.
+/// every value that is written is decided outside of it (README.md). Failures pass through to FailuresMiddleware.
 /// </summary>
 internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenance, TimeProvider time)
 {
