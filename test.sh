@@ -126,14 +126,27 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
+watchdog() { # process id, log. xunit names a test that has hung for five minutes, but does not end it.
+  while kill -0 "$1" 2>/dev/null; do
+    # Ctrl-C does not reach a background job, so the runner is also ended once this script is gone.
+    if grep -qs 'Long Running Test' "$2" || ! kill -0 $$ 2>/dev/null; then
+      kill "$1"
+      sleep 10
+      kill -9 "$1" 2>/dev/null
+    fi
+    sleep 1
+  done >/dev/null 2>&1
+}
+
 run() { # project, filters of xunit. Each project is a program; "dotnet test" would start three more around it.
   local project=$1
   shift
   local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning 300 "$@")
   [ "$tier" = Full ] || command+=(-trait- Tier=Full)
-  # xunit names a test that hangs, but does not end it. macOS has no timeout command.
-  ! command -v timeout >/dev/null || command=(timeout --foreground --verbose --kill-after 30s 30m "${command[@]}")
-  "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1
+  "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1 &
+  local runner=$!
+  watchdog "$runner" "$results/$project.log" &
+  wait "$runner"
   echo $? >"$results/$project.exit"
 }
 
@@ -170,7 +183,7 @@ area() { # name -> runs its tests and ends
   [ "$name" = "$1" ] || among=("$stories")
   if [ "$1" = js ]; then javascript; finish; fi
   for project in "${among[@]}"; do
-    [[ -d tests/$project/$name || -d tests/$project/Features/$name || $project == *".$name.Tests" ]] && found+=("$project")
+    [[ -d tests/$project/$name || -d tests/$project/Features/$name || -d tests/$project/Features/Operations/$name || $project == *".$name.Tests" ]] && found+=("$project")
   done
   if [ ${#found[@]} = 0 ]; then
     echo "test.sh: there is no area '$1'. There are: js Tester KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/{,Features/}[A-Z]*/ 2>/dev/null; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"

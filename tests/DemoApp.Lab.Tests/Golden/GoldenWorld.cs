@@ -151,18 +151,11 @@ internal sealed class GoldenWorld : IAsyncDisposable
         Assert.True(answer.IsSuccessStatusCode, $"{method} {target}: {await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)}");
     }
 
-    private async Task EstablishedAsync()
+    private Task EstablishedAsync() => Poll.UntilAsync("the rec", async () =>
     {
-        while (true)
-        {
-            using var answer = await SendAsync("GET", Rec);
-            if (answer.IsSuccessStatusCode)
-            {
-                return;
-            }
-            await Task.Delay(5, TestContext.Current.CancellationToken);
-        }
-    }
+        using var answer = await SendAsync("GET", Rec);
+        return answer.IsSuccessStatusCode;
+    });
 
     private static string Text(string file) => File.ReadAllText(Path.Combine(GoldenCase.Folder, "state", file));
 

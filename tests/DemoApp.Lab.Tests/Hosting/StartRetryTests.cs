@@ -16,11 +16,11 @@ public sealed class StartRetryTests
         var start = StartRetry.RunAsync(
             () => ++attempts <= failures ? throw new HttpRequestException(HttpRequestError.HttpProtocolError) : Task.CompletedTask,
             time, TestContext.Current.CancellationToken);
-        while (!start.IsCompleted)
+        await Poll.UntilAsync("the end of the retries", () =>
         {
             time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
+            return start.IsCompleted;
+        });
 
         Assert.Equal((succeeds, expectedAttempts), (start.IsCompletedSuccessfully, attempts));
     }

@@ -77,12 +77,12 @@ public sealed class ServiceAddressTests
         Assert.Equal(0, await accepted.ReceiveAsync(new byte[1], ct));
 
         var end = client.ReceiveAsync(new byte[1], SocketFlags.None, ct).AsTask();
-        while (!end.IsCompleted)
+        await Poll.UntilAsync("the end of the connection", () =>
         {
             // The minute begins a moment after the end was passed on.
             time.Advance(TimeSpan.FromSeconds(20));
-            await Task.WhenAny(end, Task.Delay(10, ct));
-        }
+            return end.IsCompleted;
+        });
 
         var error = await Assert.ThrowsAsync<SocketException>(() => end);
         Assert.Equal(SocketError.ConnectionReset, error.SocketErrorCode);

@@ -38,7 +38,15 @@ public sealed class SettingsTests
         foreach (var setting in settings)
         {
             var row = Assert.Single(Rows, cells => cells[1].Contains($"`{section}:{setting.Name}`", StringComparison.Ordinal));
-            Assert.Contains(Text(setting.GetValue(defaults)), row[2], StringComparison.OrdinalIgnoreCase);
+            if (setting.GetValue(defaults) is { } value)
+            {
+                Assert.Contains(Text(value), row[2], StringComparison.OrdinalIgnoreCase);
+            }
+            else
+            {
+                // Such a setting is off, or gets its value at the start.
+                Assert.Matches(@"^ (none|detected|\d+; free ports)", row[2]);
+            }
         }
     }
 
@@ -56,9 +64,8 @@ public sealed class SettingsTests
         Assert.Equal(documented.Except(["appsettings.json"]).Order(), SettingCatalog.All.Select(setting => setting.Name).Order());
     }
 
-    private static string Text(object? value) => value switch
+    private static string Text(object value) => value switch
     {
-        null => "",
         long bytes => $"{bytes >> 20}MB",
         TimeSpan time => DurationText.Format(time),
         _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,

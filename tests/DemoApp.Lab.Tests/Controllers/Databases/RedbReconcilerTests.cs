@@ -46,18 +46,15 @@ public sealed class RedbReconcilerTests
         await stop.CancelAsync();
         await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
-        async Task KeepAsync(Func<bool> until)
+        Task KeepAsync(Func<bool> until) => Poll.UntilAsync("the reconciler's effect", async () =>
         {
-            while (!until())
+            if (!until() && informers.Recs.Find("demo-clustera") is { } rec)
             {
-                if (informers.Recs.Find("demo-clustera") is { } rec)
-                {
-                    await resources.ReconcileAsync(rec, DatabasePhase.Active, Say, Ct);
-                }
-
-                await Task.Delay(10, Ct);
+                await resources.ReconcileAsync(rec, DatabasePhase.Active, Say, Ct);
             }
-        }
+
+            return until();
+        });
 
         Task Say(string what)
         {

@@ -33,10 +33,8 @@ public sealed class EventRecorderTests
         await events.WarnAsync(about, "kubelet", "Unhealthy", "Not ready", ct);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var sweeping = new EventSweeper(context).RunAsync(stop.Token);
-        while ((await client.CoreV1.ListNamespacedEventAsync("default", cancellationToken: ct)).Items is not [{ Reason: "Unhealthy", Count: 2 }])
-        {
-            await Task.Yield();
-        }
+        await Poll.UntilAsync("only the repeated warning", async () =>
+            (await client.CoreV1.ListNamespacedEventAsync("default", cancellationToken: ct)).Items is [{ Reason: "Unhealthy", Count: 2 }]);
 
         await stop.CancelAsync();
         await sweeping;

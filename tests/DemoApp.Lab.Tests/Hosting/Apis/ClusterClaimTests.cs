@@ -99,11 +99,11 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     /// <summary>Advances the clock until the task has completed.</summary>
     private static async Task PassAsync(Task what, FakeTimeProvider clock)
     {
-        while (!what.IsCompleted)
+        await Poll.UntilAsync("the end of the task", () =>
         {
-            clock.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Ct);
-        }
+            clock.Advance(what.IsCompleted ? TimeSpan.Zero : TimeSpan.FromSeconds(1));
+            return what.IsCompleted;
+        });
         await what;
     }
 
@@ -111,10 +111,7 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     private async Task<Task> BeginWaitingAsync(ClusterClaim claim)
     {
         var acquiring = claim.AcquireAsync(Ct);
-        while (!acquiring.IsCompleted && log.With("Waiting up to").Count == 0)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Ct);
-        }
+        await Poll.UntilAsync("the first read of the Lease", () => acquiring.IsCompleted || log.With("Waiting up to").Count > 0);
         return acquiring;
     }
 
@@ -122,11 +119,6 @@ public sealed class ClusterClaimTests : IAsyncLifetime
 
     private Task<V1Lease> LeaseAsync() => client.CoordinationV1.ReadNamespacedLeaseAsync(ClaimLease.Name, "redis", cancellationToken: Ct);
 
-    private async Task UntilAsync(Func<V1Lease, bool> holds)
-    {
-        while ((await client.CoordinationV1.ListNamespacedLeaseAsync("redis", cancellationToken: Ct)).Items.SingleOrDefault() is not { } lease || !holds(lease))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Ct);
-        }
-    }
+    private Task UntilAsync(Func<V1Lease, bool> holds) => Poll.UntilAsync("the expected Lease", async () =>
+        (await client.CoordinationV1.ListNamespacedLeaseAsync("redis", cancellationToken: Ct)).Items is [var lease] && holds(lease));
 }

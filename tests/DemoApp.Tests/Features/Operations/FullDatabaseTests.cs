@@ -38,18 +38,23 @@ public sealed class FullDatabaseTests : IAsyncLifetime
 
     private async Task FillAndResetAsync(IDatabase database, string prefix)
     {
-        await Assert.ThrowsAsync<RedisServerException>(async () =>
-        {
-            for (var n = 0; n < 1000; n++)
-            {
-                await database.StringSetAsync($"{prefix}{n}", new string('x', 10_000));
-            }
-        });
+        // The database may get below its limit again by itself, so it is topped up until the shop has noticed.
         using var client = program.Client(presenter: true);
-        await Until.SeenAsync("a failing shop", () => StatusAsync(client, "/"), status => status == HttpStatusCode.InternalServerError);
+        var keys = 0;
         await Until.SeenAsync(
-            "the warning", async () => $"{await PostResetAsync(client, "?validateOnly=true")}",
-            plan => plan.Contains("is out of memory", StringComparison.Ordinal));
+            "a failing shop and the warning",
+            async () =>
+            {
+                await Assert.ThrowsAsync<RedisServerException>(async () =>
+                {
+                    for (; keys < 1000; keys++)
+                    {
+                        await database.StringSetAsync($"{prefix}{keys}", new string('x', 10_000));
+                    }
+                });
+                return (Status: await StatusAsync(client, "/"), Plan: $"{await PostResetAsync(client, "?validateOnly=true")}");
+            },
+            seen => seen.Status == HttpStatusCode.InternalServerError && seen.Plan.Contains("is out of memory", StringComparison.Ordinal));
 
         var path = $"/api/v1/operations/{(await PostResetAsync(client, ""))["id"]}";
         var ended = await Until.SeenAsync(

@@ -1,6 +1,5 @@
 using DemoApp.Tests.Redis.Errors;
 using StackExchange.Redis;
-using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
@@ -25,10 +24,9 @@ internal sealed class RedisCluster : IDisposable
         await cluster.nodes[0].ExecuteAsync("CLUSTER", "MEET", "127.0.0.1", cluster.nodes[1].Port);
         foreach (var node in cluster.nodes)
         {
-            while (!$"{await node.ExecuteAsync("CLUSTER", "INFO")}".Contains("cluster_state:ok", StringComparison.Ordinal))
-            {
-                await Task.Delay(20, TestContext.Current.CancellationToken);
-            }
+            await Poll.UntilAsync(
+                "a working cluster",
+                async () => $"{await node.ExecuteAsync("CLUSTER", "INFO")}".Contains("cluster_state:ok", StringComparison.Ordinal));
         }
         return cluster;
     }

@@ -27,10 +27,7 @@ public sealed class PasswordTests : IDisposable
         var before = await ConnectionsAsync();
         await GiveAsync("second", ">second");
         // The connection is replaced while the old password is still good.
-        while ((await ConnectionsAsync()).Intersect(before).Any())
-        {
-            await Task.Delay(20, TestContext.Current.CancellationToken);
-        }
+        await Poll.UntilAsync("a new connection", async () => !(await ConnectionsAsync()).Intersect(before).Any());
         Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
     }
 

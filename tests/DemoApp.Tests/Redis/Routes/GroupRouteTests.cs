@@ -127,14 +127,8 @@ public sealed class GroupRouteTests : IDisposable
         return shop;
     }
 
-    private static async Task UntilAnsweredByAsync(ShopHost shop, int port)
-    {
-        while (await WriteAsync(shop) != port)
-        {
-            var health = shop.Site.Health;
-            await shop.Monitor.UntilAsync(() => shop.Site.Health.ObservedAt > health.ObservedAt);
-        }
-    }
+    private static Task UntilAnsweredByAsync(ShopHost shop, int port) =>
+        Poll.UntilAsync($"a write that port {port} answers", async () => await WriteAsync(shop) == port);
 
     private static Task<int> WriteAsync(ShopHost shop) => shop.Site.CallAsync(async (database, route) =>
     {
