@@ -53,7 +53,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the Redis Enterprise cluster of {{ $labels.cluster }} does not run"
-          action: "kubectl describe rec; a recovery takes about a minute."
+          action: "kubectl describe rec; a recovery takes 3 to 5 minutes."
       - alert: NodesNotReady
         expr: max by (cluster) (demoapp_pods_ready) < max by (cluster) (demoapp_pods)
         for: 2m

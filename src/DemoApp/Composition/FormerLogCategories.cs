@@ -9,10 +9,14 @@ internal static class FormerLogCategories
         ("DemoApp.Assistants.ToolBorder", "DemoApp.Features.Mcp.McpToolFilter"),
         ("DemoApp.Clusters", "DemoApp.Kubernetes"),
         ("DemoApp.Failures", "DemoApp.Platform.Errors"),
+        ("DemoApp.Features.Operations.Storage.OperationClaims", "DemoApp.Features.Operations.Storage.LeaseManager"),
+        ("DemoApp.Features.Operations.Storage.OperationKeeper", "DemoApp.Features.Operations.Storage.OperationStore"),
         ("DemoApp.Hosting", "DemoApp.Composition"),
         ("DemoApp.Hosting.Keys", "DemoApp.Auth.Keys"),
         ("DemoApp.Operations", "DemoApp.Features.Operations"),
         ("DemoApp.Operations.Keeping", "DemoApp.Features.Operations.Storage"),
+        ("DemoApp.Operations.Keeping.OperationClaims", "DemoApp.Features.Operations.Storage.LeaseManager"),
+        ("DemoApp.Operations.Keeping.OperationKeeper", "DemoApp.Features.Operations.Storage.OperationStore"),
         ("DemoApp.Operations.Stories.StoryTeller", "DemoApp.Features.Operations.Stories.StoryRunner"),
         ("DemoApp.Testdb", "DemoApp.Redis"),
         ("DemoApp.Testdb.Probing.OwnDatabaseProbe", "DemoApp.Redis.Probing.LocalDatabaseProbe"),
@@ -29,7 +33,7 @@ internal static class FormerLogCategories
             orderby rule.CategoryName!.Length
             from prefix in Prefixes
             let category = Translate(rule.CategoryName!.TrimEnd('*'), prefix.Former, prefix.Current)
-            where category is not null
+            where category is not null && !IsImplied(rule.CategoryName!.TrimEnd('*'), category)
             select new LoggerFilterRule(rule.ProviderName, category, rule.LogLevel, rule.Filter);
         foreach (var (index, rule) in translated.ToList().Index())
         {
@@ -41,6 +45,10 @@ internal static class FormerLogCategories
         Covers(former, category) ? current + category[former.Length..]
         : Covers(category, former) && !Covers(category, current) ? current
         : null;
+
+    /// <summary>A rule that a broader translation of the same filter implies would only outrank the user's more specific filters.</summary>
+    private static bool IsImplied(string filter, string category) => Prefixes.Any(prefix => Covers(prefix.Former, filter)
+        && Translate(filter, prefix.Former, prefix.Current) is { } broader && broader.Length < category.Length && Covers(broader, category));
 
     private static bool Covers(string prefix, string category) => category.StartsWith(prefix, StringComparison.OrdinalIgnoreCase);
 }

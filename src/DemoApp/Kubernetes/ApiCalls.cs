@@ -5,10 +5,17 @@ using k8s.Autorest;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>Single questions to the API server of one cluster: each with a limit, each failure a sentence that names the cluster.</summary>
+/// <summary>
+/// Makes single calls to the API server of one cluster. Each has a timeout, and within it is retried after a transient error, so every call
+/// must be idempotent. A failure becomes a sentence that names the cluster.
+/// </summary>
 internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeProvider time)
 {
     public static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
+
+    private const int MaxAttempts = 3;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public ClusterConfig Config => config;
 
@@ -24,7 +31,17 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
         {
-            return await ask(either.Token);
+            for (var attempt = 1; ; attempt++)
+            {
+                try
+                {
+                    return await ask(either.Token);
+                }
+                catch (Exception e) when (attempt < MaxAttempts && IsTransient(e))
+                {
+                    await Task.Delay(attempt * RetryDelay, time, either.Token);
+                }
+            }
         }
         catch (HttpOperationException e)
         {
@@ -36,12 +53,29 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
         catch (Exception e) when (!ct.IsCancellationRequested && e is HttpRequestException or IOException or OperationCanceledException)
         {
             var reason = e is OperationCanceledException ? $"timed out after {(limit ?? Usual).TotalSeconds:0} s" : e.Message;
-            throw new ApiAnswerException($"{config.Name}'s API server is unreachable: {reason}", e);
+            throw new ApiAnswerException($"{config.Name}'s API server is unreachable: {reason}", e)
+            {
+                IsReplyLost = e is not HttpRequestException { HttpRequestError: var error } || WasSent(error),
+            };
         }
         catch (JsonException e)
         {
             throw new ApiAnswerException($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({e.Message})", e);
         }
+    }
+
+    /// <summary>Makes a call that returns whether it changed something. After a retry, the first attempt may have done it.</summary>
+    public Task<bool> ChangeAsync(string what, Func<CancellationToken, Task<bool>> change, CancellationToken ct)
+    {
+        var attempts = 0;
+        return AskAsync(
+            what,
+            async token =>
+            {
+                attempts++;
+                return await change(token) || attempts > 1;
+            },
+            ct);
     }
 
     /// <returns>False when it is not there; true when it was done.</returns>
@@ -63,4 +97,15 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
             return false;
         }
     }
+
+    /// <summary>A server that refuses connections is down for longer than the retries take.</summary>
+    private static bool IsTransient(Exception error) => error switch
+    {
+        HttpOperationException refusal => refusal.Response.StatusCode >= HttpStatusCode.InternalServerError,
+        HttpRequestException failure => WasSent(failure.HttpRequestError),
+        _ => error is IOException,
+    };
+
+    private static bool WasSent(HttpRequestError error) =>
+        error is not (HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError or HttpRequestError.SecureConnectionError);
 }

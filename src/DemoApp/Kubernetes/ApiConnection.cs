@@ -16,11 +16,12 @@ internal sealed class ApiConnection : IDisposable
 {
     private readonly ClusterAddress address;
     private readonly SslStreamCertificateContext? clientCertificate;
+    private readonly Func<DelegatingHandler>? createHandler;
 
     /// <exception cref="KubeConfigException">The address is none, or the client's certificate cannot be read.</exception>
-    public ApiConnection(ClusterAddress address)
+    public ApiConnection(ClusterAddress address, Func<DelegatingHandler>? createHandler = null)
     {
-        this.address = address;
+        (this.address, this.createHandler) = (address, createHandler);
         var read = address.Read;
         Address = Uri.TryCreate($"{read.Host.TrimEnd('/')}/", UriKind.Absolute, out var uri) && uri.Scheme is "https" or "http"
             ? uri : throw new KubeConfigException("the kubeconfig's server is not an http or https URL");
@@ -67,6 +68,7 @@ internal sealed class ApiConnection : IDisposable
     private k8s.Kubernetes MakeClient()
     {
         var read = address.Read;
+        DelegatingHandler[] handlers = [new ConnectionErrorHandler(), new RetryAfterHandler(TimeProvider.System)];
         var made = new k8s.Kubernetes(
             new KubernetesClientConfiguration
             {
@@ -78,16 +80,22 @@ internal sealed class ApiConnection : IDisposable
                 Password = read.Password,
                 FirstMessageHandlerSetup = Prepare,
             },
-            new ConnectionErrorHandler(), new RetryAfterHandler(TimeProvider.System));
+            createHandler is null ? handlers : [.. handlers, createHandler()]);
         made.CreateWebSocketBuilder = () => new ClusterSocket(Connections(), read.TlsServerName);
         return made;
     }
 
-    private SocketsHttpHandler Connections()
+    private HttpMessageHandler Connections()
     {
         var connections = new SocketsHttpHandler();
         Prepare(connections);
-        return connections;
+        if (createHandler?.Invoke() is not { } handler)
+        {
+            return connections;
+        }
+
+        handler.InnerHandler = connections;
+        return handler;
     }
 
     private void Prepare(SocketsHttpHandler connections)

@@ -115,6 +115,9 @@ internal sealed class ApiAnswerException(string message, Exception? cause = null
     /// <summary>The account may not ask that: the server itself is well.</summary>
     public bool Forbidden { get; init; }
 
+    /// <summary>Whether the request may have taken effect, although no reply came.</summary>
+    public bool IsReplyLost { get; init; }
+
     /// <summary>The server does not know who asks.</summary>
     public bool Unauthorized { get; init; }
 

@@ -20,7 +20,7 @@ internal sealed class ClusterClient : IDisposable
     {
         this.config = config;
         var address = Read();
-        (current, madeOf) = (new(address), Fingerprint(address));
+        (current, madeOf) = (new(address, config.CreateHandler), Fingerprint(address));
     }
 
     public ApiConnection Current => current;
@@ -35,7 +35,7 @@ internal sealed class ClusterClient : IDisposable
             if (Fingerprint(address) is var now && now != madeOf)
             {
                 // What still waits on the old one ends by itself, or with the next round of the watches.
-                (current, madeOf) = (new(address), now);
+                (current, madeOf) = (new(address, config.CreateHandler), now);
                 return;
             }
             if (isNobody)

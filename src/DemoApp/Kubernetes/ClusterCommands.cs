@@ -30,6 +30,18 @@ internal sealed class ClusterCommands(ApiCalls calls)
     /// <summary>Sets <c>spec.nodes</c>; null removes the field.</summary>
     public Task ScaleAsync(int? nodes, CancellationToken ct) => PatchRecAsync(new { spec = new { nodes } }, ct);
 
+    /// <summary>Returns the generation of the rec as the API server has it now, or null if there is no rec.</summary>
+    public Task<long?> ReadRecGenerationAsync(CancellationToken ct) => calls.AskAsync(
+        "to read the rec",
+        async limit =>
+        {
+            long? generation = null;
+            await ApiCalls.FoundAsync(
+                async () => generation = KubernetesRow.Find(await GetRecAsync(limit), "metadata", "generation")?.GetInt64());
+            return generation;
+        },
+        ct);
+
     /// <summary>Names the service its page is to go through. Makes the ConfigMap where there is none yet.</summary>
     public Task<bool> SetRouteAsync(string service, CancellationToken ct) => calls.AskAsync(
         $"the route {service}",
@@ -49,7 +61,7 @@ internal sealed class ClusterCommands(ApiCalls calls)
         ct);
 
     /// <summary>Deletes pods, by name and uid: one that is gone already, also when another has its name, is none to delete.</summary>
-    public Task<bool> DeletePodsAsync(IReadOnlyDictionary<string, string> pods, CancellationToken ct) => calls.AskAsync(
+    public Task<bool> DeletePodsAsync(IReadOnlyDictionary<string, string> pods, CancellationToken ct) => calls.ChangeAsync(
         $"the deletion of {string.Join(" and ", pods.Keys)}",
         async limit => (await Task.WhenAll(pods.Select(pod => DeletePodAsync(pod.Key, pod.Value, limit)))).Contains(true),
         ct);
@@ -59,8 +71,7 @@ internal sealed class ClusterCommands(ApiCalls calls)
         "an Event",
         async limit =>
         {
-            var rec = (JsonElement)await Client.CustomObjects.GetNamespacedCustomObjectAsync(
-                "app.redislabs.com", "v1", config.Namespace, "redisenterpriseclusters", config.Rec, limit);
+            var rec = await GetRecAsync(limit);
             var now = calls.Time.GetUtcNow().UtcDateTime;
             await Client.CoreV1.CreateNamespacedEventAsync(
                 new Corev1Event
@@ -93,6 +104,10 @@ internal sealed class ClusterCommands(ApiCalls calls)
     /// </exception>
     public Task RladminAsync(string pod, IEnumerable<string> arguments, Action<string> tell, CancellationToken ct) =>
         PodExec.RunAsync(Client, config, pod, ["rladmin", .. arguments], tell, ct);
+
+    private async Task<JsonElement> GetRecAsync(CancellationToken ct) =>
+        (JsonElement)await Client.CustomObjects.GetNamespacedCustomObjectAsync(
+            "app.redislabs.com", "v1", config.Namespace, "redisenterpriseclusters", config.Rec, ct);
 
     private Task PatchRecAsync(object patch, CancellationToken ct) => calls.AskAsync(
         "the patch",

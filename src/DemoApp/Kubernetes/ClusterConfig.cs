@@ -31,6 +31,9 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     /// <summary>The host name or CIDR to which the other clusters replicate; null if unknown. The fault linkCut blocks it.</summary>
     public string? ReplicationAddress { get; init; }
 
+    /// <summary>Creates a handler that every request to this cluster passes last. Tests record and fail API calls with it.</summary>
+    public Func<DelegatingHandler>? CreateHandler { get; init; }
+
     /// <summary>The beginning of every kubectl line for this cluster.</summary>
     public string Kubectl =>
         ShellCommand.Of([.. Context is null ? ["kubectl"] : (string[])["kubectl", "--context", Context], "-n", Namespace]);

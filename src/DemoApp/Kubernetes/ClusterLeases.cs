@@ -4,73 +4,69 @@ using k8s.Models;
 namespace DemoApp.Kubernetes;
 
 /// <summary>
-/// Leases of coordination.k8s.io in the namespace of one cluster. Each write names the version it was made from, so of two that
-/// write at once one is told that the other was quicker.
+/// Reads and writes the Leases in the namespace of one cluster. Each write names the version that it was made from, so one of two
+/// concurrent writes fails. Only a timeout ends a call.
 /// </summary>
 internal sealed class ClusterLeases(ApiCalls calls)
 {
-    private const string For = "demoapp/operation";
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
-    private readonly string space = calls.Config.Namespace;
+    private const string OperationAnnotation = "demoapp/operation";
 
-    /// <returns>Null: there is none.</returns>
-    public Task<LeaseState?> ReadAsync(string name, CancellationToken ct) => calls.AskAsync<LeaseState?>(
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    private string Namespace => calls.Config.Namespace;
+
+    /// <returns>Null if there is no such Lease.</returns>
+    public Task<LeaseState?> ReadAsync(string name) => calls.AskAsync(
         $"Lease {name}",
-        async limit =>
+        async ct =>
         {
             V1Lease? found = null;
             await ApiCalls.FoundAsync(
-                async () => found = await calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, space, cancellationToken: limit));
-            return found is null ? null : Of(found);
+                async () => found = await calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
+            return found is null ? null : ToState(found);
         },
-        ct, Limit);
+        CancellationToken.None, Timeout);
 
-    /// <summary>Takes or renews a lease that was seen; null where there was none.</summary>
-    /// <returns>The lease as it is now; null: another was quicker.</returns>
-    public Task<LeaseState?> HoldAsync(
-        string name, string holder, string operation, TimeSpan duration, LeaseState? seen, CancellationToken ct) =>
-        WriteAsync(name, holder, operation, duration, seen, ct);
-
-    /// <summary>Lets go, so that the next need not wait. One that another holds by now is left to it.</summary>
-    /// <returns>False: it was written since it was seen.</returns>
-    public async Task<bool> ReleaseAsync(LeaseState held, CancellationToken ct) =>
-        await WriteAsync(held.Name, "", held.Operation, TimeSpan.FromSeconds(1), held, ct) is not null;
-
-    private Task<LeaseState?> WriteAsync(
-        string name, string holder, string operation, TimeSpan duration, LeaseState? seen, CancellationToken ct) =>
-        calls.AskAsync<LeaseState?>(
-            $"Lease {name}",
-            async limit =>
+    /// <summary>Takes or renews a Lease.</summary>
+    /// <param name="read">The Lease as it was read; null if there was none.</param>
+    /// <returns>False if it has changed since.</returns>
+    public Task<bool> HoldAsync(string name, string holder, string operation, TimeSpan duration, LeaseState? read)
+    {
+        var now = calls.Time.GetUtcNow().UtcDateTime;
+        var lease = new V1Lease
+        {
+            Metadata = new()
             {
-                var now = calls.Time.GetUtcNow().UtcDateTime;
-                var lease = new V1Lease
-                {
-                    Metadata = new()
-                    {
-                        Name = name, ResourceVersion = seen?.Version, Annotations = new Dictionary<string, string> { [For] = operation },
-                        Labels = new Dictionary<string, string> { [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue },
-                    },
-                    Spec = new()
-                    {
-                        HolderIdentity = holder, LeaseDurationSeconds = Math.Max(1, (int)duration.TotalSeconds), RenewTime = now,
-                        AcquireTime = seen?.Holder == holder ? seen.AcquiredAt : now,
-                    },
-                };
-                V1Lease? written = null;
-                var done = await ApiCalls.UncontestedAsync(async () => written = seen is null
-                    ? await calls.Client.CoordinationV1.CreateNamespacedLeaseAsync(lease, space, cancellationToken: limit)
-                    : await calls.Client.CoordinationV1.ReplaceNamespacedLeaseAsync(lease, name, space, cancellationToken: limit));
-                return done ? Of(written!) : null;
+                Name = name,
+                ResourceVersion = read?.Version,
+                Annotations = new Dictionary<string, string> { [OperationAnnotation] = operation },
+                Labels = new Dictionary<string, string> { [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue },
             },
-            ct, Limit);
+            Spec = new()
+            {
+                HolderIdentity = holder,
+                LeaseDurationSeconds = Math.Max(1, (int)duration.TotalSeconds),
+                RenewTime = now,
+                AcquireTime = read?.Holder == holder ? read.AcquiredAt : now,
+            },
+        };
+        return calls.AskAsync(
+            $"Lease {name}",
+            ct => ApiCalls.UncontestedAsync(() => read is null
+                ? calls.Client.CoordinationV1.CreateNamespacedLeaseAsync(lease, Namespace, cancellationToken: ct)
+                : calls.Client.CoordinationV1.ReplaceNamespacedLeaseAsync(lease, name, Namespace, cancellationToken: ct)),
+            CancellationToken.None, Timeout);
+    }
 
-    private static LeaseState Of(V1Lease lease) => new(
+    /// <returns>False if the Lease has changed since it was read.</returns>
+    public Task<bool> ReleaseAsync(LeaseState read) => HoldAsync(read.Name, "", read.Operation, TimeSpan.Zero, read);
+
+    private static LeaseState ToState(V1Lease lease) => new(
         lease.Metadata.Name, lease.Spec?.HolderIdentity is { Length: > 0 } holder ? holder : null,
-        lease.Metadata.Annotations?.TryGetValue(For, out var operation) == true ? operation : "", lease.Metadata.ResourceVersion,
-            lease.Spec?.AcquireTime);
+        lease.GetAnnotation(OperationAnnotation) ?? "", lease.Metadata.ResourceVersion, lease.Spec?.AcquireTime);
 }
 
-/// <param name="Holder">Null: nobody holds it.</param>
-/// <param name="Operation">What it is or was held for.</param>
+/// <param name="Holder">Null if nobody holds it.</param>
+/// <param name="Operation">The operation for which it is or was held.</param>
 /// <param name="Version">Changes with every renewal.</param>
 internal sealed record LeaseState(string Name, string? Holder, string Operation, string Version, DateTime? AcquiredAt);

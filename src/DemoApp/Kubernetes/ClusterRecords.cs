@@ -49,8 +49,7 @@ internal sealed class ClusterRecords
         limit => ApiCalls.UncontestedAsync(() => calls.Client.CoreV1.CreateNamespacedConfigMapAsync(
             new V1ConfigMap
             {
-                Metadata = new() { Name = name,
-                    Labels = new Dictionary<string, string> { [Label] = kind, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue } },
+                Metadata = new() { Name = name, Labels = LabelsOf(kind) },
                 Data = data.ToDictionary(),
             },
             space, cancellationToken: limit)),
@@ -58,11 +57,13 @@ internal sealed class ClusterRecords
 
     /// <summary>Changes some of its texts, and leaves the others as they are.</summary>
     /// <returns>False: there is none.</returns>
-    public Task<bool> PatchAsync(string name, IReadOnlyDictionary<string, string> data, CancellationToken ct) => calls.AskAsync(
-        $"ConfigMap {name}",
-        limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
-            new V1Patch(JsonSerializer.Serialize(new { data }), V1Patch.PatchType.MergePatch), name, space, cancellationToken: limit)),
-        ct, Limit);
+    public Task<bool> PatchAsync(string name, IReadOnlyDictionary<string, string> data, CancellationToken ct) =>
+        MergeAsync(name, new { data }, ct);
+
+    /// <summary>Creates or patches a record. A ConfigMap of that name that lacks the label gets it, or no watch would find it.</summary>
+    /// <returns>False if somebody else has created it at the same time.</returns>
+    public async Task<bool> PutAsync(string name, string kind, IReadOnlyDictionary<string, string> data, CancellationToken ct) =>
+        await MergeAsync(name, new { metadata = new { labels = LabelsOf(kind) }, data }, ct) || await CreateAsync(name, kind, data, ct);
 
     /// <summary>All of them, as the API server has them now.</summary>
     public Task<ImmutableArray<ClusterRecord>> ListAsync(CancellationToken ct) => calls.AskAsync<ImmutableArray<ClusterRecord>>(
@@ -90,6 +91,15 @@ internal sealed class ClusterRecords
         $"to delete ConfigMap {name}",
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
         ct, Limit);
+
+    private Task<bool> MergeAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
+        $"ConfigMap {name}",
+        limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
+            new V1Patch(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch), name, space, cancellationToken: limit)),
+        ct, Limit);
+
+    private static Dictionary<string, string> LabelsOf(string kind) =>
+        new() { [Label] = kind, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue };
 
     private void OnChanged()
     {

@@ -73,6 +73,9 @@ internal sealed record ClusterSnapshot(
     /// <inheritdoc cref="ClusterConfig.ReplicationAddress"/>
     public string? ReplicationAddress { get; init; }
 
+    /// <summary>Whether the federated service has a ready endpoint besides this cluster's own database.</summary>
+    public bool HasFederatedPeer => Federated?.Any(endpoint => endpoint.Ready && !Endpoints.Contains(endpoint.Address)) == true;
+
     /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
     public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
 

@@ -8,7 +8,7 @@ namespace DemoApp.Kubernetes;
 /// <summary>Opens a WebSocket with the same proxy, certificates and server name as the other requests to the cluster.</summary>
 /// <param name="connections">The handler, which lives as long as the socket.</param>
 /// <param name="serverName">The TLS server name; null to use the host of the address.</param>
-internal sealed class ClusterSocket(SocketsHttpHandler connections, string? serverName) : WebSocketBuilder
+internal sealed class ClusterSocket(HttpMessageHandler connections, string? serverName) : WebSocketBuilder
 {
     /// <summary>Does nothing, because the handler already has the certificate.</summary>
     public override WebSocketBuilder AddClientCertificate(X509Certificate2 certificate) => this;

@@ -53,6 +53,8 @@ internal sealed class ClusterWatchers : BackgroundService
     /// <summary>The cluster whose users are let in, and in which the program keeps what it keeps.</summary>
     public ClusterConfig Home => watchers[0].Config;
 
+    public bool IsHomeConnected => watchers[0].Current.Connected;
+
     /// <summary>What the program keeps, in the home cluster.</summary>
     public ClusterRecords Records => watchers[0].Records;
 

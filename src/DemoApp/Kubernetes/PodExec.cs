@@ -33,7 +33,10 @@ internal static class PodExec
         }
         catch (Exception e) when (!ct.IsCancellationRequested && e is WebSocketException or IOException or HttpRequestException)
         {
-            throw new ApiAnswerException($"the exec in {config.Name}/{pod} failed: {e.GetBaseException().Message}", e);
+            throw new ApiAnswerException($"the exec in {config.Name}/{pod} failed: {e.GetBaseException().Message}", e)
+            {
+                IsReplyLost = true,
+            };
         }
     }
 

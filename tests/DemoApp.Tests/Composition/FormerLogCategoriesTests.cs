@@ -14,7 +14,7 @@ public sealed class FormerLogCategoriesTests
     [InlineData("DemoApp.Testdb.Probing.OwnDatabaseProbe", "Redis.Probing.LocalDatabaseProbe")]
     [InlineData("DemoApp.Clusters.ClusterWatcher", "Kubernetes.ClusterWatcher")]
     [InlineData("DemoApp.Operations", "Features.Operations.OperationAudit")]
-    [InlineData("DemoApp.Operations.Keeping.OperationKeeper", "Features.Operations.Storage.OperationKeeper")]
+    [InlineData("DemoApp.Operations.Keeping.OperationKeeper", "Features.Operations.Storage.OperationStore")]
     [InlineData("DemoApp.Operations.Stories.StoryTeller", "Features.Operations.Stories.StoryRunner")]
     [InlineData("DemoApp.Timeline", "Features.Reports.Storage.ReportWriter")]
     [InlineData("DemoApp.Hosting", "Composition.ClusterFollower")]
@@ -35,7 +35,7 @@ public sealed class FormerLogCategoriesTests
     [InlineData("DemoApp.Operations.Keeping")]
     [InlineData("DemoApp.Features.Operations.Storage")]
     public void Filter_MoreSpecificOrWithTodaysName_Wins(string category) => Assert.Equal(LogLevel.Error, GetLevel(
-        "DemoApp.Features.Operations.Storage.OperationKeeper", $"LogLevel:{category}=Error", "LogLevel:DemoApp.Operations=Debug"));
+        "DemoApp.Features.Operations.Storage.OperationStore", $"LogLevel:{category}=Error", "LogLevel:DemoApp.Operations=Debug"));
 
     private static LogLevel GetLevel(string category, params string[] settings)
     {

@@ -46,7 +46,7 @@ internal sealed class ClusterViews(
                 && FaultAdvice.Blocking(cluster) is null,
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],
             MissingRights = [.. cluster.NotAllowed.Select(MissingRight.From)],
-            Faults = FaultView.List(cluster, all),
+            Faults = FaultView.List(cluster, all, health.Status == TestdbStatus.Serving),
             FaultKinds =
             [
                 .. FaultTypes.Offered(cluster, all, states.IsLab).Select(one => new FaultKindView(one.Kind, one.Title, one.Description)),

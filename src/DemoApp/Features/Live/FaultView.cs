@@ -34,6 +34,10 @@ internal sealed record FaultView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ReplicationUp { get; init; }
 
+    /// <summary>Whether it should cut off the database, but that still serves.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool StillServing { get; init; }
+
     /// <summary>Names it in the diagram.</summary>
     public string Label => Type?.Label(Delay) ?? "fault";
 
@@ -57,7 +61,8 @@ internal sealed record FaultView(
         _ => string.Create(CultureInfo.InvariantCulture, $"{LatencyMs / 1000:0.0} s"),
     };
 
-    public static ImmutableArray<FaultView> List(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all) =>
+    /// <param name="serves">Whether the cluster's own database serves the shop.</param>
+    public static ImmutableArray<FaultView> List(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all, bool serves) =>
     [
         .. cluster.Chaos.Faults.Where(chaos => chaos.IsShown).Select(chaos => new FaultView(
             chaos.Name, FaultTypes.KindOf(chaos), chaos.LatencyMs,
@@ -66,6 +71,7 @@ internal sealed record FaultView(
             Phase = PhaseOf(chaos),
             ReplicationUp = chaos.IsInjected && FaultTypes.Classify(chaos) is { TargetsPeers: true }
                 && DataSource.Database(cluster) is { IsReplicating: true },
+            StillServing = serves && chaos.IsInjected && FaultTypes.Classify(chaos) is { StopsTestdb: true },
         }.WithCaption(cluster.Name)),
     ];
 
@@ -76,6 +82,7 @@ internal sealed record FaultView(
             FaultPhase.Pending => $"The network fault {Name} was created in {cluster}, but is not injected yet.",
             FaultPhase.Ended => $"The network fault {Name} in {cluster} is not active, but its object still exists.",
             _ when ReplicationUp => $"The fault {Name} is injected in {cluster}, but the database still reports its replication as up.",
+            _ when StillServing => $"The fault {Name} is injected in {cluster}, but the database is still serving.",
             _ => Type?.Caption(cluster, Peers is { IsDefault: false } and [var only] ? only : "its peers", Delay)
                 ?? $"A network fault is active in {cluster}. The database is still serving.",
         },

@@ -50,7 +50,7 @@ internal sealed partial class EmergencyStop(
             (lifted, seen) = (log.Stop?.Since, false);
             log.Say(null);
         }
-        catch (ApiAnswerException) when (log.Stop is { Kept: false })
+        catch (ApiAnswerException) when (log.Stop is { Kept: false } && clusters.Records.Find(Name) is null)
         {
             // Nobody else knows of it.
             log.Say(null);
@@ -110,7 +110,7 @@ internal sealed partial class EmergencyStop(
             {
                 var kept = stop with { Kept = true };
                 var data = ImmutableDictionary<string, string>.Empty.Add(Key, JsonSerializer.Serialize(kept));
-                if (await clusters.Records.PatchAsync(Name, data, ct) || await clusters.Records.CreateAsync(Name, Key, data, ct))
+                if (await clusters.Records.PutAsync(Name, Key, data, ct) && log.Stop == stop)
                 {
                     log.Say(kept);
                 }
@@ -136,7 +136,7 @@ internal sealed partial class EmergencyStop(
 
     private void FollowRecords()
     {
-        if (clusters.Records.Current.FirstOrDefault(record => record.Name == Name) is { } record)
+        if (clusters.Records.Find(Name) is { } record)
         {
             // What the watch tells late of a stop that was lifted is no new one.
             if (Read(record) is var stop && stop.Since != lifted && !IsOutdated(stop))

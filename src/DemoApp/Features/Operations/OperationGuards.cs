@@ -1,9 +1,10 @@
 using System.Globalization;
+using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations;
 
 /// <summary>What a kind drafts, and what of the other operations forbids it: one that runs, the emergency stop.</summary>
-internal sealed class OperationGuards(OperationLog log)
+internal sealed class OperationGuards(OperationLog log, OperationRegistry registry)
 {
     /// <summary>Lists the kinds that can start during an emergency stop.</summary>
     public static string Healing => Wording.List(OperationKinds.All.Where(kind => kind.Heals).Select(kind => kind.Name));
@@ -11,10 +12,10 @@ internal sealed class OperationGuards(OperationLog log)
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
     public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
-        var kind = request.Kind;
+        var (kind, isSynced) = (request.Kind, registry.NotSynced is null);
 
         // One whose clusters are still seen to be well: what was accepted counts as well as what is observed.
-        var breaking = log.Current.Where(o => o is { IsRunning: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
+        var breaking = log.Current.Where(o => o is { IsActive: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
         var draft = kind.Draft(request, world with { Breaking = [.. breaking], AllOperations = log.Current });
         if (log.Stop is { } stop && !kind.Heals)
         {
@@ -22,7 +23,13 @@ internal sealed class OperationGuards(OperationLog log)
         }
 
         var busy = log.Current.FirstOrDefault(o => IsInTheWay(o, kind, draft));
-        return busy is null ? draft : draft with { Refusal = Busy(busy, busy.Id) };
+        if (busy is not null)
+        {
+            return draft with { Refusal = Busy(busy, busy.Id) };
+        }
+
+        var causesFailure = kind.Cause is not null || kind.Subject is OperationSubject.Story or OperationSubject.Drill;
+        return causesFailure && !isSynced ? AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name) : draft;
     }
 
     /// <param name="busy">Null: nothing is known of it but its id.</param>
@@ -41,6 +48,22 @@ internal sealed class OperationGuards(OperationLog log)
             "Emergency stop",
             $"Stopped at {since} by {stop.By}{why}. Only {Healing} can start. Lift the stop on the console, or "
                 + "with DELETE /api/v1/operations/stop.");
+    }
+
+    /// <summary>Adds the risk to a confirmation that the kind asks for anyway, because a request carries only one.</summary>
+    private static OperationDraft AskWhileStopIsUnknown(OperationDraft draft, OperationRequest request, string home)
+    {
+        var risk = $"DemoApp has not been able to read {home} since it started, so it does not know whether the emergency stop is pressed.";
+        var typed = (request as IConfirmable)?.Confirm;
+        var refusal = draft.Refusal switch
+        {
+            { Confirm: { } name } other => OperationRefusal.Unconfirmed(other.Title, $"{other.Risk} {risk}", name, typed, "go ahead"),
+            { } other => other,
+            _ when request is not IConfirmable => OperationRefusal.Unreachable($"{risk} Try again in a few seconds."),
+            _ when draft.Clusters.Contains(typed!) => null,
+            _ => OperationRefusal.Unconfirmed("Emergency stop unknown", risk, draft.Clusters[0], typed, "go ahead"),
+        };
+        return draft with { Refusal = refusal, Plan = draft.Plan.Add(PlanLine.Warning(risk)) };
     }
 
     private static bool IsInTheWay(OperationView other, OperationKind kind, OperationDraft draft) =>

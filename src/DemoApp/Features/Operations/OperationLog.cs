@@ -9,7 +9,7 @@ namespace DemoApp.Features.Operations;
 /// </summary>
 internal sealed class OperationLog
 {
-    private const int Kept = 100;
+    public const int MaxOperations = 100;
 
     private readonly Lock gate = new();
     private volatile OperationView[] current = [];
@@ -82,8 +82,8 @@ internal sealed class OperationLog
     {
         lock (gate)
         {
-            // What was told before its end may be heard after it.
-            if (view.IsRunning && Find(view.Id) is { IsRunning: false })
+            // The watch may deliver an earlier state after this replica has seen a later one.
+            if (Find(view.Id) is { } known && ((view.IsRunning && !known.IsRunning) || (view.IsActive && !known.IsActive)))
             {
                 return;
             }
@@ -112,7 +112,7 @@ internal sealed class OperationLog
         current = index >= 0
             ? [.. current[..index], view, .. current[(index + 1)..]]
             : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.Order)
-                .Where((known, place) => place < Kept || known.TimeLimit is { IsOpen: true })];
+                .Where((known, place) => place < MaxOperations || known.IsActive || known.TimeLimit is { IsOpen: true })];
         Changed?.Invoke(view);
     }
 }

@@ -28,6 +28,13 @@ internal static class OperationOrder
         OperationView? UndoOf(OperationView undone) => all.FirstOrDefault(other => other.Undoes == undone.Id);
     }
 
+    /// <summary>Returns the clusters in which a later operation has done the same again, and so decides how that ends.</summary>
+    public static string[] RepeatedIn(OperationView view, ImmutableArray<OperationView> all) =>
+    [
+        .. all.Where(other => (other.Kind, other.Fault) == (view.Kind, view.Fault) && other.Order > view.Order)
+            .SelectMany(other => other.Clusters),
+    ];
+
     private static bool Follows(OperationView later, OperationView view) =>
         later.Order > view.Order && later.Story is null && later.Clusters.Any(view.Clusters.Contains)
         && (later.Subject == view.Subject || later.Subject == OperationSubject.Everything || view.Subject == OperationSubject.Everything);

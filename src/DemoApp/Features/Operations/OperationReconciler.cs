@@ -25,11 +25,12 @@ internal sealed partial class OperationReconciler(
         var passes = new Dictionary<string, Task<bool>>(StringComparer.Ordinal);
         while (!stoppingToken.IsCancellationRequested)
         {
-            var world = new Lazy<ObservedState>(observe);
-            passes = log.Current.ToDictionary(view => view.Id, view => passes.GetValueOrDefault(view.Id) switch
+            // The operations are listed first, so that the state is at least as new as each of them.
+            var (views, world) = (log.Current, new Lazy<ObservedState>(observe));
+            passes = views.ToDictionary(view => view.Id, view => passes.GetValueOrDefault(view.Id) switch
             {
                 { IsCompleted: false } running => running,
-                var last => ReconcileAsync(view.Id, world, hasFailed: last is { Result: true }, stoppingToken),
+                var last => ReconcileAsync(view, world, hasFailed: last is { Result: true }, stoppingToken),
             });
 
             using var poll = new LinkedTimeout(passes.Count == 0 ? Timeout.InfiniteTimeSpan : PollInterval, time, stoppingToken);
@@ -40,16 +41,16 @@ internal sealed partial class OperationReconciler(
     }
 
     /// <param name="hasFailed">Whether the previous pass failed, and so has logged the error.</param>
-    private async Task<bool> ReconcileAsync(string id, Lazy<ObservedState> world, bool hasFailed, CancellationToken ct)
+    private async Task<bool> ReconcileAsync(OperationView listed, Lazy<ObservedState> world, bool hasFailed, CancellationToken ct)
     {
         var fails = false;
         foreach (var controller in controllers)
         {
             try
             {
-                if (log.Find(id) is { } view)
+                if (log.Find(listed.Id) is { } view)
                 {
-                    await controller.ReconcileAsync(view, world.Value, ct);
+                    await controller.ReconcileAsync(view, ReferenceEquals(view, listed) ? world.Value : observe(), ct);
                 }
             }
             catch (Exception e)
@@ -57,7 +58,7 @@ internal sealed partial class OperationReconciler(
                 fails = true;
                 if (!hasFailed && !ct.IsCancellationRequested)
                 {
-                    Log.Failed(logger, id, e);
+                    Log.Failed(logger, listed.Id, e);
                 }
             }
         }

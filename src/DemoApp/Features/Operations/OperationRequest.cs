@@ -38,3 +38,9 @@ internal abstract record OperationRequest
 
     public sealed override string ToString() => ToJson().ToJsonString();
 }
+
+/// <summary>A request that can carry a confirmation, which is the name of a cluster as a person has typed it.</summary>
+internal interface IConfirmable
+{
+    string? Confirm { get; }
+}

@@ -14,10 +14,12 @@ namespace DemoApp.Features.Operations;
 /// <param name="again">Whether the operation resumes after a restart.</param>
 /// <param name="report">Receives a step's index, status and progress.</param>
 internal sealed class OperationRun(
-    ImmutableArray<OperationStep> steps, ImmutableArray<OperationStepView> before, bool again, ObservedStates worlds,
+    ImmutableArray<OperationStep> steps, ImmutableArray<OperationStepView> before, bool again, ObservedStates observed,
     Action<int, StepStatus, StepProgress> report, TimeProvider time)
 {
     private static readonly TimeSpan SuspectTimeout = TimeSpan.FromSeconds(3);
+
+    private static readonly TimeSpan RollbackTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>A step names its obstacle only after this time, because pods are Terminating or Pending in every recovery.</summary>
     private static readonly TimeSpan ObstacleDelay = TimeSpan.FromSeconds(15);
@@ -37,7 +39,7 @@ internal sealed class OperationRun(
     {
         // Every lane subscribes before any action runs, so that none misses an effect.
         var lanes = steps.Index().GroupBy(step => step.Item.Lane, StringComparer.Ordinal).ToArray();
-        var subscriptions = lanes.Select(_ => worlds.Follow()).ToArray();
+        var subscriptions = lanes.Select(_ => observed.Follow()).ToArray();
         try
         {
             await Task.WhenAll(lanes.Select((lane, n) => RunLaneAsync(lane, subscriptions[n].Seen, ct)));
@@ -53,24 +55,25 @@ internal sealed class OperationRun(
     }
 
     /// <summary>Rolls back the steps that have begun, the last one first. After a restart, the record may not show all of them.</summary>
-    /// <returns>What was restored, without the last full stop; null if nothing was.</returns>
-    public async Task<string?> RollBackAsync()
+    public async Task<Rollback> RollBackAsync()
     {
         List<string?> outcomes = [];
+        string? error = null;
         var begun = steps.Index().Where(step => again || hasBegun[step.Index]);
         foreach (var (index, step) in begun.Where(step => step.Item.Rollback is not null).Reverse())
         {
+            using var timeout = new CancellationTokenSource(RollbackTimeout, time);
             try
             {
-                outcomes.Add(await step.Rollback!(CreateContext(step, index), CancellationToken.None));
+                outcomes.Add(await step.Rollback!(CreateContext(step, index), timeout.Token));
             }
-            catch (ApiAnswerException e)
+            catch (Exception e)
             {
-                outcomes.Add($"The rollback failed: {e.Message.TrimEnd('.')}");
+                error ??= timeout.IsCancellationRequested ? $"{step.Lane} did not respond" : e.Message.TrimEnd('.');
             }
         }
 
-        return string.Join(". ", outcomes.OfType<string>()) is { Length: > 0 } text ? text : null;
+        return new(string.Join(". ", outcomes.OfType<string>()) is { Length: > 0 } summary ? summary : null, error);
     }
 
     /// <summary>Fails the steps that were still waiting at the deadline, each with what it waited for.</summary>
@@ -78,7 +81,8 @@ internal sealed class OperationRun(
     {
         foreach (var index in waiting.Values)
         {
-            report(index, StepStatus.Failed, TimedOut(steps[index], worlds.Current, reason, $"{reason}, waiting for: {steps[index].Name}"));
+            report(index, StepStatus.Failed,
+                TimedOut(steps[index], observed.Current, reason, $"{reason}, waiting for: {steps[index].Name}"));
         }
     }
 
@@ -144,7 +148,8 @@ internal sealed class OperationRun(
         }
         catch (Exception e) when (e is not OperationCanceledException || !ct.IsCancellationRequested)
         {
-            return StepProgress.Failed(e.Message);
+            return StepProgress.Failed(
+                e is ApiAnswerException { IsReplyLost: true } ? $"{e.Message.TrimEnd('.')}. The request may have taken effect" : e.Message);
         }
     }
 
@@ -193,7 +198,7 @@ internal sealed class OperationRun(
         step.Obstacle?.Invoke(world) is { } obstacle
             ? StepProgress.Failed($"{reason}, {obstacle}") with { Facts = StepFacts.Blocked.Of(true) } : StepProgress.Failed(fallback);
 
-    private StepContext CreateContext(OperationStep step, int index) => worlds.CreateContext(step.Lane) with
+    private StepContext CreateContext(OperationStep step, int index) => observed.CreateContext(step.Lane) with
     {
         Progress = line => report(index, StepStatus.Running, StepProgress.Waits(line)),
         Again = again,

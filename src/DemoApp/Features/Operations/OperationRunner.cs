@@ -5,192 +5,182 @@ using DemoApp.Features.Operations.Storage;
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// Runs claimed operations to their end or their deadline, and rolls back those that fail or are cancelled. When the program stops, they
-/// stay as they are, and whoever claims them next resumes them.
+/// Runs claimed operations to their end or their deadline, rolls back those that fail or are cancelled, and releases their claims. What it
+/// leaves unfinished, at a shutdown or because a rollback fails, <see cref="TakeoverController"/> hands to a runner again.
 /// </summary>
 internal sealed partial class OperationRunner(
-    OperationLog log, ObservedStates states, OperationRegistry registry, OperationKeeper keeper, OperationOptions options,
-    IServiceProvider services, TimeProvider time, ILogger<OperationRunner> logger) : IHostedService, IDisposable
+    OperationLog log, ObservedStates states, OperationRegistry registry, OperationStore store, OperationOptions options,
+    IServiceProvider services, TimeProvider time, ILogger<OperationRunner> logger) : IHostedService
 {
-    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(5);
-    private readonly ConcurrentDictionary<string, Execution> running = new(StringComparer.Ordinal);
-    private readonly CancellationTokenSource stopping = new();
+    private readonly ConcurrentDictionary<string, Execution> executions = new(StringComparer.Ordinal);
+    private volatile bool isStopping;
 
-    /// <summary>Makes an operation cancellable before anyone sees it. <see cref="Start"/> must follow.</summary>
-    public void Register(string id) => running[id] = new();
+    public bool IsExecuting(string id) => executions.ContainsKey(id);
 
-    /// <param name="again">Whether it resumes after a restart.</param>
-    public void Start(OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again = false)
+    /// <summary>Takes charge of the claim.</summary>
+    /// <param name="isResumed">Whether another execution has run before, here or on another replica.</param>
+    public void Start(OperationView view, ImmutableArray<OperationStep> steps, LeaseClaim claim, bool isResumed = false)
     {
-        var execution = running[view.Id];
-        execution.StartedAt = again ? null : time.GetTimestamp();
-        execution.Task = RunAsync(view, steps, claim, again, execution);
+        var execution = executions[view.Id] = new(view, steps, claim, isResumed, time.GetTimestamp());
+
+        // This takes the log's lock. So a cancellation either has found the execution, or is seen here.
+        if (log.Change(view.Id, current => current) is not { IsRunning: true } || isStopping)
+        {
+            execution.Abort.Cancel();
+        }
+
+        execution.Task = Task.Run(() => RunAsync(execution));
     }
 
     /// <summary>Runs no further step, and rolls back what is not in effect yet. A cluster finishes what it has started.</summary>
-    /// <returns>The cancelled operation; null if it does not run here.</returns>
-    public OperationView? Cancel(string id, Cancellation cancellation)
+    /// <returns>The operation; null if it belongs to another replica.</returns>
+    public OperationView? Cancel(string id, Cancellation cancellation) => !registry.IsMine(id) ? null : log.Change(id, view =>
     {
-        if (!running.TryGetValue(id, out var execution))
-        {
-            return null;
-        }
-
         // The token goes first, so that no step begins once the operation is shown as cancelled.
-        execution.Cancellation ??= cancellation;
-        _ = execution.Abort.CancelAsync();
-        return FinishCancelled(id, execution.Cancellation);
-    }
+        Abort(id);
+        return End(view, OperationStatus.Cancelled, $"{cancellation}") with { Cancellation = cancellation, RollingBack = true };
+    });
 
     public void CancelAll(Cancellation cancellation)
     {
-        foreach (var id in running.Keys)
+        foreach (var view in log.Current.Where(view => view.IsRunning))
         {
-            Cancel(id, cancellation);
+            Cancel(view.Id, cancellation);
         }
     }
 
-    /// <param name="why">Becomes the detail of the unfinished steps.</param>
-    public OperationView? Finish(string id, OperationStatus status, string why, Cancellation? cancellation = null) =>
-        log.Change(id, view => view with
-        {
-            Status = status,
-            Cancellation = cancellation,
-            FinishedAt = time.GetUtcNow(),
-            Seconds = running.GetValueOrDefault(id)?.StartedAt is { } started ? time.GetElapsedTime(started).TotalSeconds : null,
-            Steps = [.. view.Steps.Select(step => End(step, status, why))],
-        });
+    /// <summary>Ends an operation that can neither go on nor be rolled back.</summary>
+    public void Fail(string id, string why)
+    {
+        log.Change(id, view => End(view, OperationStatus.Failed, why));
+        log.Note(id, view => view with { RollingBack = false });
+    }
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        registry.StopRequested += OnStopRequested;
+        registry.CancellationRequested += (id, by) => Cancel(id, new(by));
+        registry.EndedElsewhere += Abort;
         return Task.CompletedTask;
     }
 
-    /// <summary>Releases the leases, so that another replica takes over at once.</summary>
+    /// <summary>Leaves the operations as they are and releases their Leases, so that another replica takes over at once.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        registry.StopRequested -= OnStopRequested;
-        await stopping.CancelAsync();
-        await Task.WhenAll(running.Values.Select(execution => execution.Task)).WaitAsync(ShutdownTimeout, time, cancellationToken)
+        isStopping = true;
+        foreach (var id in executions.Keys)
+        {
+            Abort(id);
+        }
+
+        await Task.WhenAll(executions.Values.Select(execution => execution.Task)).WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    public void Dispose() => stopping.Dispose();
+    private void Abort(string id) => _ = executions.GetValueOrDefault(id)?.Abort.CancelAsync();
 
-    private void OnStopRequested(string id, string? by)
+    private async Task RunAsync(Execution execution)
     {
-        if (by is null && running.TryGetValue(id, out var execution))
-        {
-            execution.HasEndedElsewhere = true;
-        }
-
-        Cancel(id, new(by ?? "another replica"));
-    }
-
-    private async Task RunAsync(
-        OperationView view, ImmutableArray<OperationStep> steps, OperationClaim claim, bool again, Execution execution)
-    {
-        await Task.Yield();
-        using var span = OperationTrace.Begin(view, again);
-        using var scope = logger.BeginScope(OperationTrace.Scope(view));
+        var (id, claim) = (execution.View.Id, execution.Claim);
+        using var span = OperationTrace.Begin(execution.View, execution.IsResumed);
+        using var scope = logger.BeginScope(OperationTrace.Scope(execution.View));
         try
         {
-            await ExecuteAsync(view, steps, again, execution, claim.Lost);
+            var executing = ExecuteAsync(execution);
+            if (await Task.WhenAny(executing, claim.Lost) == claim.Lost)
+            {
+                // If the rival is another operation, this one stays here and is resumed after it.
+                if (await claim.Lost == id)
+                {
+                    registry.Leave(id);
+                }
+
+                Abort(id);
+            }
+
+            await executing;
+            OperationTrace.Ended(span, log.Find(id));
+            await SaveAsync(id);
         }
-        catch (Exception e)
+        finally
         {
-            Log.Crashed(logger, view.Id, e);
-            Finish(view.Id, OperationStatus.Failed, e.Message);
+            await claim.DisposeAsync();
+            executions.TryRemove(KeyValuePair.Create(id, execution));
         }
 
-        // The end is stored before the leases are released, or another replica would resume what has ended.
-        OperationTrace.Ended(span, log.Find(view.Id));
-        if (!claim.Lost.IsCancellationRequested)
-        {
-            using var timeout = new CancellationTokenSource(ShutdownTimeout, time);
-            await keeper.CloseAsync(view.Id, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        running.TryRemove(view.Id, out _);
-        registry.Leave(view.Id);
-        await claim.DisposeAsync();
+        await store.PruneAsync(CancellationToken.None);
     }
 
-    private async Task ExecuteAsync(
-        OperationView view, ImmutableArray<OperationStep> steps, bool again, Execution execution, CancellationToken leaseLost)
+    private async Task ExecuteAsync(Execution execution)
     {
-        var id = view.Id;
-        using var deadline = new CancellationTokenSource(TimeLeft(view, again), time);
-        using var others = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping.Token, leaseLost);
+        var (id, ct) = (execution.View.Id, execution.Abort.Token);
+        var run = new OperationRun(
+            execution.Steps, execution.View.Steps, execution.IsResumed, states,
+            (index, status, step) => Report(id, index, status, step), time);
+        using var deadline = new CancellationTokenSource(TimeLeft(execution), time);
 
-        // Steps get this token itself, because a linked one would learn of a cancellation a moment later.
-        using var link = others.Token.Register(execution.Abort.Cancel);
-        var ct = execution.Abort.Token;
-        var run = new OperationRun(steps, view.Steps, again, states, (index, status, step) => Report(id, index, status, step), time);
+        // Steps get the execution's own token, because a linked one would learn of a cancellation a moment later.
+        using var link = deadline.Token.Register(execution.Abort.Cancel);
+        string? failure = null;
         try
         {
-            if (view.Kind.Driver is { } driver)
+            ct.ThrowIfCancellationRequested();
+            if (execution.View.Kind.Driver is { } driver)
             {
                 await driver(id, services, ct);
             }
             else if (await run.RunAsync(ct) is [_, ..] failures)
             {
                 Log.Failed(logger, id, string.Join("; ", failures));
-                await FailAsync(id, run, "skipped: an earlier step failed");
-                return;
+                failure = "skipped: an earlier step failed";
             }
             else
             {
-                Finish(id, OperationStatus.Succeeded, "");
+                log.Change(id, view => End(view, OperationStatus.Succeeded, ""));
             }
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
             if (deadline.IsCancellationRequested)
             {
-                var reason = $"timed out after {Wording.Duration(options.Deadline)}";
-                run.FailWaitingSteps(reason);
-                await FailAsync(id, run, reason);
-                return;
+                failure = $"timed out after {Wording.Duration(options.Deadline)}";
+                run.FailWaitingSteps(failure);
             }
         }
-
-        // Finishing again covers a cancellation that came before the operation was listed.
-        if (execution is { Cancellation: { } cancellation, HasEndedElsewhere: false }
-            && FinishCancelled(id, cancellation) is { Status: OperationStatus.Cancelled } && await run.RollBackAsync() is { } rollback)
+        catch (Exception e)
         {
-            log.Note(id, cancelled => cancelled with { Cancellation = cancellation with { Rollback = rollback } });
+            Log.Crashed(logger, id, e);
+            failure = e.Message;
+        }
+
+        // A rollback would undo the work of a replica that has taken over.
+        if ((failure is not null || log.Find(id) is { RollingBack: true }) && registry.IsMine(id) && !execution.Claim.Lost.IsCompleted)
+        {
+            var rollback = await run.RollBackAsync();
+            log.Change(id, view => rollback.ApplyTo(End(view, OperationStatus.Failed, failure!)));
+            log.Note(id, view => view.RollingBack ? rollback.ApplyTo(view) : view);
         }
     }
 
-    private async Task FailAsync(string id, OperationRun run, string why)
+    /// <summary>Keeps the Leases until the end is stored, because another replica would resume an operation that has ended.</summary>
+    private async Task SaveAsync(string id)
     {
-        if (await run.RollBackAsync() is { } rollback)
+        var started = time.GetTimestamp();
+        while (!await store.SaveAsync(id) && !isStopping && states.Current.Clusters[0].Connected
+            && time.GetElapsedTime(started) < options.Lease)
         {
-            var steps = log.Find(id)!.Steps;
-            if (steps.FirstOrDefault(step => step.Status == StepStatus.Failed) is { } failed)
-            {
-                Report(id, steps.IndexOf(failed), StepStatus.Failed, StepProgress.Failed($"{failed.Detail}. {rollback}"));
-            }
-            else
-            {
-                why = $"{why}. {rollback}";
-            }
+            await Task.Delay(OperationStore.RetryInterval, time);
         }
-
-        Finish(id, OperationStatus.Failed, why);
     }
 
     /// <summary>After a restart only the start date is known, and the clock may have been set since.</summary>
-    private TimeSpan TimeLeft(OperationView view, bool again)
+    private TimeSpan TimeLeft(Execution execution)
     {
-        if (!view.Kind.HasDeadline)
+        if (!execution.View.Kind.HasDeadline || !execution.View.IsRunning)
         {
             return Timeout.InfiniteTimeSpan;
         }
 
-        var used = again ? time.GetUtcNow() - view.StartedAt : TimeSpan.Zero;
+        var used = execution.IsResumed ? time.GetUtcNow() - execution.View.StartedAt : TimeSpan.Zero;
         return options.Deadline - TimeSpan.FromTicks(Math.Clamp(used.Ticks, 0, options.Deadline.Ticks));
     }
 
@@ -204,30 +194,32 @@ internal sealed partial class OperationRunner(
         }),
     });
 
-    private OperationView? FinishCancelled(string id, Cancellation cancellation) =>
-        Finish(id, OperationStatus.Cancelled, $"{cancellation}", cancellation);
-
-    private static OperationStepView End(OperationStepView step, OperationStatus status, string why) => step.Status switch
+    /// <param name="why">Becomes the detail of the unfinished steps.</param>
+    private OperationView End(OperationView view, OperationStatus status, string why) => view with
     {
-        StepStatus.Running when status == OperationStatus.Failed => step with { Status = StepStatus.Failed, Detail = why },
-        StepStatus.Running or StepStatus.Pending => step with { Status = StepStatus.Skipped, Detail = why },
-        _ => step,
+        Status = status,
+        FinishedAt = time.GetUtcNow(),
+        Seconds = executions.GetValueOrDefault(view.Id) is { IsResumed: false } own
+            ? time.GetElapsedTime(own.StartedAt).TotalSeconds : null,
+        Steps =
+        [
+            .. view.Steps.Select(step => step.Status switch
+            {
+                StepStatus.Running when status == OperationStatus.Failed => step with { Status = StepStatus.Failed, Detail = why },
+                StepStatus.Running or StepStatus.Pending => step with { Status = StepStatus.Skipped, Detail = why },
+                _ => step,
+            }),
+        ],
     };
 
-    /// <summary>An operation that this program runs, or is about to.</summary>
-    private sealed class Execution
+    /// <param name="View">The operation as it was when this execution began.</param>
+    /// <param name="StartedAt">A monotonic timestamp.</param>
+    private sealed record Execution(
+        OperationView View, ImmutableArray<OperationStep> Steps, LeaseClaim Claim, bool IsResumed, long StartedAt)
     {
         public CancellationTokenSource Abort { get; } = new();
 
         public Task Task { get; set; } = Task.CompletedTask;
-
-        /// <summary>A monotonic timestamp; null if the operation started before a restart.</summary>
-        public long? StartedAt { get; set; }
-
-        public Cancellation? Cancellation { get; set; }
-
-        /// <summary>Whether another replica has finished it, so that a rollback would undo that replica's work.</summary>
-        public bool HasEndedElsewhere { get; set; }
     }
 
     private static partial class Log

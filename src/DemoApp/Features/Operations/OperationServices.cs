@@ -28,13 +28,12 @@ internal static class OperationServices
         services.AddSingleton(s => ActivatorUtilities.CreateInstance<ObservedStates>(s, mode == "lab", pace));
         services.AddSingleton<OperationGuards>();
         services.AddSingleton<OperationAccess>();
-        services.AddSingleton<OperationClaims>();
-        services.AddSingleton<BreakLock>();
+        services.AddSingleton<LeaseManager>();
         services.AddSingleton<OperationEngine>();
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
         services.AddShared<OperationRegistry>();
-        services.AddShared<OperationKeeper>();
+        services.AddShared<OperationStore>();
         services.AddShared<OperationRunner>();
         services.AddShared<EmergencyStop>();
         services.AddSingleton<IOperationController, EffectController>();

@@ -23,7 +23,10 @@ internal sealed record OperationStep(string Lane, string Id, string Name, string
     /// <summary>Says what keeps <see cref="Check"/> from succeeding, as "waiting for …", and the remedy; or null.</summary>
     public Func<ObservedState, string?>? Obstacle { get; init; }
 
-    /// <summary>Runs if the operation fails or is cancelled after this step has begun. It returns what it restored, or null.</summary>
+    /// <summary>
+    /// Runs if the operation fails or is cancelled after this step has begun, and again until it does not throw. It returns what it
+    /// restored, or null.
+    /// </summary>
     public Func<StepContext, CancellationToken, Task<string?>>? Rollback { get; init; }
 
     /// <summary>The timeout for the first sign of progress. Without one, only the operation's deadline applies.</summary>
@@ -66,6 +69,24 @@ internal sealed record StepContext(ObservedState World, ClusterCommands Commands
     public bool IsDryRun { get; init; }
 
     public T Get<T>() where T : notnull => Services.GetRequiredService<T>();
+
+    /// <summary>Returns a cluster once the watch shows every patch of its rec so far, including one whose reply was lost.</summary>
+    public async Task<ClusterSnapshot> CatchUpWithRecAsync(string name, CancellationToken ct)
+    {
+        long? generation;
+        try
+        {
+            generation = await Commands.ReadRecGenerationAsync(ct);
+        }
+        catch (ApiAnswerException e) when (e.Forbidden)
+        {
+            generation = null;
+        }
+
+        using var states = Get<ObservedStates>().Follow();
+        return await states.Seen.ReadAllAsync(ct).Select(state => state.Cluster(name))
+            .FirstAsync(cluster => cluster.IsListed && !(cluster.Rec?.Generation < generation), ct);
+    }
 }
 
 internal readonly record struct StepProgress(bool UnderWay, bool Over, string? Detail)

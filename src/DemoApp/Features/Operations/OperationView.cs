@@ -32,11 +32,20 @@ internal sealed record OperationView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Cancellation? Cancellation { get; init; }
 
+    /// <summary>Whether it has ended early, and what it has changed is not taken back yet.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RollingBack { get; init; }
+
+    /// <summary>Why the last attempt to roll it back failed; null unless another attempt follows.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RollbackError { get; init; }
+
     /// <summary>The trace of the request that started it.</summary>
     public string? TraceId { get; init; }
 
     /// <summary>The outcome in one sentence; null while it runs.</summary>
-    public string? Result => !IsRunning && Seconds is { } seconds ? Kind.Result(this, Wording.Elapsed(seconds)) : null;
+    public string? Result => IsRunning || Seconds is not { } seconds ? null
+        : Kind.Result(this, Wording.Elapsed(seconds)) + (RollbackError is null ? "" : $" The rollback is being retried: {RollbackError}.");
 
     /// <summary>Its duration; null while it runs. It is measured monotonically, unless a restart leaves only the dates.</summary>
     public double? Seconds
@@ -83,6 +92,10 @@ internal sealed record OperationView(
     [JsonIgnore]
     public bool IsRunning => Status is OperationStatus.Running or OperationStatus.Playing or OperationStatus.Paused;
 
+    /// <summary>Whether it may still change a cluster.</summary>
+    [JsonIgnore]
+    public bool IsActive => IsRunning || RollingBack;
+
     /// <summary>Whether it was just accepted, and no step has begun.</summary>
     [JsonIgnore]
     public bool IsNew => IsRunning && Steps.All(step => step.Status == StepStatus.Pending);
@@ -92,9 +105,11 @@ internal sealed record OperationView(
 
     /// <summary>An operation that timed out between two steps has no failed step, so the reason comes from a skipped one.</summary>
     [JsonIgnore]
-    public string FailureReason =>
-        ((Steps.FirstOrDefault(step => step.Status == StepStatus.Failed) ?? Steps.LastOrDefault(step => step.Status == StepStatus.Skipped))
-            ?.Detail ?? "no reason was given").TrimEnd('.', ' ');
+    public OperationStepView? FailedStep =>
+        Steps.FirstOrDefault(step => step.Status == StepStatus.Failed) ?? Steps.LastOrDefault(step => step.Status == StepStatus.Skipped);
+
+    [JsonIgnore]
+    public string FailureReason => (FailedStep?.Detail ?? "no reason was given").TrimEnd('.', ' ');
 
     /// <summary>Copies the properties that each replica derives from its own observations. Null clears them, as in a record.</summary>
     public OperationView WithObservationsOf(OperationView? other) => this with
@@ -162,7 +177,7 @@ internal sealed record OperationStop(DateTimeOffset Since, string By, string? Re
 /// <param name="EmergencyStop">Whether the emergency stop cancelled the operation. It stays true after the stop is lifted.</param>
 internal sealed record Cancellation(string By, bool EmergencyStop = false)
 {
-    /// <summary>What was taken back, or could not be, because it was not in effect yet.</summary>
+    /// <summary>What was taken back, because it was not in effect yet.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Rollback { get; init; }
 

@@ -20,7 +20,7 @@ internal sealed class ChaosCommands(ApiCalls calls)
         [.. (await Task.WhenAll(Resources.Select(resource => ListAsync(resource, ct)))).SelectMany(found => found)];
 
     /// <returns>False if an object of that name exists.</returns>
-    public Task<bool> CreateAsync(JsonObject manifest, CancellationToken ct) => calls.AskAsync(
+    public Task<bool> CreateAsync(JsonObject manifest, CancellationToken ct) => calls.ChangeAsync(
         "the NetworkChaos",
         timeout => ApiCalls.UncontestedAsync(() => calls.Client.CustomObjects.CreateNamespacedCustomObjectAsync(
             JsonSerializer.SerializeToElement(manifest), NetworkChaos.Group, NetworkChaos.Version, calls.Config.Namespace,
@@ -28,7 +28,7 @@ internal sealed class ChaosCommands(ApiCalls calls)
         ct);
 
     /// <returns>False if there is no such object.</returns>
-    public Task<bool> DeleteAsync(ExperimentName name, CancellationToken ct) => calls.AskAsync(
+    public Task<bool> DeleteAsync(ExperimentName name, CancellationToken ct) => calls.ChangeAsync(
         $"the deletion of {name}",
         timeout => ApiCalls.FoundAsync(() => calls.Client.CustomObjects.DeleteNamespacedCustomObjectAsync(
             NetworkChaos.Group, NetworkChaos.Version, calls.Config.Namespace, name.Resource, name.Name, cancellationToken: timeout)),

@@ -98,6 +98,6 @@ public sealed class OperationRunTests
             monitor.Observe(new("a", "testdb", ""), new(TestdbStatus.Serving, TimeSpan.Zero, null));
         }
         Assert.Equal(reports.Values.Count(report => report.Contains(": failed", StringComparison.Ordinal)), (await running).Length);
-        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], await run.RollBackAsync());
+        return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], (await run.RollBackAsync()).Summary);
     }
 }

@@ -57,10 +57,21 @@ internal static class BreakGuard
                 "delete its pods anyway");
         }
 
-        var names = asked.Select(cluster => cluster.Name).ToArray();
-        var healthy = world.Clusters.Where(world.IsHealthy).Select(cluster => cluster.Name).ToArray();
-        return healthy is not [.., var last] || healthy.Except(names).Any() ? null : OperationRefusal.Unconfirmed(
-            "Last healthy cluster", $"{last} is the last healthy cluster. {ImpactSummary.Of(names, world)}", last, confirm,
+        return UnconfirmedLast([.. asked.Select(cluster => cluster.Name)], confirm, world);
+    }
+
+    /// <summary>Asks for a name before the last healthy cluster goes down. Without a healthy one, the last that serves counts.</summary>
+    public static OperationRefusal? UnconfirmedLast(string[] asked, string? confirm, ObservedState world)
+    {
+        var healthy = world.Clusters.Where(world.IsHealthy).ToArray();
+        var (left, what) = healthy.Length > 0 ? (healthy, "healthy cluster") : (ImpactSummary.Left([], world), "cluster that serves");
+        if (left is not [.., var last] || left.Any(cluster => !asked.Contains(cluster.Name)))
+        {
+            return null;
+        }
+
+        return OperationRefusal.Unconfirmed(
+            "Last healthy cluster", $"{last.Name} is the last {what}. {ImpactSummary.Of(asked, world)}", last.Name, confirm,
             "break it anyway");
     }
 

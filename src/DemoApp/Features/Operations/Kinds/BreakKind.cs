@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
+using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -89,19 +90,21 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         yield return new(name, "patch-recovery", $"{name}: patch spec.clusterRecovery", RecoverySteps.PatchLine(cluster))
         {
             Needs = AccessNeeds.PatchRec(cluster.Rec?.Name ?? name),
-            Act = async (context, ct) =>
+            Act = async (context, _) =>
             {
                 if (context.Again && context.World.Cluster(name).Rec?.Generation > before.Generation)
                 {
                     return StepProgress.Skipped("already accepted");
                 }
-                await context.Commands.RecoverAsync(ct);
+
+                // An aborted request could still arrive after the rollback has looked.
+                await context.Commands.RecoverAsync(CancellationToken.None);
                 return StepProgress.Accepted;
             },
 
             // The operator may have begun without having said so yet, so only a person can decide to clear the flag.
-            Rollback = (context, _) => Task.FromResult(context.World.Cluster(name).Rec is { IsUp: true, ClusterRecovery: true }
-                ? $"spec.clusterRecovery is still set in {name}, so its operator can start the recovery at any time" : null),
+            Rollback = async (context, ct) => (await context.CatchUpWithRecAsync(name, ct)).Rec is { IsUp: true, ClusterRecovery: true }
+                ? $"spec.clusterRecovery is still set in {name}, so its operator can start the recovery at any time" : null,
         };
         foreach (var (phase, state) in States.Index())
         {
@@ -140,9 +143,12 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
     {
         var names = asked.Select(cluster => cluster.Name).ToArray();
         var database = Wording.DatabaseName(asked);
-        // A shop on another route fails over, as long as another cluster's database serves.
-        var rerouted = ImpactSummary.Left(names, world).Length == 0
+        // A shop on another route fails over, as long as that route leads to another cluster's database that serves.
+        var away = ImpactSummary.Left(names, world).Length == 0
             ? [] : asked.Where(cluster => world.Route(cluster.Name).Service != ClusterConfig.Own).ToArray();
+        var stranded = away
+            .Where(cluster => world.Route(cluster.Name).Service == ClusterConfig.Federated && !cluster.HasFederatedPeer).ToArray();
+        var rerouted = away.Except(stranded).ToArray();
         var failing = asked.Except(rerouted).ToArray();
         var downtime = world.IsLab ? $"{Math.Ceiling(30 * world.Pace)} to {Math.Ceiling(60 * world.Pace)} s" : "about 3 to 5 minutes";
         return
@@ -152,6 +158,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
                 + $"responds{AttendeesSee(504)}.",
             $"The cluster is back after {downtime}. {database} stays silent until you repair it.",
             .. rerouted.Select(cluster => $"The shop in {cluster.Name} fails over via {world.Route(cluster.Name).Service}."),
+            .. stranded.Select(FederationSteps.NoPeerWarning),
             ImpactSummary.Of(names, world),
             .. DataSource.Warnings(asked, world),
         ];
@@ -183,7 +190,7 @@ internal sealed record BreakRequest(
     [Description(OperationField.Clusters)] IReadOnlyList<string> Clusters,
     [Description(OperationField.Confirm)] string? Confirm = null,
     [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
-    [Description(BreakKind.Then)] string? Then = null) : OperationRequest
+    [Description(BreakKind.Then)] string? Then = null) : OperationRequest, IConfirmable
 {
     /// <summary>The constructor parses it, so a <c>with</c> expression does not change it.</summary>
     public TimeLimit? Limit { get; } = (TimeLimit, Then) switch

@@ -8,6 +8,7 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     /// <summary>The clusters from which the database got its data; empty if it was restored from disk.</summary>
     public static readonly StepFact<string[]> ResyncedFrom = new("resyncedFrom");
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly string[] FromDisk = ["recover", "all"];
 
     private string lastLine = "";
@@ -22,6 +23,19 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     }
 
     public async Task<StepProgress> RunAsync(CancellationToken ct)
+    {
+        try
+        {
+            return await RecoverAsync(ct);
+        }
+        catch (ApiAnswerException)
+        {
+            // A command whose reply was lost may have run, or that of a replica that died. So the second attempt looks again.
+            return await RecoverAsync(ct) with { UnderWay = true };
+        }
+    }
+
+    private async Task<StepProgress> RecoverAsync(CancellationToken ct)
     {
         if (!await IsAnyInRecoveryAsync(ct))
         {
@@ -48,22 +62,31 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     private static string[] FromPeers(ClusterSnapshot cluster) => ["recover", "db", cluster.Database, "only_configuration"];
 
     /// <summary>
-    /// Redis documents an error whenever <c>recover all</c> recovers nothing, so it runs only if the list is not known to be empty.
+    /// Redis documents an error whenever <c>recover all</c> recovers nothing, so it runs only if the list is not known to be empty. A
+    /// recovery that is in progress refuses a second one, so this waits for its end.
     /// </summary>
     private async Task<bool> IsAnyInRecoveryAsync(CancellationToken ct)
     {
-        var isEmpty = false;
-        try
+        while (true)
         {
-            await context.Commands.RladminAsync(
-                Pod(cluster), ["recover", "list"],
-                line => isEmpty |= line.Contains("No recoverable databases", StringComparison.OrdinalIgnoreCase), ct);
+            List<string> lines = [];
+            try
+            {
+                await context.Commands.RladminAsync(Pod(cluster), ["recover", "list"], lines.Add, ct);
+            }
+            catch (ApiAnswerException)
+            {
+                // The exit code of an empty list is not documented. Any other error recurs in the next command, which reports it.
+            }
+
+            if (!lines.Any(line => line.EndsWith("in progress", StringComparison.OrdinalIgnoreCase)))
+            {
+                return !lines.Any(line => line.Contains("No recoverable databases", StringComparison.OrdinalIgnoreCase));
+            }
+
+            context.Progress("waiting for a recovery that is already in progress");
+            await Task.Delay(PollInterval, context.Get<TimeProvider>(), ct);
         }
-        catch (ApiAnswerException)
-        {
-            // The exit code of an empty list is not documented. Any other error recurs in the next command, which reports it.
-        }
-        return !isEmpty;
     }
 
     /// <returns>The error, or null if the command succeeded.</returns>
@@ -74,7 +97,7 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
             await RunAsync(arguments, ct);
             return null;
         }
-        catch (ApiAnswerException e)
+        catch (ApiAnswerException e) when (!e.IsReplyLost)
         {
             return e.Message;
         }

@@ -62,7 +62,14 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
         new UnfederateRequest(((FederateRequest)origin.Request).Clusters);
 
-    protected override string Success(OperationView view, string time) => $"Federated in {time}.";
+    /// <summary>A cluster whose peers are down has only its own database, which matters if its shop was rerouted.</summary>
+    protected override string Success(OperationView view, string time)
+    {
+        var alone = FederationSteps.LocalOnly.In(view)
+            .Where(cluster => view.Steps.Any(step => step.Id == $"{cluster}/patch-route")).ToArray();
+        return alone.Length == 0 ? $"Federated in {time}."
+            : $"Federated in {time}. The shop in {Wording.List(alone)} has only its own database, until another one serves.";
+    }
 
     private static ImmutableArray<PlanLine> Plan(IFederationProvider provider, ClusterSnapshot[] shops, ObservedState world)
     {

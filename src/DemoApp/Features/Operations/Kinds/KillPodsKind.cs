@@ -159,4 +159,4 @@ internal sealed record KilledPods(int Count, bool NeedsRecovery);
 internal sealed record KillPodsRequest(
     [Description(OperationField.Cluster)] string Cluster,
     [Description("how many database pods to delete, from 1 to all.")] int Pods,
-    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest;
+    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest, IConfirmable;

@@ -64,6 +64,15 @@ internal static class RecoverySteps
     public static IEnumerable<PlanLine> Plan(ClusterSnapshot cluster, ObservedState world)
     {
         var (isLost, isInGrace) = (NodeLoss.IsLost(cluster, world), NodeLoss.IsInGrace(cluster, world));
+        if (IsStalled(cluster, world))
+        {
+            return
+            [
+                $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}, and may never have been up. Reset waits for its operator, and "
+                    + $"fails after {Wording.Duration(OperatorTimeout)} unless the cluster comes up. See {NodeLoss.DescribeLine(cluster)}",
+            ];
+        }
+
         if (!isLost && !isInGrace)
         {
             return Problem(cluster, world) is { } problem ? [$"Left unchanged: {problem}."] : [];
@@ -78,11 +87,17 @@ internal static class RecoverySteps
         [
             isLost
                 ? $"{cluster.Name} has lost its quorum. Reset starts a cluster recovery, which deletes its pods and recreates them."
-                : $"{missing}. Reset waits for it. If it is still missing after {Wording.Duration(NodeLoss.Grace)}, or all nodes are lost, "
-                    + "reset starts a cluster recovery, which recreates every pod, and repairs the database.",
+                : $"{missing}. Reset waits for it. If it is still missing after {Wording.Duration(NodeLoss.Grace)}, "
+                    + "or the rec reports Error with no node ready, reset starts a cluster recovery, which recreates every pod, and "
+                    + "repairs the database.",
             .. DataSource.Warnings([cluster], world),
         ];
     }
+
+    /// <summary>Returns whether the rec is down without a recovery or a lost quorum, like one that never came up.</summary>
+    public static bool IsStalled(ClusterSnapshot cluster, ObservedState world) =>
+        cluster.Rec is { IsUp: false, IsRecovering: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
+        && !world.Answers(cluster.Name);
 
     private static async Task<StepProgress> RecoverIfLostAsync(string name, StepContext context, CancellationToken ct)
     {

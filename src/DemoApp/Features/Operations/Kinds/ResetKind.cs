@@ -129,7 +129,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     /// <summary>A database that is down only because of a network fault or a brief loss of quorum comes back by itself.</summary>
     private static bool NeedsRepair(ClusterSnapshot cluster, ObservedState world) => cluster.Rec is { ClusterRecovery: true }
-        || (!world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world)
+        || (!world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world)
             && (FaultAdvice.Blocking(cluster) is null || world.History(cluster.Name).IsInOutage));
 
     private static bool IsRerouted(ClusterSnapshot cluster, ObservedState world) =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json;
+using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
@@ -123,6 +124,8 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
     {
         ClusterConfig.Own => LocalOutlook(clusters, world),
         _ when ImpactSummary.Left([], world).Length == 0 => ImpactSummary.NobodyAnswers,
+        ClusterConfig.Federated when clusters.FirstOrDefault(cluster => !cluster.HasFederatedPeer) is { } alone =>
+            FederationSteps.NoPeerWarning(alone),
         ClusterConfig.Federated => "Kubernetes sends each connection to a ready database in any cluster.",
         _ => "The Redis client knows every cluster's database, and fails over by itself.",
     };

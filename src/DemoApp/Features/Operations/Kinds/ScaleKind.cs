@@ -105,23 +105,22 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
                 await context.Commands.ScaleAsync(nodes, CancellationToken.None);
                 return StepProgress.Accepted;
             },
-        };
-        yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
-        {
-            Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation),
-            Obstacle = Obstacles.Pods(name),
             Rollback = async (context, ct) =>
             {
                 // Once the operator has added pods, the old size would ask it to remove nodes.
-                var now = context.World.Cluster(name);
-                var isWatchBehind = !context.Again && now.Rec?.Generation == cluster.Rec?.Generation;
-                if (before == nodes || (now.Rec?.Nodes != nodes && !isWatchBehind) || Quorum.Of(now).Pods.Length > (before ?? MinNodes))
+                var now = await context.CatchUpWithRecAsync(name, ct);
+                if (before == nodes || now.Rec?.Nodes != nodes || Quorum.Of(now).Pods.Length > (before ?? MinNodes))
                 {
                     return null;
                 }
                 await context.Commands.ScaleAsync(before, ct);
                 return $"spec.nodes is back at {before ?? MinNodes}";
             },
+        };
+        yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
+        {
+            Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation),
+            Obstacle = Obstacles.Pods(name),
         };
     }
 
@@ -161,4 +160,4 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 internal sealed record ScaleRequest(
     [Description(OperationField.Cluster)] string Cluster,
     [Description("an odd number from 3 to 9.")] int Nodes,
-    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest;
+    [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest, IConfirmable;

@@ -9,7 +9,7 @@ namespace DemoApp.Features.Operations.Limits;
 /// attempt start only once. An emergency stop suspends it.
 /// </summary>
 internal sealed partial class TimeLimitController(
-    OperationLog log, OperationEngine engine, OperationKeeper keeper, TimeProvider time, ILogger<TimeLimitController> logger)
+    OperationLog log, OperationEngine engine, OperationStore store, TimeProvider time, ILogger<TimeLimitController> logger)
     : IOperationController
 {
     private const int RetrySeconds = 2;
@@ -43,7 +43,7 @@ internal sealed partial class TimeLimitController(
 
         if (limit != before)
         {
-            await keeper.NoteAsync(view.Id, limit, ct);
+            await store.SaveLimitAsync(view.Id, limit);
         }
 
         if (limit.Retrying is { } why && before.Retrying is null)

@@ -31,13 +31,14 @@ internal static class TimeLimitPolicy
             return (limit, []);
         }
 
-        // Whoever repeats the operation in a cluster chooses anew how it ends there.
-        var repeated = all.Where(other => (other.Kind, other.Fault) == (view.Kind, view.Fault) && other.Order > view.Order);
-        ImmutableArray<string> clusters = [.. view.Clusters.Except(repeated.SelectMany(other => other.Clusters))];
+        // A reset ends every failure, although this replica may never observe the moment between it and the next one.
+        var isReset = all.Any(other =>
+            other is { Subject: OperationSubject.Everything, Status: OperationStatus.Succeeded } && other.Order > view.Order);
+        ImmutableArray<string> clusters = isReset ? [] : [.. view.Clusters.Except(OperationOrder.RepeatedIn(view, all))];
         OperationRequest[] remedies = clusters.IsEmpty ? [] : [.. view.Kind.Remedies(view with { Clusters = clusters }, world)];
 
         // Until the operation has ended, a cluster that serves may simply not be broken yet.
-        var isHealed = remedies.Length == 0 && (view.Status == OperationStatus.Succeeded || (isDue && !view.IsRunning));
+        var isHealed = remedies.Length == 0 && !view.IsActive;
         OperationRequest[] open = [.. remedies.Where(remedy => !attempts.Any(attempt => HasDone(attempt, remedy)))];
         if (clusters.IsEmpty || isHealed || (remedies.Length > 0 && open.Length == 0))
         {

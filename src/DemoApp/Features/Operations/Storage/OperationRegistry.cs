@@ -11,15 +11,16 @@ namespace DemoApp.Features.Operations.Storage;
 internal sealed partial class OperationRegistry(
     OperationLog log, ClusterWatchers clusters, TimeProvider time, ILogger<OperationRegistry> logger) : IHostedService
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> unreadable = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
-    /// <summary>Raised with an operation that runs here and who cancelled it elsewhere; null if another replica ended it.</summary>
-    public event Action<string, string?>? StopRequested;
+    /// <summary>Raised with the id of an operation of this replica, and the name of whoever cancelled it through another.</summary>
+    public event Action<string, string>? CancellationRequested;
+
+    /// <summary>Raised with the id of an operation that ran here, and that another replica has taken over and ended.</summary>
+    public event Action<string>? EndedElsewhere;
 
     /// <summary>
     /// Completes once the clusters and the stored records were read after the start. It also completes if the home cluster is unreachable,
@@ -37,21 +38,11 @@ internal sealed partial class OperationRegistry(
     public OperationRefusal Qualify(OperationRefusal refusal) =>
         refusal.Status == StatusCodes.Status404NotFound ? NotSynced ?? refusal : refusal;
 
-    /// <summary>
-    /// Waits briefly for the stored records to sync, because the emergency stop and used idempotency keys are among them.
-    /// </summary>
-    public async Task ReadAsync(CancellationToken ct)
-    {
-        var from = time.GetTimestamp();
-        while (!Records.Listed.IsCompleted && clusters.Current[0].Connected && time.GetElapsedTime(from) < SyncTimeout)
-        {
-            await Task.Delay(PollInterval, time, ct);
-        }
-    }
-
     public OperationOrigin? OriginOf(string id) => origins.GetValueOrDefault(id);
 
-    public bool IsUnreadable(string id) => unreadable.ContainsKey(OperationRecord.NameOf(id));
+    /// <summary>Returns whether somebody has damaged or deleted the operation's record.</summary>
+    public bool IsRecordLost(string id) =>
+        OperationRecord.NameOf(id) is var name && (unreadable.ContainsKey(name) || Records.Find(name) is null);
 
     public bool IsMine(string id) => owned.ContainsKey(id);
 
@@ -88,23 +79,23 @@ internal sealed partial class OperationRegistry(
     }
 
     /// <summary>Lists the records to find operations that the watch has not delivered yet.</summary>
-    /// <returns>False if the home cluster did not respond.</returns>
-    public async Task<bool> CatchUpAsync(CancellationToken ct)
+    /// <returns>The error, or null.</returns>
+    public async Task<ApiAnswerException?> CatchUpAsync()
     {
         try
         {
-            foreach (var record in (await Records.ListAsync(ct)).Where(record => OperationRecord.Is(record.Name)))
+            foreach (var record in (await Records.ListAsync(CancellationToken.None)).Where(record => OperationRecord.Is(record.Name)))
             {
                 if (Read(record) is { } operation && log.Find(operation.View.Id) is null)
                 {
                     Learn(operation);
                 }
             }
-            return true;
+            return null;
         }
         catch (ApiAnswerException e)
         {
-            return e.Forbidden;
+            return e;
         }
     }
 
@@ -180,19 +171,25 @@ internal sealed partial class OperationRegistry(
         origins[id] = record.Origin;
         var known = log.Find(id);
         var limit = known?.TimeLimit?.Merge(record.View.TimeLimit) ?? record.View.TimeLimit;
+        if (IsMine(id) && known is { IsRunning: true } && !record.View.IsRunning)
+        {
+            Leave(id);
+            EndedElsewhere?.Invoke(id);
+        }
+
         if (!IsMine(id))
         {
             log.Learn(record.View.WithObservationsOf(known) with { TimeLimit = limit });
+            return;
         }
-        else if (log.Find(id) is { IsRunning: true })
+
+        if (record.Cancel is { } by)
         {
-            if (record.Cancel is not null || !record.View.IsRunning)
-            {
-                StopRequested?.Invoke(id, record.View.IsRunning ? record.Cancel : null);
-            }
-            log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
-                ? view : view with { TimeLimit = limit });
+            CancellationRequested?.Invoke(id, by);
         }
+
+        log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
+            ? view : view with { TimeLimit = limit });
     }
 
     private static partial class Log

@@ -4,19 +4,20 @@ using System.Collections.Immutable;
 namespace DemoApp.Features.Operations.Storage;
 
 /// <summary>
-/// Resumes operations that nobody runs: those of a replica that died, and this program's own from before its restart. One that cannot be
-/// resumed fails, and says where it stopped.
+/// Resumes operations that nobody runs: those of a replica that died, this program's own from before its restart, and those whose rollback
+/// has failed so far. One that cannot be resumed fails, and says where it stopped.
 /// </summary>
 internal sealed partial class TakeoverController(
-    OperationLog log, OperationRegistry registry, OperationClaims claims, OperationRunner runner, OperationOptions options,
+    OperationLog log, OperationRegistry registry, LeaseManager leases, OperationRunner runner, OperationOptions options,
     TimeProvider time, ILogger<TakeoverController> logger) : IOperationController
 {
-    /// <summary>Limits how often the leases of each operation are read.</summary>
+    /// <summary>Limits how often the Leases of each operation are read.</summary>
     private readonly ConcurrentDictionary<string, long> lastPolls = new(StringComparer.Ordinal);
 
     public async Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
     {
-        if (view is not { IsRunning: true, Kept: true } || registry.IsMine(view.Id) || !world.Clusters[0].Connected)
+        var isMine = registry.IsMine(view.Id);
+        if (!view.IsActive || runner.IsExecuting(view.Id) || !(isMine || world.Clusters[0].Connected))
         {
             lastPolls.TryRemove(view.Id, out _);
             return;
@@ -28,58 +29,80 @@ internal sealed partial class TakeoverController(
         }
 
         lastPolls[view.Id] = time.GetTimestamp();
-        if (await claims.TryAsync(view.Id, OperationClaims.NamesOf(view.Clusters, view.Subject), ct) is not ({ } claim, _))
+        if (await leases.TryClaimAsync(view.Id, LeaseManager.NamesFor(view.Clusters, view.Subject)) is not ({ } claim, _))
         {
             return;
         }
 
-        // The former holder may have made progress since the watch last delivered the record.
-        if (!claim.IsHeld || await registry.FindAsync(view.Id, ct) is not { View.IsRunning: true } record)
+        var isResumed = false;
+        try
         {
-            if (claim.IsHeld && registry.IsUnreadable(view.Id))
+            // The former holder may have made progress since the watch last delivered the record.
+            if (registry.IsMine(view.Id) || (claim.Holds.All(hold => hold.WasHeld) && await TryAdoptAsync(view.Id, ct)))
             {
-                // Nobody runs it, and its end will never be read. Left running, it would block other operations on this replica.
-                runner.Finish(view.Id, OperationStatus.Failed, "its record is unreadable, so its outcome is not known");
+                Resume(view.Id, claim, world);
+                isResumed = true;
             }
-
-            await claim.DisposeAsync();
-            return;
         }
-
-        Log.TakenOver(logger, view.Id);
-        Resume(record, claim, world);
+        finally
+        {
+            if (!isResumed)
+            {
+                await claim.DisposeAsync();
+            }
+        }
 
         // A cancellation that was stored during the takeover found nothing to cancel. Reading the record again delivers it.
         await registry.FindAsync(view.Id, ct);
     }
 
-    private void Resume(OperationRecord record, OperationClaim claim, ObservedState world)
+    private async Task<bool> TryAdoptAsync(string id, CancellationToken ct)
     {
-        var view = record.View;
-        registry.Adopt(view.Id, record.Origin);
-        runner.Register(view.Id);
-        if (record.Cancel is { } by)
+        if (await registry.FindAsync(id, ct) is not { View.IsActive: true } record)
         {
-            runner.Cancel(view.Id, new(by));
-        }
-        else if (log.Stop is { } stop && (stop.Since >= view.StartedAt || !view.Kind.Heals))
-        {
-            runner.Cancel(view.Id, stop.ToCancellation());
+            if (registry.IsRecordLost(id))
+            {
+                // Nobody runs it, and its end will never be read. Left active, it would block other operations on this replica.
+                runner.Fail(id, "its record is unreadable or gone, so its outcome is not known");
+            }
+
+            return false;
         }
 
+        Log.TakenOver(logger, id);
+        registry.Adopt(id, record.Origin);
+        if (record.Cancel is { } by)
+        {
+            runner.Cancel(id, new(by));
+        }
+        else if (log.Stop is { } stop && (stop.Since >= record.View.StartedAt || !record.View.Kind.Heals))
+        {
+            runner.Cancel(id, stop.ToCancellation());
+        }
+
+        return true;
+    }
+
+    private void Resume(string id, LeaseClaim claim, ObservedState world)
+    {
+        var view = log.Find(id)!;
         ImmutableArray<OperationStep> steps = [];
         try
         {
-            steps = record.Origin.Again.Draft(world).Resume(view.Steps)
+            steps = registry.OriginOf(id)!.Again.Draft(world).Resume(view.Steps)
                 ?? throw OperationRefusedException.NotPossible("this version of the program has different steps");
         }
         catch (Exception e)
         {
-            runner.Finish(view.Id, OperationStatus.Failed, $"interrupted by a restart: {e.Message}");
+            runner.Fail(id, $"interrupted by a restart: {e.Message}");
         }
 
-        // The runner also stores an operation that has ended, rolls it back and releases its leases.
-        runner.Start(view, steps, claim, again: true);
+        // What a later operation has changed in the same way is not this one's to take back.
+        var repeated = view.IsRunning ? [] : OperationOrder.RepeatedIn(view, log.Current);
+        steps = [.. steps.Select(step => repeated.Contains(step.Lane) ? step with { Rollback = null } : step)];
+
+        // The runner also rolls back an operation that has ended, stores it and releases its Leases.
+        runner.Start(view, steps, claim, isResumed: true);
     }
 
     private static partial class Log

@@ -11,7 +11,7 @@ internal sealed record StoryRequest(
     [Description("true to end with a checklist of what is ready for the stage.")] bool? Rehearsal = null,
     [Description(OperationField.Confirm)] string? Confirm = null,
     [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
-    [Description(BreakKind.Then)] string? Then = null) : OperationRequest
+    [Description(BreakKind.Then)] string? Then = null) : OperationRequest, IConfirmable
 {
     private const string Press = "next";
     private static readonly TimeSpan DefaultPause = TimeSpan.FromSeconds(10);

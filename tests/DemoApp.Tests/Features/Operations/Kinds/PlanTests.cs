@@ -35,9 +35,53 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void Break_WithOnlyTheLocalDatabaseBehindTheFederatedService_PromisesNoFailover()
+    {
+        var plan = Text(Plan(BreakB, Behind("b:1")));
+
+        Assert.DoesNotContain("fails over", plan, StringComparison.Ordinal);
+        Assert.Contains("attendees see 500.", plan, StringComparison.Ordinal);
+        Assert.Contains("Warning: no other cluster's database is behind testdb-federated in b", plan, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("a:1 b:1", true, "over")]
+    [InlineData("b:1", true, "waits")]
+    [InlineData("b:1", false, "local only")]
+    public void Federate_WaitsForAPeer_UnlessNoneServes(string addresses, bool peerServes, string expected)
+    {
+        var world = Behind(addresses.Split(' ')) with { Breaking = peerServes ? [] : ["a"] };
+        var step = new FederateRequest(["b"]).Draft(world).Steps.Single(step => step is { Lane: "b", Id: "endpoint-ready" });
+
+        var progress = step.Check!(world, false);
+
+        Assert.Equal(expected, progress switch { { Over: false } => "waits", { Facts: null } => "over", _ => "local only" });
+    }
+
+    [Fact]
+    public void Break_OfTheLastClusterThatServes_NeedsAConfirmation_AlsoDuringAnUpgrade()
+    {
+        var world = SilentA with { Clusters = [SilentA.Clusters[0], Node("b") with { Rec = Cluster("b", "Upgrade").Rec }] };
+
+        Assert.Equal("b", BreakGuard.UnconfirmedLast(["b"], null, world)?.Confirm);
+        Assert.Null(BreakGuard.UnconfirmedLast(["a"], null, world));
+    }
+
+    [Fact]
+    public void Reset_OfARecThatNeverCameUp_PromisesNoData()
+    {
+        var world = SilentA with { Clusters = [Cluster("a", "PendingCreation"), Node("b")] };
+
+        var plan = Text(Plan(ResetKind.Request, world));
+
+        Assert.Contains("may never have been up", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("from disk", plan, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Break_OfAClusterWhosePageGoesAnotherWay_PromisesNoErrorsThere()
     {
-        var federated = Routed(Well, "b", "testdb-federated");
+        var federated = Behind("a:1", "b:1");
         Assert.Contains("The shop in b fails over via testdb-federated.", Plan(BreakB, federated));
         Assert.DoesNotContain("see 500", Text(Plan(BreakB, federated)), StringComparison.Ordinal);
         Assert.Contains("attendees see 500.", Text(Plan(BreakB, Routed(SilentA, "b", "testdb-federated"))), StringComparison.Ordinal);
@@ -80,7 +124,7 @@ public sealed class PlanTests
         var away = Routed(SilentA, "a", "group");
         Assert.Contains(sentence, Plan(new RouteRequest(Cluster: "a", Service: service), away with
         {
-            Clusters = [.. away.Clusters.Select(cluster => cluster with { Federated = [] })],
+            Clusters = [.. away.Clusters.Select(cluster => cluster with { Federated = [new("b:1", null, Ready: true)] })],
         }));
         var allDown = Routed(Down("a", "b"), "a", "group");
         Assert.Contains("will see", Text(Plan(new RouteRequest(Cluster: "a", Service: service), allDown)), StringComparison.Ordinal);
@@ -119,5 +163,18 @@ public sealed class PlanTests
         Databases = [new("testdb", IsPersistent: true, IsActiveActive: true) { HasReplica = true, IsReplicating = true }],
         // The pod that is not ready is the last: pods are killed from the first on.
         Pods = [.. Enumerable.Range(0, 3).Select(n => new PodSnapshot($"{name}-{n}", n < ready ? "2/2" : "1/2", "Running", "0", "1m", null) { Uid = $"{n}", IsNode = true })],
+    };
+
+    /// <summary>The shop in b uses the federated service, which has these addresses. The databases listen on a:1 and b:1.</summary>
+    private static ObservedState Behind(params string[] addresses) => Routed(Well, "b", "testdb-federated") with
+    {
+        Clusters =
+        [
+            .. Well.Clusters.Select(cluster => cluster with
+            {
+                Endpoints = [$"{cluster.Name}:1"],
+                Federated = [.. addresses.Select(address => new EndpointSnapshot(address, null, Ready: true))],
+            }),
+        ],
     };
 }

@@ -23,7 +23,18 @@ public sealed class TimeLimitPolicyTests
     [InlineData("running")]
     [InlineData("cancelled")]
     public void Break_NotSeenToItsEnd_IsNotHealedForServingBeforeTheTime(string status) =>
-        Assert.Equal("wait", Verdict(Break(status), Well, Start));
+        Assert.Equal("wait", Verdict(Break(status) with { RollingBack = status == "cancelled" }, Well, Start));
+
+    [Fact]
+    public void Break_ThatWasCancelledAndReset_DoesNotActOnALaterFailure()
+    {
+        var reset = new OperationView(
+            "2", new ResetKind(), OperationStatus.Succeeded, ["a", "b"], Start.AddSeconds(9), null, "presenter", [], "");
+
+        Assert.Equal("not needed", Verdict(Break("cancelled", "federate"), Well, Start));
+        Assert.Equal("not needed", Verdict(Break("cancelled", "federate"), Down, Due, reset));
+        Assert.Equal("heal", Verdict(Break("cancelled", "federate"), Down, Due, reset with { Status = OperationStatus.Failed }));
+    }
 
     [Fact]
     public void Break_ThatSomeoneHealedFirst_NeedsNoHealing()

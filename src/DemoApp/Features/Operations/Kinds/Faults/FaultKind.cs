@@ -47,7 +47,7 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
 
         // A fault deletes no pods, so only the rule about the last healthy cluster applies.
         var refusal = clusters.Select(cluster => Guard(type, cluster, world)).FirstOrDefault(found => found is not null)
-            ?? (type.StopsTestdb ? BreakGuard.Unconfirmed([.. clusters.Where(world.IsHealthy)], request.Confirm, world) : null);
+            ?? (type.StopsTestdb ? BreakGuard.UnconfirmedLast([.. request.Clusters], request.Confirm, world) : null);
         return new(
             [.. clusters.Select(cluster => cluster.Name)], [.. clusters.SelectMany(cluster => Steps(type, cluster, limit, world))],
             Plan(type, clusters, limit, world), refusal)
@@ -161,7 +161,7 @@ internal sealed record FaultRequest(
     [FaultRequest.FaultTypesDescription] string Fault,
     [Description(OperationField.Confirm)] string? Confirm = null,
     [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
-    [Description($"optional, because it is always {EndFaultKind.Id}.")] string? Then = null) : OperationRequest
+    [Description($"optional, because it is always {EndFaultKind.Id}.")] string? Then = null) : OperationRequest, IConfirmable
 {
     /// <summary>The constructor parses it, so a <c>with</c> expression does not change it.</summary>
     public TimeLimit? Limit { get; } = (TimeLimit, Then) switch

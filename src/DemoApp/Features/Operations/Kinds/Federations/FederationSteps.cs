@@ -9,6 +9,10 @@ internal static class FederationSteps
     /// <summary>The products react within seconds, so one that takes this long is not running.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
+    /// <summary>Marks a cluster whose federated service has only its own database, because no other one served.</summary>
+    public static readonly StepFact<string> LocalOnly = new("localOnly");
+
+    /// <summary>Waits for an endpoint in another cluster, because the local one alone is no failover.</summary>
     /// <param name="product">The product's name, for messages.</param>
     /// <param name="writes">The object that the product is expected to write.</param>
     /// <param name="timeout">One minute by default.</param>
@@ -19,15 +23,15 @@ internal static class FederationSteps
                 timeout ?? Timeout,
                 $"{product} did not write {writes} within {Wording.Duration(timeout ?? Timeout)}. Check that it runs in {cluster}, "
                     + "and that it selects the database's Service"),
-            Check = (world, _) => world.Cluster(cluster).Federated?.Where(endpoint => endpoint.Ready).ToArray() switch
-            {
-                null => StepProgress.Waits($"waiting for {product} to write {writes}"),
-                // While a database serves, an empty list means that the product does not select it, so the timeout applies.
-                [] when ImpactSummary.Left([], world).Length > 0 => StepProgress.Waits($"waiting for {product} to add an endpoint"),
-                [] => StepProgress.Goes("waiting for a ready database"),
-                var ready => StepProgress.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address))),
-            },
+            Obstacle = world => world.Cluster(cluster) is { HasFederatedPeer: false, Federated: { } all } && all.Any(end => end.Ready)
+                ? $"waiting for another cluster's database: only the local one is behind {ClusterConfig.Federated} in {cluster}. "
+                    + $"Check that {product} links the clusters."
+                : null,
+            Check = (world, _) => CheckEndpoints(world.Cluster(cluster), world, product, writes),
         };
+
+    public static PlanLine NoPeerWarning(ClusterSnapshot cluster) => PlanLine.Warning(
+        $"no other cluster's database is behind {ClusterConfig.Federated} in {cluster.Name}, so the shop there cannot fail over.");
 
     /// <param name="command">The equivalent kubectl arguments.</param>
     public static OperationStep Label(ClusterSnapshot cluster, string label, string value, params string[] command) =>
@@ -93,4 +97,29 @@ internal static class FederationSteps
     public static string ApplyLine(ClusterSnapshot cluster, string file, bool fileFits, Func<string> json) =>
         fileFits && cluster.Namespace == ClusterConfig.DefaultNamespace
             ? cluster.Line("apply", "-f", file) : $"{ShellCommand.Of("printf", "%s", json())} | {cluster.Line("apply", "-f", "-")}";
+
+    private static StepProgress CheckEndpoints(ClusterSnapshot cluster, ObservedState world, string product, string writes)
+    {
+        if (cluster.Federated?.Where(endpoint => endpoint.Ready).ToArray() is not { } ready)
+        {
+            return StepProgress.Waits($"waiting for {product} to write {writes}");
+        }
+
+        // While a database serves, its absence means that the product does not select it, so the timeout applies.
+        if (ready.Length == 0)
+        {
+            return ImpactSummary.Left([], world).Length > 0
+                ? StepProgress.Waits($"waiting for {product} to add an endpoint") : StepProgress.Goes("waiting for a ready database");
+        }
+
+        var done = StepProgress.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address)));
+        if (cluster.HasFederatedPeer)
+        {
+            return done;
+        }
+
+        return ImpactSummary.Left([cluster.Name], world).FirstOrDefault(other => !other.Endpoints.IsEmpty) is { } peer
+            ? StepProgress.Waits($"waiting for {product} to add another cluster's database") with { BlockedBy = peer.Name }
+            : done with { Facts = LocalOnly.Of(cluster.Name) };
+    }
 }

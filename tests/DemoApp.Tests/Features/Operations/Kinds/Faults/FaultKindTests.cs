@@ -122,10 +122,22 @@ public sealed class FaultKindTests
         var cut = new NetworkChaos("link-cut", "partition", true) { IsAtDatabase = true, DropsAll = true, ExternalTargets = ["b"] };
         var cluster = With("a", cut) with { Databases = [new("testdb", true, true) { IsReplicating = isUp }] };
 
-        var shown = Assert.Single(DemoApp.Features.Live.FaultView.List(cluster, [cluster, With("b")]));
+        var shown = Assert.Single(DemoApp.Features.Live.FaultView.List(cluster, [cluster, With("b")], serves: true));
 
         Assert.EndsWith(caption, shown.Caption, StringComparison.Ordinal);
         Assert.Equal(isUp, shown.ReplicationUp);
+    }
+
+    [Theory]
+    [InlineData(true, "but the database is still serving.")]
+    [InlineData(false, "is cutting off the database in a.")]
+    public void Partition_OnTheStage_CutsOffOnlyADatabaseThatDoesNotServe(bool serves, string caption)
+    {
+        var cluster = With("a", new NetworkChaos("testdb-silent", "partition", true) { IsAtDatabase = true, DropsAll = true });
+
+        var shown = Assert.Single(DemoApp.Features.Live.FaultView.List(cluster, [cluster], serves));
+
+        Assert.EndsWith(caption, shown.Caption, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,0 +1,228 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Storage;
+
+/// <summary>
+/// The one owner of this replica's Leases. It takes all that an operation needs or none, renews them, and releases them. No method takes a
+/// caller's token, because a write that is abandoned may still arrive. While the home cluster is unreachable or forbids Leases, a claim
+/// excludes only this replica's other operations.
+/// </summary>
+internal sealed partial class LeaseManager(
+    ClusterWatchers clusters, OperationOptions options, TimeProvider time, ILogger<LeaseManager> logger)
+{
+    /// <summary>Is held while a break is admitted, so that two replicas cannot each break the cluster that the other counts on.</summary>
+    public const string BreakLease = "demoapp-break";
+
+    private readonly string holder = $"{Environment.MachineName}-{Guid.NewGuid().ToString("N")[..8]}";
+    private readonly Lock gate = new();
+
+    /// <summary>The operation for which this replica claims each Lease.</summary>
+    private readonly ConcurrentDictionary<string, string> claimed = new(StringComparer.Ordinal);
+
+    /// <summary>When each Lease was first seen at its current version. Expiry counts from then, because clocks may differ.</summary>
+    private readonly ConcurrentDictionary<string, (string Version, long Timestamp)> firstSeen = new(StringComparer.Ordinal);
+
+    /// <summary>Replicas of earlier releases use the same names, so they must not change.</summary>
+    public static ImmutableArray<string> NamesFor(IEnumerable<string> clusters, OperationSubject subject)
+    {
+        if (subject is OperationSubject.Story or OperationSubject.Drill)
+        {
+            return ["demoapp-story"];
+        }
+
+        string[] subjects = subject switch
+        {
+            OperationSubject.Database => ["database"],
+            OperationSubject.Route => ["route"],
+            OperationSubject.Network => ["network"],
+            _ => ["database", "network", "route"],
+        };
+
+        // All replicas write in the same order, so one of two rivals gets the first Lease.
+        return [.. clusters.Order(StringComparer.Ordinal).SelectMany(cluster => subjects.Select(name => $"demoapp-{cluster}-{name}"))];
+    }
+
+    /// <returns>The claim, which the caller must dispose; or null, and the operation that holds one of the Leases.</returns>
+    public async Task<(LeaseClaim? Claim, string Blocker)> TryClaimAsync(string operation, ImmutableArray<string> names)
+    {
+        lock (gate)
+        {
+            if (names.Select(claimed.GetValueOrDefault).OfType<string>().FirstOrDefault() is { } local)
+            {
+                return (null, local);
+            }
+
+            foreach (var name in names)
+            {
+                claimed[name] = operation;
+            }
+        }
+
+        var claim = new LeaseClaim(operation, names);
+        var blocker = clusters.IsHomeConnected ? await AcquireAsync(claim) : null;
+        foreach (var hold in claim.Holds)
+        {
+            hold.Renewal = RenewUntilEndedAsync(claim, hold);
+        }
+
+        if (blocker is null)
+        {
+            return (claim, "");
+        }
+
+        await claim.DisposeAsync();
+        return (null, blocker);
+    }
+
+    /// <summary>Returns false if another replica has taken the Lease since it was claimed.</summary>
+    public async Task<bool> VerifyAsync(LeaseClaim claim, string name) =>
+        await RenewAsync(claim.Holds.Single(hold => hold.Name == name)) is null;
+
+    /// <returns>The operation that holds one of the Leases, which is empty if it is not known; null if none does.</returns>
+    private async Task<string?> AcquireAsync(LeaseClaim claim)
+    {
+        try
+        {
+            // Every Lease is looked at, so that those of a dead replica all expire together.
+            var leases = await Task.WhenAll(claim.Holds.Select(hold => clusters.Leases.ReadAsync(hold.Name)));
+            if (leases.Where(IsHeldElsewhere).ToArray() is [var first, ..])
+            {
+                return first!.Operation;
+            }
+
+            foreach (var (hold, lease) in claim.Holds.Zip(leases))
+            {
+                if (!await WriteAsync(hold, lease))
+                {
+                    return "";
+                }
+            }
+        }
+        catch (Exception e)
+        {
+            claim.Error = e as ApiAnswerException ?? new(e.Message, e);
+        }
+
+        return null;
+    }
+
+    private bool IsHeldElsewhere(LeaseState? lease)
+    {
+        if (lease?.Holder is null || lease.Holder == holder)
+        {
+            return false;
+        }
+
+        var now = (lease.Version, time.GetTimestamp());
+        var seen = firstSeen.AddOrUpdate(lease.Name, now, (_, known) => known.Version == lease.Version ? known : now);
+        return time.GetElapsedTime(seen.Timestamp) < options.Lease;
+    }
+
+    /// <returns>The operation that holds the Lease instead; null if there is none, or if the cluster does not say.</returns>
+    private async Task<string?> RenewAsync(LeaseHold hold)
+    {
+        try
+        {
+            if (!clusters.IsHomeConnected)
+            {
+                return null;
+            }
+
+            // A rival may have taken the Lease and released it again since the last renewal.
+            var lease = await clusters.Leases.ReadAsync(hold.Name);
+            if (IsHeldElsewhere(lease) || (hold.WasHeld && lease is not null && lease.Operation != hold.Operation))
+            {
+                return lease!.Operation;
+            }
+
+            await WriteAsync(hold, lease);
+        }
+        catch (ApiAnswerException)
+        {
+            // The operation goes on, because two replicas may safely run the same step.
+        }
+
+        return null;
+    }
+
+    /// <returns>False if the Lease has changed since it was read.</returns>
+    private async Task<bool> WriteAsync(LeaseHold hold, LeaseState? read)
+    {
+        hold.MayBeHeld = true;
+        var isWritten = await clusters.Leases.HoldAsync(hold.Name, holder, hold.Operation, options.Lease, read);
+        hold.WasHeld |= isWritten;
+        return isWritten;
+    }
+
+    private async Task RenewUntilEndedAsync(LeaseClaim claim, LeaseHold hold)
+    {
+        try
+        {
+            while (true)
+            {
+                await hold.Ended.Task.WaitAsync(options.Renewal, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (hold.Ended.Task.IsCompleted)
+                {
+                    return;
+                }
+
+                if (await RenewAsync(hold) is { } rival)
+                {
+                    Log.Lost(logger, hold.Operation, hold.Name, rival);
+                    claim.SetLost(rival);
+                    return;
+                }
+            }
+        }
+        finally
+        {
+            var isReleased = !hold.MayBeHeld || await TryReleaseAsync(hold);
+            claimed.TryRemove(hold.Name, out _);
+            if (!isReleased)
+            {
+                _ = RetryReleaseAsync(hold);
+            }
+        }
+    }
+
+    /// <summary>Reads first, because a write whose reply was lost has changed the version.</summary>
+    private async Task<bool> TryReleaseAsync(LeaseHold hold)
+    {
+        try
+        {
+            if (!clusters.IsHomeConnected)
+            {
+                return false;
+            }
+
+            var lease = await clusters.Leases.ReadAsync(hold.Name);
+            return lease?.Holder != holder || lease.Operation != hold.Operation || await clusters.Leases.ReleaseAsync(lease);
+        }
+        catch (ApiAnswerException e)
+        {
+            return e.Forbidden;
+        }
+    }
+
+    /// <summary>Gives up once the Lease has expired, or another claim of this replica has taken charge of it.</summary>
+    private async Task RetryReleaseAsync(LeaseHold hold)
+    {
+        var started = time.GetTimestamp();
+        while (time.GetElapsedTime(started) < options.Lease)
+        {
+            await Task.Delay(options.Renewal, time);
+            if (claimed.ContainsKey(hold.Name) || await TryReleaseAsync(hold))
+            {
+                return;
+            }
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Operation {Id} has lost the Lease {Lease} to another replica, for {Rival}")]
+        public static partial void Lost(ILogger logger, string id, string lease, string rival);
+    }
+}

@@ -1,0 +1,202 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Threading.Channels;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Storage;
+
+/// <summary>
+/// Writes this replica's operations to the home cluster. If a write fails, the operation goes on and says that it is not kept, and the
+/// write is retried until it succeeds.
+/// </summary>
+internal sealed partial class OperationStore(
+    OperationLog log, OperationRegistry registry, ClusterWatchers clusters, TimeProvider time, ILogger<OperationStore> logger)
+    : BackgroundService
+{
+    public const int MaxRecords = 50;
+
+    public static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Channel<string> queue = Channel.CreateUnbounded<string>(new() { SingleReader = true });
+
+    /// <summary>The time limits that this replica has changed and not written yet, by operation.</summary>
+    private readonly ConcurrentDictionary<string, TimeLimitView> unsavedLimits = new(StringComparer.Ordinal);
+
+    /// <summary>Keeps an older state of an operation from overtaking a newer one.</summary>
+    private readonly SemaphoreSlim writeLock = new(1);
+
+    private ClusterRecords Records => clusters.Records;
+
+    /// <returns>False if another replica has created an operation with the same id.</returns>
+    /// <exception cref="ApiAnswerException">It is not known whether the record exists.</exception>
+    public async Task<bool> CreateAsync(OperationView view, OperationOrigin origin)
+    {
+        var (name, data) = (OperationRecord.NameOf(view.Id), OperationRecord.Of(view).AddRange(OperationRecord.Of(origin)));
+
+        // A retry after a lost reply collides with this very record.
+        return await Records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None)
+            || (await Records.ReadAsync(name, CancellationToken.None) is { } stored
+                && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt);
+    }
+
+    /// <summary>Writes the operation as it is now.</summary>
+    /// <returns>False if a later attempt may do better.</returns>
+    public async Task<bool> SaveAsync(string id)
+    {
+        if (await TryWriteAsync(id) is not { } error)
+        {
+            return true;
+        }
+
+        queue.Writer.TryWrite(id);
+        return error.Forbidden;
+    }
+
+    /// <summary>Changes a time limit here, and then for every replica.</summary>
+    public async Task SaveLimitAsync(string id, TimeLimitView limit)
+    {
+        log.Note(id, view => view with { TimeLimit = limit });
+
+        // Other replicas must see the end of the limit's operations before they see the limit close.
+        foreach (var attempt in limit.Operations)
+        {
+            await SaveAsync(attempt);
+        }
+
+        unsavedLimits[id] = limit;
+        await SaveAsync(id);
+    }
+
+    /// <summary>Asks the replica that runs an operation, or takes it over, to cancel it.</summary>
+    /// <exception cref="ApiAnswerException">The request could not be stored.</exception>
+    public Task RequestCancellationAsync(string id, string by, CancellationToken ct) =>
+        Records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
+
+    /// <summary>Deletes the oldest records that nothing depends on any more.</summary>
+    public async Task PruneAsync(CancellationToken ct)
+    {
+        try
+        {
+            var old = Records.Current
+                .Where(record => OperationRecord.Is(record.Name))
+                .Select(record => OperationRecord.Read(record, out _)?.View).OfType<OperationView>()
+                .OrderByDescending(view => view.Order).Skip(MaxRecords)
+                .Where(view => view is { IsActive: false, TimeLimit: null or { IsOpen: false } });
+            foreach (var view in old)
+            {
+                await Records.DeleteAsync(OperationRecord.NameOf(view.Id), ct);
+            }
+
+            registry.Forget();
+        }
+        catch (ApiAnswerException e)
+        {
+            Log.NotPruned(logger, e.Message);
+        }
+    }
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        log.ChangedHere += view => queue.Writer.TryWrite(view.Id);
+        return base.StartAsync(cancellationToken);
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        writeLock.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        while (await queue.Reader.WaitToReadAsync(stoppingToken))
+        {
+            // An operation that has changed several times meanwhile is written once.
+            HashSet<string> ids = [];
+            while (queue.Reader.TryRead(out var id))
+            {
+                ids.Add(id);
+            }
+
+            var hasFailed = false;
+            foreach (var id in ids)
+            {
+                if (await TryWriteAsync(id) is not null)
+                {
+                    hasFailed = true;
+                    queue.Writer.TryWrite(id);
+                }
+            }
+
+            if (hasFailed)
+            {
+                await Task.Delay(RetryInterval, time, stoppingToken);
+            }
+        }
+    }
+
+    /// <returns>The error; null if everything is written.</returns>
+    private async Task<ApiAnswerException?> TryWriteAsync(string id)
+    {
+        await writeLock.WaitAsync();
+        try
+        {
+            await WriteOperationAsync(id);
+            if (unsavedLimits.TryGetValue(id, out var limit))
+            {
+                await PatchAsync(id, OperationRecord.Of(limit));
+                unsavedLimits.TryRemove(KeyValuePair.Create(id, limit));
+            }
+
+            return null;
+        }
+        catch (ApiAnswerException e)
+        {
+            if (registry.IsMine(id) && log.Find(id) is { Kept: true })
+            {
+                Log.NotKept(logger, id, e.Message);
+                log.Note(id, view => view with { Kept = false });
+            }
+
+            return e;
+        }
+        finally
+        {
+            writeLock.Release();
+        }
+    }
+
+    /// <summary>Only its owner writes an operation, and stops being the owner once the final state is stored.</summary>
+    private async Task WriteOperationAsync(string id)
+    {
+        if (!registry.IsMine(id) || log.Find(id) is not { } view || registry.OriginOf(id) is not { } origin)
+        {
+            return;
+        }
+
+        if (!await PatchAsync(id, OperationRecord.Of(view)) && !await CreateAsync(view, origin))
+        {
+            throw new ApiAnswerException("another replica has created its record meanwhile");
+        }
+
+        log.Note(id, known => known with { Kept = true });
+        if (!view.IsActive)
+        {
+            registry.Leave(id);
+        }
+    }
+
+    /// <summary>Fails at once if the home cluster is known to be down, so that nothing waits for a timeout.</summary>
+    private Task<bool> PatchAsync(string id, ImmutableDictionary<string, string> data) => clusters.IsHomeConnected
+        ? Records.PatchAsync(OperationRecord.NameOf(id), data, CancellationToken.None)
+        : throw new ApiAnswerException($"the API server of {clusters.Home.Name} is unreachable");
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save operation {Id}: {Why}")]
+        public static partial void NotKept(ILogger logger, string id, string why);
+
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not delete old operations: {Why}")]
+        public static partial void NotPruned(ILogger logger, string why);
+    }
+}
