@@ -9,9 +9,9 @@ using static DemoApp.EndToEnd.Operations.RecordedReplica;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>
-/// Over random sequences of operations, foreign objects, refusals by the API servers and interruptions, an operation writes only what its
-/// plan listed, after a cancel or a stop only to take back, and a reset that succeeded leaves nothing of DemoApp's and everything of
-/// others. Seeds from 1 on run for a minute; DEMOAPP_SEEDS names others, such as "4,5,6".
+/// Over random sequences of operations, foreign objects, refusals by the API servers and damaged records, an operation writes only what its
+/// plan listed, and a reset that succeeded leaves nothing of DemoApp's and everything of others. FailureMatrixTests covers stops and
+/// restarts. Seeds from 1 on run for half a minute; DEMOAPP_SEEDS names others, such as "4,5,6".
 /// </summary>
 [Collection(typeof(MostlyWaiting))]
 public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IClassFixture<PlanPropertyTests.RecordedLab>
@@ -19,7 +19,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
     private const int Moves = 3;
     private const string Ours = "app.kubernetes.io/managed-by=demoapp";
 
-    private static readonly TimeSpan Budget = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Budget = TimeSpan.FromSeconds(30);
     private static readonly string[] ReplicaSettings = ["--Operations:Deadline=30s", "--Operations:Lease=3s"];
     private static readonly string[] Clusters = [Home, Remote];
 
@@ -59,22 +59,12 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         ("service/testdb-federated", "{apiVersion: v1, kind: Service, metadata: {name: testdb-federated}, spec: {ports: [{port: 80}]}}"),
     ];
 
-    private enum Interruption
-    {
-        Stop,
-        Cancel,
-        DamagedRecord,
-        Restart,
-    }
-
     [Fact]
-    public async Task Operations_InAnyOrder_WriteOnlyWhatTheirPlansList_AndNothingNewAfterAStop()
+    public async Task Operations_InAnyOrder_WriteOnlyWhatTheirPlansList()
     {
         var (chosen, clock) = (Environment.GetEnvironmentVariable("DEMOAPP_SEEDS"), Stopwatch.StartNew());
-
-        // The first seeds have one interruption each, so they run also on a slow machine.
         var seeds = chosen?.Split(',').Select(seed => int.Parse(seed, null))
-            ?? Enumerable.Range(1, 1000).TakeWhile(seed => seed <= Enum.GetValues<Interruption>().Length || clock.Elapsed < Budget);
+            ?? Enumerable.Range(1, 1000).TakeWhile(seed => seed == 1 || clock.Elapsed < Budget);
         foreach (var seed in seeds)
         {
             Log($"seed {seed}, after {clock.Elapsed.TotalSeconds:0} s");
@@ -99,9 +89,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
             }
         }
 
-        var interruption = (Interruption)(seed % Enum.GetValues<Interruption>().Length);
-        await Until.SeenAsync(
-            "an operation that may start", () => InterruptAsync(replica, PickOperation(), interruption, random.Next(1, 4)), ran => ran);
+        await Until.SeenAsync("an operation that may start", () => DamageRecordAsync(replica, PickOperation()), ran => ran);
         await RunAsync(Requests.Reset, (random.Next(1, 4), Pick(Refusals)));
         Assert.True(await RunAsync(Requests.Reset, default), "A reset that nothing refuses must succeed.");
 
@@ -139,19 +127,16 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         }
     }
 
-    /// <summary>Interrupts while the API servers hold the nth write and all later ones, or in a waiting step if there are fewer.</summary>
+    /// <summary>Damages an operation's record while the API servers hold its writes. It has to end all the same.</summary>
     /// <returns>False if the operation was refused.</returns>
-    private static async Task<bool> InterruptAsync(RecordedReplica replica, string request, Interruption interruption, int nth)
+    private static async Task<bool> DamageRecordAsync(RecordedReplica replica, string request)
     {
-        var (ct, count, released) = (TestContext.Current.CancellationToken, 0, new TaskCompletionSource());
+        var (ct, released) = (TestContext.Current.CancellationToken, new TaskCompletionSource());
         foreach (var recorder in replica.Recorders.Values)
         {
             recorder.Refuse = write =>
             {
-                if (!IsBookkeeping(write) && Interlocked.Increment(ref count) >= nth)
-                {
-                    released.Task.Wait(Until.Patience, ct);
-                }
+                (IsBookkeeping(write) ? Task.CompletedTask : released.Task).Wait(Until.Patience, ct);
                 return null;
             };
         }
@@ -163,45 +148,10 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         }
 
         var id = started.Body.Id();
-        await Task.Delay(300, ct);
-        await (interruption switch
-        {
-            Interruption.Stop => replica.Program.AskAsync("{}", "/stop"),
-            Interruption.Cancel => replica.Program.AskAsync("", $"/{id}/cancel"),
-            Interruption.DamagedRecord => replica.Lab.KubectlAsync(
-                "-n", "redis", "patch", "configmap", $"demoapp-operation-{id}", "--type=merge", "-p", """{"data":{"origin":"[1]"}}"""),
-            _ => (Task)replica.Program.KillAsync(),
-        });
-
-        // Requests that were sent before the interruption may still be on their way.
-        await Task.Delay(300, ct);
-        foreach (var recorder in replica.Recorders.Values)
-        {
-            recorder.Writes.Clear();
-        }
+        await replica.Lab.KubectlAsync(
+            "-n", "redis", "patch", "configmap", $"demoapp-operation-{id}", "--type=merge", "-p", """{"data":{"origin":"[1]"}}""");
         released.SetResult();
-        if (interruption == Interruption.Restart)
-        {
-            await replica.RestartAsync(ReplicaSettings);
-        }
-
-        var ended = await replica.Program.EndedAsync(id);
-        Log($"{request}, {interruption} at write {nth}: {ended["result"]}");
-        if (interruption is Interruption.Stop or Interruption.Cancel)
-        {
-            await Task.Delay(1000, ct);
-            var rollback = $"{ended["kind"]}" switch
-            {
-                "fault" => "delete networkchaos",
-                "scale" => "patch redisenterpriseclusters",
-                _ => "no write",
-            };
-            Assert.All(
-                replica.Recorders.Values.SelectMany(recorder => recorder.Writes).Where(write => !IsBookkeeping(write)),
-                write => Assert.Equal(rollback, $"{write.Verb} {write.Resource}"));
-            await replica.Program.AskAsync("", "/stop", HttpMethod.Delete);
-        }
-
+        Log($"{request}, with a damaged record: {(await replica.Program.EndedAsync(id))["result"]}");
         return true;
     }
 
@@ -218,7 +168,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
 
         // On a busy machine, a probe of an API server may time out.
         var (plan, started) = await Until.SeenAsync(
-            "reachable clusters", async () => (Plan: await SettledPlanAsync(demo, request), Answer: await demo.AskAsync(request)),
+            "reachable clusters", async () => (Plan: await SettledPlanAsync(replica, request), Answer: await demo.AskAsync(request)),
             one => $"{one.Answer.Body["title"]}" != "Cluster not reachable");
         var ended = started.Status == HttpStatusCode.Accepted ? await demo.EndedAsync(started.Body.Id()) : null;
 
@@ -231,22 +181,21 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         return ended?.Status() == "succeeded";
     }
 
-    /// <summary>A plan holds for the state that it was made for, so this waits until the clusters have stopped changing.</summary>
-    private static async Task<JsonNode> SettledPlanAsync(DemoProgram demo, string request)
+    /// <summary>A plan holds for the state that it was made for, so this waits until both programs see the same.</summary>
+    private static async Task<JsonNode> SettledPlanAsync(RecordedReplica replica, string request)
     {
-        var plans = await Until.SeenAsync(
-            "the same plan twice",
-            async () =>
-            {
-                var first = await PlanAsync();
-                await Task.Delay(300, TestContext.Current.CancellationToken);
-                return (First: first, Second: await PlanAsync());
-            },
-            both => both.Second["reasons"]?.ToString() == both.First["reasons"]?.ToString()
-                && JsonNode.DeepEquals(both.First["writes"], both.Second["writes"]));
-        return plans.Second;
+        await Until.SeenAsync(
+            "clusters at rest, seen alike by both programs",
+            async () => (Lab: await StateAsync(replica.Lab), Replica: await StateAsync(replica.Program)),
+            seen => seen.Lab == seen.Replica && !seen.Lab.Contains("Recovering", StringComparison.Ordinal));
+        return (await replica.Program.AskAsync(request, "?validateOnly=true")).Body;
 
-        async Task<JsonNode> PlanAsync() => (await demo.AskAsync(request, "?validateOnly=true")).Body;
+        static async Task<string> StateAsync(DemoProgram program)
+        {
+            var clusters = JsonNode.Parse(await program.Http.GetStringAsync("/api/v1/clusters", TestContext.Current.CancellationToken))!;
+            return string.Join("; ", clusters.AsArray().Select(cluster =>
+                $"{cluster!["state"]} {cluster["health"]} {cluster["faults"]!.AsArray().Count} {cluster["pods"]!.AsArray().Count}"));
+        }
     }
 
     private static async Task CheckLeftoversAsync(DemoProgram lab, IEnumerable<(string Cluster, string Name)> foreign)
@@ -285,7 +234,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         public override async ValueTask InitializeAsync()
         {
             await base.InitializeAsync();
-            Replica = await RecordedReplica.StartAsync(Program, DemoProgram.Launch, ReplicaSettings);
+            Replica = await RecordedReplica.StartAsync(Program, ReplicaSettings);
         }
 
         public override async ValueTask DisposeAsync()

@@ -1,0 +1,128 @@
+using System.Net;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
+using k8s;
+using k8s.Models;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.FailureMatrix.Scenario;
+using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
+
+namespace DemoApp.Tests.Features.Operations.FailureMatrix;
+
+/// <summary>The promises that take more than one failing call, or two live replicas.</summary>
+[FullTier]
+public sealed class EngineTests : IAsyncLifetime
+{
+    private TestLab lab = null!;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => lab = await StartAsync();
+
+    public ValueTask DisposeAsync() => lab.DisposeAsync();
+
+    [Fact]
+    public async Task Replica_ThatCannotReadTheStop_AsksBeforeAFailure_AndStillRoutes()
+    {
+        await lab.Replica.Get<EmergencyStop>().SetAsync("presenter", null, Ct);
+        var blind = await lab.AddReplicaAsync((cluster, _, _, send) => cluster == A ? Respond(HttpStatusCode.ServiceUnavailable) : send());
+        await lab.UntilAsync("the other cluster", () => blind.State.IsSeen(B));
+
+        var refusal = await RefusalAsync(blind, new KillPodsRequest(B, 1));
+
+        Assert.Equal(B, refusal.Confirm);
+        Assert.Contains("does not know whether the emergency stop is pressed", refusal.Risk, StringComparison.Ordinal);
+        await lab.RunAsync(new RouteRequest("group", B));
+        await lab.RunAsync(new KillPodsRequest(B, 1, Confirm: B));
+    }
+
+    [Fact]
+    public async Task Stop_OverAConfigMapWithoutTheLabel_HoldsAfterARestart()
+    {
+        var unlabelled = new V1ConfigMap { Metadata = new() { Name = "demoapp-stop" } };
+        await lab.Home.CoreV1.CreateNamespacedConfigMapAsync(unlabelled, Namespace, cancellationToken: Ct);
+
+        Assert.True((await lab.Replica.Get<EmergencyStop>().SetAsync("presenter", null, Ct)).Kept);
+        await lab.RestartAsync();
+
+        Assert.Equal("Emergency stop", (await RefusalAsync(lab.Replica, new KillPodsRequest(B, 1))).Title);
+    }
+
+    [Fact]
+    public async Task Rollback_ThatKeepsFailing_SaysSo_AndIsFinishedAfterARestart()
+    {
+        var first = lab.Replica;
+        first.Intercept = async (_, request, body, send) =>
+        {
+            if (body.Contains("\"NetworkChaos\"", StringComparison.Ordinal))
+            {
+                await first.Get<EmergencyStop>().SetAsync("presenter", null, Ct);
+            }
+
+            return await (request.Method == HttpMethod.Delete ? Respond(HttpStatusCode.InternalServerError) : send());
+        };
+        var id = (await first.Engine.StartAsync(new FaultRequest([A], "slow"), Presenter, null, Ct)).Id;
+        await lab.UntilAsync(
+            "the stored error", async () => (await lab.RecordsAsync()).Any(
+                record => record.Data.Values.Any(json => json.Contains("The rollback is being retried", StringComparison.Ordinal))));
+        Assert.True(await lab.HasFaultAsync());
+
+        await lab.RestartAsync();
+
+        await lab.UntilAsync("the rollback", () => lab.Replica.Log.Find(id) is { RollingBack: false });
+        Assert.EndsWith("was deleted again.", lab.Replica.Log.Find(id)!.Result, StringComparison.Ordinal);
+        await lab.UntilAsync("no fault", async () => !await lab.HasFaultAsync());
+    }
+
+    [Fact]
+    public async Task Break_ThatCannotBeCheckedAgainstOtherReplicas_StartsOnlyIfConfirmed()
+    {
+        lab.Replica.Intercept = (_, request, _, send) => request.RequestUri!.AbsolutePath.Contains("/leases", StringComparison.Ordinal)
+            ? Respond(HttpStatusCode.InternalServerError) : send();
+
+        Assert.Equal(503, (await RefusalAsync(lab.Replica, new BreakRequest([A]))).Status);
+        await lab.RunAsync(new BreakRequest([A], Confirm: A));
+        await lab.UntilAsync("the outage", () => !lab.Replica.State.Serves(A));
+        await lab.RunAsync(new RepairRequest(A));
+    }
+
+    [Fact]
+    public async Task Break_WhoseAdmissionOutlastsTheLease_YieldsToTheOneAcceptedMeanwhile()
+    {
+        var (slow, other) = (lab.Replica, await lab.AddReplicaAsync());
+        await lab.UntilHealthyAsync();
+        var (isStalled, resume) = (false, new TaskCompletionSource());
+        slow.Intercept = async (_, request, _, send) =>
+        {
+            isStalled |= request.Method == HttpMethod.Post
+                && request.RequestUri!.AbsolutePath.EndsWith("/configmaps", StringComparison.Ordinal);
+            await (isStalled && request.Method != HttpMethod.Get ? resume.Task : Task.CompletedTask);
+            return await send();
+        };
+        var first = slow.Engine.StartAsync(new BreakRequest([A]), Presenter, null, Ct);
+        await lab.UntilAsync("the stall", () => isStalled);
+
+        var second = other.Engine.StartAsync(new BreakRequest([B]), Presenter, null, Ct);
+        await lab.UntilAsync("the second break", () =>
+        {
+            // The lab's clock stands still while the slow replica waits for its call.
+            lab.Clock.Advance(other.IsWaitingForApi ? TimeSpan.Zero : Lease / 5);
+            return second.IsCompleted;
+        });
+        resume.SetResult();
+
+        Assert.Equal([B], (await second).Clusters);
+        await Assert.ThrowsAsync<OperationRefusedException>(() => lab.WaitAsync(first));
+        Assert.NotEqual(true, (bool?)(await lab.RecAsync())["spec"]!["clusterRecovery"]);
+    }
+
+    private static Task<HttpResponseMessage> Respond(HttpStatusCode status) =>
+        Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent("""{"message":"etcd is unavailable"}""") });
+
+    private async Task<OperationRefusal> RefusalAsync(TestReplica replica, OperationRequest request)
+    {
+        var start = replica.Engine.StartAsync(request, Presenter, null, Ct);
+        return (await Assert.ThrowsAsync<OperationRefusedException>(() => lab.WaitAsync(start))).Refusal;
+    }
+}

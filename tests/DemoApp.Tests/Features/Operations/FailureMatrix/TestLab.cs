@@ -1,0 +1,162 @@
+using System.Diagnostics;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Lab.Hosting;
+using k8s;
+using k8s.Models;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Operations.FailureMatrix;
+
+/// <summary>
+/// A lab in this process, its replicas, and their clock. The clock moves only while a test waits and no API call is on its way, so a slow
+/// machine does not let a Lease expire.
+/// </summary>
+internal sealed class TestLab : IAsyncDisposable
+{
+    public const string Namespace = "redis";
+
+    public static readonly TimeSpan Lease = new OperationOptions().Lease;
+    public static readonly OperationCaller Presenter = new("presenter");
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RealTick = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan RealTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly string folder = Directory.CreateTempSubdirectory("demoapp-matrix-").FullName;
+    private readonly List<TestReplica> replicas = [];
+    private readonly LabAddresses addresses;
+    private readonly IHost host;
+
+    private TestLab()
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        var settings = builder.Configuration.GetSection("Lab");
+        (settings["DataDirectory"], settings["Pace"], settings["KubernetesPort"], settings["TestdbPort"]) = (folder, "0.01", "0", "0");
+        addresses = builder.AddLab();
+        host = builder.Build();
+        Home = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(addresses.Kubeconfig, Scenario.A));
+    }
+
+    public FakeTimeProvider Clock { get; } = new(TimeProvider.System.GetUtcNow());
+
+    /// <summary>The replica that was started last.</summary>
+    public TestReplica Replica => replicas[^1];
+
+    /// <summary>The test's own client of the home cluster.</summary>
+    public k8s.Kubernetes Home { get; }
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public static async Task<TestLab> StartAsync()
+    {
+        var lab = new TestLab();
+        await lab.host.StartAsync(CancellationToken.None);
+        await lab.AddReplicaAsync();
+        await lab.UntilHealthyAsync();
+        return lab;
+    }
+
+    /// <summary>Starts a replica. Without an interceptor, it waits until the replica has read the clusters and the records.</summary>
+    public async Task<TestReplica> AddReplicaAsync(Interceptor? intercept = null)
+    {
+        var replica = new TestReplica(addresses, Clock);
+        replica.Intercept = intercept ?? replica.Intercept;
+        replicas.Add(replica);
+        await replica.StartAsync();
+        await replica.Get<ObservedStates>().Looked.WaitAsync(RealTimeout, Ct);
+        if (intercept is null)
+        {
+            await replica.Get<OperationRegistry>().FirstSync.WaitAsync(RealTimeout, Ct);
+        }
+
+        return replica;
+    }
+
+    /// <summary>Kills the last replica, and starts another.</summary>
+    public async Task RestartAsync()
+    {
+        await Replica.DisposeAsync();
+        replicas.Remove(Replica);
+        await AddReplicaAsync();
+    }
+
+    /// <summary>Runs an operation, which has to succeed.</summary>
+    public async Task<OperationView> RunAsync(OperationRequest request)
+    {
+        var id = (await WaitAsync(Replica.Engine.StartAsync(request, Presenter, null, Ct))).Id;
+        await UntilAsync($"the end of the {request.Kind}", () => Replica.Log.Find(id) is { IsRunning: false });
+        var ended = Replica.Log.Find(id)!;
+        Assert.True(ended.Status == OperationStatus.Succeeded, $"The {request.Kind} did not succeed. {ended.Result}");
+        return ended;
+    }
+
+    /// <summary>Moves the clock until the task has ended.</summary>
+    public async Task<T> WaitAsync<T>(Task<T> task)
+    {
+        await UntilAsync("a response", () => task.IsCompleted);
+        return await task;
+    }
+
+    public Task UntilHealthyAsync() => UntilAsync("healthy clusters", () => Replica.State is var state && state.Clusters.All(cluster =>
+        ClusterHealth.From(cluster, state.Health(cluster.Name)!.Status).Health == Health.Healthy && Quorum.Of(cluster).Ready == 3
+        && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate));
+
+    public Task UntilAsync(string what, Func<bool> holds, TimeSpan? within = null) =>
+        UntilAsync(what, () => Task.FromResult(holds()), within);
+
+    /// <param name="within">A deadline on the replicas' clock. Without one, only a minute of real time ends the wait.</param>
+    public async Task UntilAsync(string what, Func<Task<bool>> holds, TimeSpan? within = null)
+    {
+        var (started, real) = (Clock.GetTimestamp(), Stopwatch.StartNew());
+        while (!await holds())
+        {
+            if (Clock.GetElapsedTime(started) > within || real.Elapsed > RealTimeout)
+            {
+                var operations = Replica.Log.Current.Take(3).Select(view =>
+                    $"{view.Kind} {view.Status} ({view.Result ?? $"{view.Steps.FirstOrDefault(step => !step.IsOver)?.Id}"})");
+                Assert.Fail($"Not seen within {Clock.GetElapsedTime(started).TotalSeconds:0} s: {what}. {string.Join("; ", operations)}");
+            }
+
+            await Task.Delay(RealTick, TimeProvider.System, Ct);
+            if (!replicas.Any(replica => replica.IsWaitingForApi))
+            {
+                Clock.Advance(Tick);
+            }
+        }
+    }
+
+    /// <summary>Returns the names of the Leases that name this holder.</summary>
+    public async Task<string[]> LeasesOfAsync(string? holder) =>
+    [
+        .. (await Home.CoordinationV1.ListNamespacedLeaseAsync(Namespace, cancellationToken: Ct)).Items
+            .Where(lease => holder is not null && lease.Spec.HolderIdentity == holder).Select(lease => lease.Metadata.Name),
+    ];
+
+    /// <summary>Returns the ConfigMaps that a starting replica would find.</summary>
+    public async Task<IList<V1ConfigMap>> RecordsAsync() =>
+        (await Home.CoreV1.ListNamespacedConfigMapAsync(Namespace, labelSelector: "demoapp/record", cancellationToken: Ct)).Items;
+
+    public async Task<JsonNode> RecAsync() => JsonSerializer.SerializeToNode(await Home.CustomObjects.GetNamespacedCustomObjectAsync(
+        "app.redislabs.com", "v1", Namespace, "redisenterpriseclusters", Scenario.A, Ct))!;
+
+    public async Task<bool> HasFaultAsync() => JsonSerializer.SerializeToNode(await Home.CustomObjects.ListNamespacedCustomObjectAsync(
+        "chaos-mesh.org", "v1alpha1", Namespace, "networkchaos", cancellationToken: Ct))!["items"]!.AsArray().Count > 0;
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var replica in replicas)
+        {
+            await replica.DisposeAsync();
+        }
+
+        Home.Dispose();
+        await host.StopAsync(CancellationToken.None);
+        host.Dispose();
+        Directory.Delete(folder, recursive: true);
+    }
+}
