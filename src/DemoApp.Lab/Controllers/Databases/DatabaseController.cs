@@ -43,7 +43,8 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
     public async Task<RecoveryResult?> RecoverAsync(
         RecoverySource source, IProgress<RecoveryStep> progress, CancellationToken cancellationToken)
     {
-        await StepAsync(new DatabaseInput.RecoveryStarted(), cancellationToken);
+        // A client that leaves during this step would leave the database in recovery for good.
+        await StepAsync(new DatabaseInput.RecoveryStarted(), CancellationToken.None);
         if (state is not { Phase: DatabasePhase.Recovering, Host: { } on })
         {
             return null;
