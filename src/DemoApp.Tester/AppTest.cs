@@ -1,5 +1,7 @@
 using System.Net;
 using DemoApp.Tester.Output;
+using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
@@ -34,7 +36,9 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         }
         if (Options.Attaches)
         {
-            output.WriteLine($"Waiting for the application to use Redis at {Options.Listen}:{lab.First.Port}");
+            var what = Options.UsesSentinel ? $"ask for the master {SentinelGroup.MasterName}" : "use Redis";
+            var trust = Options.UsesTls ? $", with the certificate authority in {lab.Variables[TlsTrust.FileVariable]}" : "";
+            output.WriteLine($"Waiting for the application to {what} at {Options.Listen}:{lab.Port}{trust}");
             return;
         }
         output.WriteLine($"Starting {string.Join(' ', Options.Command)}");

@@ -18,7 +18,13 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     /// <summary>Without a URL, the verdict rests on the Redis connections alone.</summary>
     public RequestTemplate Requests { get; init; } = new([]);
 
-    public IReadOnlyList<Scenario> Scenarios { get; init; } = [.. Scenario.All.Where(scenario => scenario.IsDefault)];
+    public IReadOnlyList<Scenario> Scenarios { get; init; } = Scenario.GetDefaults(withSentinel: false);
+
+    /// <summary>Whether the application finds its master through Sentinels that the test starts.</summary>
+    public bool UsesSentinel { get; init; }
+
+    /// <summary>Whether the proxies speak TLS to the application.</summary>
+    public bool UsesTls { get; init; }
 
     /// <summary>The longest that any request may take.</summary>
     public TimeSpan MaxWait { get; init; } = TimeSpan.FromSeconds(2);

@@ -101,7 +101,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
                 return null;
             }
             request = application.Load.ProbeAsync(url, ct);
-            return problem = response.Status is { } status ? $"{url} answers {status}." : $"{url} did not respond: {response.NetworkError}.";
+            return problem = response.Status is { } status ? $"{url} answers {status}."
+                : $"{url} did not respond: {response.NetworkError}.";
         }
     }
 
@@ -120,6 +121,11 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
         bool IsReady()
         {
+            var tls = lab.Log.TlsProblem?.At >= application.StartedAt ? lab.Log.TlsProblem : null;
+            if (Mismatches.Find(Exchanges, tls, application.ExitCode is null ? Now : TimeSpan.MaxValue) is { } mismatch)
+            {
+                throw new AppTestException(mismatch);
+            }
             CheckRefusals();
             if (application.ExitCode is { } code)
             {
@@ -141,13 +147,13 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <summary>One refusal may be a probe of an application that starts slowly, so only a repeated one stops the test.</summary>
     private void CheckObstacle()
     {
-        if (Refusals.FindObstacle(Exchanges, Now) is not var (refused, isRepeated))
+        if (Refusals.FindObstacle(Exchanges, Now) is not var (refused, isFatal))
         {
             return;
         }
-        if (isRepeated)
+        if (isFatal)
         {
-            throw new AppTestException($"The application keeps sending {Refusals.GetName(refused)}, and {Describe(refused)}");
+            throw new AppTestException($"The application does not get past {Refusals.GetName(refused)}, and {Describe(refused)}");
         }
         if (!hasNamedObstacle)
         {
@@ -156,7 +162,9 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         }
     }
 
-    private bool HasConnected => lab.Proxies.Any(proxy => proxy.AcceptedAt >= application.StartedAt);
+    /// <summary>The Sentinels also connect to each other, so only a command shows the application there.</summary>
+    private bool HasConnected => Options.UsesSentinel
+        ? Exchanges.Any(exchange => exchange.IsToSentinel) : lab.Proxies.Any(proxy => proxy.AcceptedAt >= application.StartedAt);
 
     /// <summary>A line with the server's last error, if a connection ended with one.</summary>
     private string LastError => Refusals.FindLastError(Exchanges) switch
@@ -172,9 +180,13 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         {
             return new(problem + LastError);
         }
-        var hint = Options.Attaches ? "Point the application at that address. From a container, it also needs --listen."
-            : "Use the address in REDIS_URL, REDIS_HOST and REDIS_PORT, or ConnectionStrings__redis, or set --port.";
-        return new($"{problem}\nNo connection came to {lab.Host}:{lab.First.Port}, where Redis is. {hint}");
+        var hint = Options switch
+        {
+            { UsesSentinel: true } => "Use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or ConnectionStrings__redis, or set --port.",
+            { Attaches: true } => "Point the application at that address. From a container, it also needs --listen.",
+            _ => "Use the address in REDIS_URL, REDIS_HOST and REDIS_PORT, or ConnectionStrings__redis, or set --port.",
+        };
+        return new($"{problem}\nNo connection came to {lab.Host}:{lab.Port}, where Redis is. {hint}");
     }
 
     /// <summary>Leaves out the arguments that Redis quotes in the error, because they may contain a password.</summary>
@@ -183,8 +195,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
     private string Advise(Exchange refused) => refused.Activity.Command switch
     {
-        "SENTINEL" => ServerProbe.DescribeBypass("Sentinel"),
-        "CLUSTER" => ServerProbe.DescribeBypass("Cluster mode"),
+        "SENTINEL" when !Options.UsesSentinel => Mismatches.NeedsSentinel,
+        "CLUSTER" => ServerProbe.NoCluster,
         _ when refused.ErrorCode is "NOAUTH" or "WRONGPASS" or "NOPERM" =>
             "Use the credentials in REDIS_URL, and check what that user may do.",
         _ when lab.Server.IsReplicated => "Test it on a real Redis, with --server redis-server or --redis redis://HOST:PORT.",

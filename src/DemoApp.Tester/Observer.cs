@@ -1,5 +1,6 @@
 using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
@@ -10,6 +11,8 @@ internal sealed class Observer(
     TestLab lab, Application application, Scenario scenario, Baseline baseline, TimeSpan beganAt, TimeSpan returnedAt)
 {
     private TimeSpan? pausedAt;
+
+    public Failover? Failover { get; init; }
 
     public Observation Observe()
     {
@@ -23,6 +26,7 @@ internal sealed class Observer(
             Library = ClientLibrary.Find(lab.Log.Library),
             ExitCode = application.ExitCode,
             PausedAt = pausedAt,
+            Failover = Failover,
         };
     }
 

@@ -25,11 +25,13 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
         {
             IsDefault = true,
             IsPermanent = true,
+            KeepsMaster = true,
         },
-        new("slow", "every response takes 100 ms longer", options => [(ProxyMode.Slow, GetHoldTime(options))]),
+        new("slow", "every response takes 100 ms longer", options => [(ProxyMode.Slow, GetHoldTime(options))]) { KeepsMaster = true },
         new("readonly", "open connections reach a replica, and new ones the primary", _ => [(ProxyMode.ReadOnly, default)])
         {
             IsPermanent = true,
+            KeepsMaster = true,
         },
         new("restart", "Redis restarts, loads its data, and has lost its scripts",
             _ => [(ProxyMode.Refusing, Second / 2), (ProxyMode.Loading, Second)])
@@ -59,6 +61,18 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
         new("out-of-memory", "commands that need memory get OOM for a while", options => [(ProxyMode.OutOfMemory, GetHoldTime(options))])
         {
             RunsOnlyByName = true,
+            KeepsMaster = true,
+        },
+        CreateFailover("master-down", "the master refuses all connections, and the Sentinels promote the replica", ProxyMode.Refusing),
+        CreateFailover("master-hangs", "open and new connections to the master stay silent", ProxyMode.Hung),
+        CreateFailover("sentinel-hangs", "the first Sentinel is silent, and then the master goes down", ProxyMode.Refusing) with
+        {
+            HangsSentinel = true,
+        },
+        CreateFailover("switchover", "SENTINEL FAILOVER; the old master takes writes for ten more seconds", ProxyMode.Serving) with
+        {
+            IsDefault = false,
+            IsSwitchover = true,
         },
     ];
 
@@ -85,6 +99,25 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
     public bool StartsApplication { get; private init; }
 
     public bool NeedsSecondCluster { get; private init; }
+
+    /// <summary>Whether it needs <c>--sentinel</c>, and ends with a new master. Its time counts from the switch.</summary>
+    public bool FailsOver { get; private init; }
+
+    /// <summary>Whether the Sentinels do not notice its fault, so that it also runs with <c>--sentinel</c>.</summary>
+    public bool KeepsMaster { get; private init; }
+
+    public bool HangsSentinel { get; private init; }
+
+    public bool IsSwitchover { get; private init; }
+
+    public static IReadOnlyList<Scenario> GetDefaults(bool withSentinel) => [.. GetAll(withSentinel).Where(scenario => scenario.IsDefault)];
+
+    /// <summary>Returns what <c>--scenario all</c> stands for.</summary>
+    public static IEnumerable<Scenario> GetAll(bool withSentinel) =>
+        All.Where(scenario => scenario.FailsOver == withSentinel && !scenario.RunsOnlyByName);
+
+    private static Scenario CreateFailover(string name, string description, ProxyMode master) =>
+        new(name, description, _ => [(master, default)]) { IsDefault = true, IsPermanent = true, FailsOver = true };
 
     /// <summary>A fault outlasts <c>--max-wait</c>, so that a request without a timeout must exceed that limit.</summary>
     private static TimeSpan GetHoldTime(AppTestOptions options) => options.MaxWait + Second;

@@ -1,11 +1,12 @@
 using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
 
-/// <summary>Plays one scenario at the first cluster's address, and watches the application until there is a verdict.</summary>
+/// <summary>Plays one scenario at the address that the faults hit, and watches the application until there is a verdict.</summary>
 internal sealed class ScenarioRunner(TestLab lab, Application application)
 {
     private const string NoPacketDrop = "The connections only stopped answering, so TCP-level timeouts could not take effect. "
@@ -13,6 +14,9 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
 
     /// <summary>How long the requests run before a fault, if they were paused.</summary>
     public static readonly TimeSpan RunUp = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>How long the first Sentinel is silent before the master goes down.</summary>
+    private static readonly TimeSpan SentinelLead = TimeSpan.FromSeconds(1);
 
     private AppTestOptions Options => lab.Options;
 
@@ -48,14 +52,23 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             baseline = baseline.ForNewProcess([]);
             await StartColdAsync(ct);
         }
+        if (lab.Sentinel is { } group && !await group.HealAsync(ct))
+        {
+            return new(scenario, null) { Gaps = ["The Sentinels did not agree on a healthy master and replica. Run this scenario alone."] };
+        }
         var processes = await FindLastingProcessesAsync(baseline, ct);
-        lab.First.HangUpAfter = WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
+        lab.First.HangUpAfter = scenario.FailsOver
+            ? null : WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
 
         var beganAt = Now;
-        var (returnedAt, checkDuring) = await PlayAsync(scenario, ct);
-        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt);
+        var (returnedAt, failover, checkDuring) = await PlayAsync(scenario, ct);
+        var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover };
         var seen = (await observer.WatchAsync(status => new Judge(status).IsComplete, ct)).Seen;
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
+        if (FindSentinelTrouble(seen) is { } trouble)
+        {
+            return new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] };
+        }
         var result = new Judge(new(seen)).Decide();
         var remarks = await DescribeAsync(seen);
 
@@ -65,7 +78,10 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
         var checkAfter = await CheckAsync(result, ct);
-        await lab.First.SetModeAsync(ProxyMode.Serving, ct);
+        if (!scenario.FailsOver)
+        {
+            await lab.First.SetModeAsync(ProxyMode.Serving, ct);
+        }
         return result with
         {
             Failures = [.. result.Failures, .. checkDuring.Failures, .. checkAfter.Failures],
@@ -76,6 +92,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     /// <returns>Whether the application is ready for another fault.</returns>
     public async Task<bool> WaitForRecoveryAsync(Observation last, CancellationToken ct)
     {
+        await (lab.Sentinel?.HealAsync(ct) ?? Task.CompletedTask);
         if (!Options.Attaches && !RecoveryRules.IsWorthWaiting(last))
         {
             return false;
@@ -103,8 +120,13 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     }
 
     /// <returns>The time from which the application could use a database again, and the result of <c>--check-during</c>.</returns>
-    private async Task<(TimeSpan ReturnedAt, CheckResult Check)> PlayAsync(Scenario scenario, CancellationToken ct)
+    private async Task<(TimeSpan ReturnedAt, Failover? Failover, CheckResult Check)> PlayAsync(Scenario scenario, CancellationToken ct)
     {
+        if (scenario.HangsSentinel)
+        {
+            await lab.Proxies[0].SetModeAsync(ProxyMode.Hung, ct);
+            await Task.Delay(SentinelLead, lab.Time, ct);
+        }
         var steps = scenario.Steps(Options);
         await lab.First.SetModeAsync(steps[0].Mode, ct);
         var hitAt = Now;
@@ -113,13 +135,14 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             lab.First.Scripts.Flush();
         }
         var check = new CheckCommand(Options.CheckDuring, "--check-during", "The check during the fault").RunAsync(lab, scenario, ct);
+        var failover = scenario.FailsOver ? await lab.Sentinel!.WaitForFailoverAsync(hitAt, scenario.IsSwitchover, ct) : null;
         await Task.WhenAll(PlayStepsAsync(), check);
         if (scenario.IsPermanent)
         {
-            return (hitAt, await check);
+            return (failover?.SwitchedAt ?? hitAt, failover, await check);
         }
         await lab.First.SetModeAsync(ProxyMode.Serving, ct);
-        return (lab.First.History[^1].At, await check);
+        return (lab.First.History[^1].At, null, await check);
 
         async Task PlayStepsAsync()
         {
@@ -131,6 +154,17 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
                 await lab.WaitAsync(() => HasExited, duration, ct);
             }
         }
+    }
+
+    /// <summary>The application cannot be blamed if the Sentinels changed the master less or more often than the scenario asks.</summary>
+    private string? FindSentinelTrouble(Observation seen)
+    {
+        if (seen is { Scenario.FailsOver: true, Failover: null })
+        {
+            return $"The Sentinels named no new master within {Wording.Format(SentinelGroup.Timeout)}. Run the scenario again.";
+        }
+        return lab.Sentinel?.CountSwitches(seen.BeganAt) > (seen.Scenario.FailsOver ? 1 : 0)
+            ? "The Sentinels changed the master on their own, which an overloaded machine can cause. Run the scenario again." : null;
     }
 
     /// <summary>Resumes the requests, and finds the processes of a worker's application that outlive a job.</summary>
@@ -162,7 +196,10 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             return check;
         }
         application.Load.Start();
-        var observer = new Observer(lab, application, result.Scenario, result.Seen!.Baseline, beganAt, Now);
+        var observer = new Observer(lab, application, result.Scenario, result.Seen!.Baseline, beganAt, Now)
+        {
+            Failover = result.Seen.Failover,
+        };
         var after = await observer.WatchAsync(status => status.IsBack || status.IsOverdue || status.Seen.ExitCode is not null, ct);
         var output = after.Seen.ExitCode is null ? [] : await application.Process!.DescribeOutputAsync();
         return new([.. check.Failures, .. new Judge(after).FindRelapses()], [.. check.Output, .. output]);

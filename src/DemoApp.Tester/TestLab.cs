@@ -1,12 +1,14 @@
 using System.Net;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester;
 
 /// <summary>What the application is tested against: a server, and a proxy in front of it for each cluster.</summary>
+/// <param name="Proxies">The addresses that the application is given: the clusters', or the Sentinels'.</param>
 /// <param name="Variables">Further variables for the application's environment.</param>
 internal sealed record TestLab(
     AppTestOptions Options, IRedisServer Server, IReadOnlyList<FaultProxy> Proxies, IReadOnlyDictionary<string, string> Variables,
@@ -14,8 +16,14 @@ internal sealed record TestLab(
 {
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The address that the faults hit.</summary>
-    public FaultProxy First => Proxies[0];
+    /// <summary>Null without <c>--sentinel</c>.</summary>
+    public SentinelGroup? Sentinel { get; init; }
+
+    /// <summary>The address that the faults hit: the first cluster's, or the master's.</summary>
+    public FaultProxy First => Sentinel?.Master ?? Proxies[0];
+
+    /// <summary>Where the application looks for Redis first.</summary>
+    public int Port => Proxies[0].Port;
 
     /// <summary>Where a program on this machine reaches the proxies.</summary>
     public string Host => $"{(Options.Listen.Equals(IPAddress.Any) ? IPAddress.Loopback : Options.Listen)}";
@@ -24,18 +32,25 @@ internal sealed record TestLab(
     /// <param name="scenario">The scenario of a check; null for the application.</param>
     public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null)
     {
-        var url = Options.Redis ?? new(Host, First.Port);
+        var url = Options.Redis ?? new(Host, Port);
         var environment = new Dictionary<string, string?>(Variables!)
         {
-            ["REDIS_URL"] = url.ToProxyUrl(Host, First.Port),
+            ["REDIS_URL"] = url.ToProxyUrl(Host, Port, Options.UsesTls),
             ["REDIS_HOST"] = Host,
-            ["REDIS_PORT"] = $"{First.Port}",
+            ["REDIS_PORT"] = $"{Port}",
             ["REDIS_USERNAME"] = url.User,
             ["REDIS_PASSWORD"] = url.Password,
-            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(Host, proxy.Port))),
-            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, First.Port),
+            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(Host, proxy.Port, Options.UsesTls))),
+            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, Port, Options.UsesTls),
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
         };
+        if (Sentinel is not null)
+        {
+            var sentinels = string.Join(',', Proxies.Select(proxy => $"{Host}:{proxy.Port}"));
+            environment["REDIS_SENTINELS"] = sentinels;
+            environment["REDIS_SENTINEL_MASTER"] = SentinelGroup.MasterName;
+            environment["ConnectionStrings__redis"] = $"{sentinels},serviceName={SentinelGroup.MasterName}";
+        }
         return new(command, environment, adoptsOrphans: scenario is null, Time) { Secret = url.Password };
     }
 

@@ -1,4 +1,5 @@
 // ASP.NET Core applications for "demoapp test". They log what really happened to the file in TRUTH, as tests/libraries/frameworks do.
+using DemoApp.Frameworks;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.Caching.Distributed;
@@ -6,6 +7,11 @@ using Microsoft.Extensions.Caching.Hybrid;
 using StackExchange.Redis;
 
 var builder = WebApplication.CreateBuilder();
+if (args[0] is "orders")
+{
+    await OrdersService.RunAsync(builder);
+    return;
+}
 var address = $"http://127.0.0.1:{builder.Configuration["PORT"]}";
 var isSignalR = args[0] is "signalr";
 var connection = builder.Configuration.GetConnectionString("redis")!;

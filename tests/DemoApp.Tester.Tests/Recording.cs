@@ -57,7 +57,7 @@ internal sealed record Recording(
         ],
     };
 
-    /// <summary>The flags are w for a write, s for a silent proxy, c for a connection that the client closed, and e for an empty reply.</summary>
+    /// <summary>The flags are w for a write, s for a silent proxy, c for a close by the client, and e for an empty reply.</summary>
     private static Exchange ReadExchange(string[] row) =>
         new(new(Enum.Parse<ActivityKind>(row[4]), row[5], row[6].TrimStart('-')), 0, Number(row[3])!.Value, Time(row[0])!.Value)
         {

@@ -160,7 +160,7 @@ public sealed class VerdictTests
     {
         var steps = requests?.Split('|')[1].Length ?? 16;
         var now = Returned + (Step * steps);
-        var exchanges = activities.SelectMany(row => Read(Extend(row.Line, steps)).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
+        var exchanges = activities.SelectMany(row => Read(row.Line, steps).Select(one => new Exchange(row.Expected.Activity, 0, 1, one.At)
         {
             Queues = row.Expected.Queues,
             BlocksFor = row.Expected.BlocksFor,
@@ -179,8 +179,8 @@ public sealed class VerdictTests
         };
     }
 
-    private static string Extend(string line, int steps) =>
-        line is [.. var start, '*'] ? start.PadRight(start.IndexOf('|', StringComparison.Ordinal) + 1 + steps, '+') : line;
+    private static IEnumerable<(TimeSpan At, TimeSpan? EndedAt, bool Failed)> Read(string line, int steps) =>
+        Read(line is [.. var start, '*'] ? start.PadRight(start.IndexOf('|', StringComparison.Ordinal) + 1 + steps, '+') : line);
 
     private static IEnumerable<(TimeSpan At, TimeSpan? EndedAt, bool Failed)> Read(string line) =>
         from one in line.Where(outcome => outcome != '|').Index()

@@ -17,6 +17,10 @@ namespace DemoApp.Lab.Hosting;
 public sealed class StandaloneLab : IAsyncDisposable
 {
     private const string Node = "node-0";
+
+    /// <summary>Each block has two free ports. Five servers with a proxy each need the most.</summary>
+    private const int PortBlocks = 5;
+
     private static readonly string[] Names = ["demo-clustera", "demo-clusterb"];
 
     private readonly string directory;
@@ -31,17 +35,17 @@ public sealed class StandaloneLab : IAsyncDisposable
     public StandaloneLab(string directory, TimeProvider time)
     {
         (this.directory, this.time) = (directory, time);
-        ports = LabPorts.Choose(new() { Clusters = Names.Length, KubernetesPort = 0, TestdbPort = 0 });
+        ports = LabPorts.Choose(new() { Clusters = PortBlocks, KubernetesPort = 0, TestdbPort = 0 });
         using var authority = LabCertificates.CreateAuthority(time.GetUtcNow());
         certificate = LabAuthority.ForServing(LabCertificates.CreateServer(authority, time.GetUtcNow()));
         File.WriteAllText(CaFile, authority.ExportCertificatePem());
     }
 
-    /// <summary>A free port for each cluster's address. No other lab takes one of them while it is closed.</summary>
-    public IReadOnlyList<int> Ports => [.. ports.Select(cluster => cluster.Testdb)];
+    /// <summary>Ten free ports. No other lab takes one of them while it is closed.</summary>
+    public IReadOnlyList<int> Ports => [.. ports.SelectMany(block => new[] { block.Testdb, block.TestdbFederated })];
 
-    /// <summary>Another such port, for a server in place of testdb.</summary>
-    public int SparePort => ports[0].TestdbFederated;
+    /// <summary>A server certificate for 127.0.0.1 and localhost, signed by the authority in <see cref="CaFile"/>.</summary>
+    public X509Certificate2 Certificate => certificate;
 
     public IEnumerable<Uri> RestApis => Names.Select((_, cluster) => listeners.GetUrl(cluster));
 

@@ -39,12 +39,18 @@ internal sealed record ClientLibrary(
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
             MinTimeout = TimeSpan.FromSeconds(1),
+            Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false", null, null, null),
         },
         new("ioredis", "ioredis",
             Timeout: "commandTimeout: 1000",
             Reconnect: "retryStrategy: () => 250",
             DeadConnections: "socketTimeout: 1000",
-            Failover: null) { Multiplexes = true, ReadOnly = "reconnectOnError: (error) => error.message.startsWith(\"READONLY\")" },
+            Failover: null)
+        {
+            Multiplexes = true,
+            ReadOnly = "reconnectOnError: (error) => error.message.startsWith(\"READONLY\")",
+            Sentinel = new("commandTimeout: 1000", "failoverDetector: true", "sentinelCommandTimeout: 500", "failoverDetector: true"),
+        },
 
         // socketTimeout is an idle timer: it needs pingInterval, and never fires on a connection that concurrent requests write to.
         // The default reconnectStrategy leaves the client closed after it.
@@ -52,12 +58,23 @@ internal sealed record ClientLibrary(
             Timeout: $"commandOptions: {{ timeout: 1000, rejectInFlight: true }}, {NodeSocketTimeout}",
             Reconnect: "socket: { reconnectStrategy: 250 }",
             DeadConnections: $"createClientPool({{ {NodeSocketTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})",
-            Failover: "createMultiDbClient") { Multiplexes = true },
+            Failover: "createMultiDbClient")
+        {
+            Multiplexes = true,
+            Sentinel = new(null, null, "sentinelClientOptions: { pingInterval: 500, socket: { socketTimeout: 1000 } }", null),
+        },
         new("redis-py", "redis-py",
             Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
             Reconnect: "retry=Retry(NoBackoff(), 0)",
             DeadConnections: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
-            Failover: "MultiDBClient"),
+            Failover: "MultiDBClient")
+        {
+            Sentinel = new(
+                Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
+                HungMaster: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
+                HungSentinel: """sentinel_kwargs={"socket_timeout": 0.3, "retry": Retry(NoBackoff(), 0)}""",
+                Switchover: null),
+        },
         new("jedis", "Jedis",
             Timeout: "timeoutMillis(1000)",
             Reconnect: "a pool (RedisClient or JedisPooled) instead of a single Jedis",
@@ -78,8 +95,10 @@ internal sealed record ClientLibrary(
     /// <summary>Whether it queues requests for a shared connection, so that a caller's wait can differ from what testdb sees.</summary>
     public bool Multiplexes { get; private init; }
 
-    /// <summary>A shorter timeout gains nothing, because the client checks it no more often, or because a healthy call may take that long.</summary>
+    /// <summary>A shorter timeout is not advised: the client checks it no more often, or a healthy call may exceed it.</summary>
     public TimeSpan MinTimeout { get; private init; } = TimeSpan.FromMilliseconds(100);
+
+    public SentinelSettings Sentinel { get; private init; } = SentinelSettings.Unknown;
 
     /// <summary>Makes a subscriber replace a connection that never responds; null if it has no such setting.</summary>
     public string? Subscriber { get; private init; }

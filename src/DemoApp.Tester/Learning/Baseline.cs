@@ -23,7 +23,7 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
 
     public IEnumerable<Expectation> Workers => Expectations.Where(expected => expected.IsWorker);
 
-    /// <summary>Learns what was steady between <paramref name="from"/> and <paramref name="now"/>, and rare work also from before.</summary>
+    /// <summary>Learns what was steady between <paramref name="from"/> and <paramref name="now"/>, and rare work of any time.</summary>
     /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
     public static Baseline Learn(IReadOnlyList<Exchange> exchanges, IEnumerable<RequestSample> requests, TimeSpan from, TimeSpan now)
     {

@@ -50,8 +50,8 @@ internal static partial class Refusals
         .LastOrDefault(last => last.Error is not null);
 
     /// <summary>Finds a refused part of a handshake after which the application has done no work for some time.</summary>
-    /// <returns>The last such refusal, and whether the application keeps trying the same.</returns>
-    public static (Exchange Refused, bool IsRepeated)? FindObstacle(IReadOnlyList<Exchange> exchanges, TimeSpan now)
+    /// <returns>The last such refusal, and whether the application evidently cannot do without it.</returns>
+    public static (Exchange Refused, bool IsFatal)? FindObstacle(IReadOnlyList<Exchange> exchanges, TimeSpan now)
     {
         if (exchanges.Any(exchange => exchange is { IsWork: true, WasApplied: true }) || FindLastError(exchanges) is not { } last)
         {
@@ -62,7 +62,8 @@ internal static partial class Refusals
         {
             return null;
         }
-        return (last, attempts.Count > 2 && last.SentAt - attempts[0].SentAt >= ProbeTimeout);
+        var isRepeated = attempts.Count > 2 && last.SentAt - attempts[0].SentAt >= ProbeTimeout;
+        return (last, isRepeated || last.Activity.Command is "SENTINEL");
     }
 
     private static bool HasFailed(Exchange exchange) =>

@@ -63,8 +63,8 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
         && MostCause(requests, writes);
 
     /// <summary>A request that reads the key which it writes is meant to do without both while Redis is down.</summary>
-    private static bool FillsACache(Expectation write, List<RequestSample> requests, List<Exchange> exchanges) =>
-        MostCause(requests, exchanges.FindAll(read => read is { IsWrite: false, IsWork: true } && read.Activity.Target == write.Activity.Target));
+    private static bool FillsACache(Expectation write, List<RequestSample> requests, List<Exchange> exchanges) => MostCause(
+        requests, exchanges.FindAll(read => read is { IsWrite: false, IsWork: true } && read.Activity.Target == write.Activity.Target));
 
     private static bool MostCause(List<RequestSample> requests, List<Exchange> exchanges) =>
         2 * CountCauses(requests, exchanges) >= requests.Count;

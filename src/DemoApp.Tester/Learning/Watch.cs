@@ -57,7 +57,8 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
 
         var readyAt = HasUrls ? servedAt : work[0].SentAt;
         var isOverdue = now - readyAt > MaxRounds * options.Learn;
-        if (pausedAt is { } pause && !isOverdue && HasNewWork(work.FindAll(exchange => exchange.IsFetch || exchange.Activity.IsLasting), pause))
+        var consuming = work.FindAll(exchange => exchange.IsFetch || exchange.Activity.IsLasting);
+        if (pausedAt is { } pause && !isOverdue && HasNewWork(consuming, pause))
         {
             // A worker has started only now, and has yet to show what it does with the requests' jobs.
             (pausedAt, watchedFrom) = (null, null);

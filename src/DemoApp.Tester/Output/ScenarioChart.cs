@@ -30,8 +30,14 @@ internal sealed class ScenarioChart(Observation seen, IReadOnlyList<Recovery> re
             var before = seen.Scenario.StartsApplication ? ProxyMode.Refusing : ProxyMode.Serving;
             var steps = seen.Modes.Prepend((At: from, Mode: before)).ToList();
             steps = [.. steps.Where((step, index) => index == 0 || step.Mode != steps[index - 1].Mode)];
-            return steps.Zip(steps.Skip(1).Select(step => step.At).Append(seen.Now), (step, end) =>
-                new ChartMark(GetClass(step.Mode), X(step.At), X(end) - X(step.At), Label: GetLabel(step.Mode)));
+            List<(TimeSpan At, string Class, string Label)> phases =
+                [.. steps.Select(step => (step.At, GetClass(step.Mode), GetLabel(step.Mode)))];
+            if (seen.Failover is { } failover)
+            {
+                phases.Add((failover.SwitchedAt, "ok", "New master"));
+            }
+            return phases.Zip(phases.Skip(1).Select(phase => phase.At).Append(seen.Now), (phase, end) =>
+                new ChartMark(phase.Class, X(phase.At), X(end) - X(phase.At), Label: phase.Label));
         }
     }
 
@@ -65,7 +71,7 @@ internal sealed class ScenarioChart(Observation seen, IReadOnlyList<Recovery> re
     {
         ProxyMode.Serving => "ok",
         ProxyMode.Refusing => "failed",
-        ProxyMode.Silent or ProxyMode.DeadConnections => "waiting",
+        ProxyMode.Silent or ProxyMode.DeadConnections or ProxyMode.Hung => "waiting",
         _ => "degraded",
     };
 
@@ -92,7 +98,8 @@ internal sealed class ScenarioChart(Observation seen, IReadOnlyList<Recovery> re
     {
         var lasts = exchange.IsForwarded && (exchange.Activity.IsLasting || exchange.BlocksFor is not null);
         var (start, end) = (Column(exchange.SentAt), Column(exchange.EndedAt ?? seen.Now));
-        var state = GetClass(exchange.Error is null && (exchange.Succeeded || lasts), hasFailed: exchange.Error is not null);
+        var hasFailed = exchange.Error is not null || (seen.IsOnOldMaster(exchange) && exchange.RepliedAt > seen.ReturnedAt);
+        var state = GetClass(!hasFailed && (exchange.Succeeded || lasts), hasFailed);
         return new(state, start, Math.Max(end - start, 100.0 / Columns));
     }
 

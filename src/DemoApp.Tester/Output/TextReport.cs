@@ -24,7 +24,8 @@ internal static class TextReport
             {
                 var label = TestReport.Label(result.Verdict).PadRight(labelWidth);
                 output.WriteLine($"{label}  {result.Scenario.Name.PadRight(width)}  {result.Summary}");
-                foreach (var line in result.Failures.Concat(report.IsBrief ? [] : result.Details).Concat(result.Gaps).Concat(result.Remarks))
+                var details = report.IsBrief ? [] : result.Details;
+                foreach (var line in result.Failures.Concat(details).Concat(result.Gaps).Concat(result.Remarks))
                 {
                     output.WriteLine($"      {line}");
                 }

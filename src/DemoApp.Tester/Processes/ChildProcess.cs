@@ -38,7 +38,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         {
             process.Dispose();
             var reason = new Win32Exception(e.NativeErrorCode).Message;
-            throw new AppTestException($"Cannot start '{command[0]}': {reason}.{DescribeShellSyntax(command[0])}");
+            throw new AppTestException($"Cannot start '{command[0]}': {reason}.{Advise(command[0])}");
         }
         reading = Task.WhenAll(output.ReadAsync(process.StandardOutput), output.ReadAsync(process.StandardError));
     }
@@ -85,6 +85,11 @@ internal sealed class ChildProcess : IAsyncDisposable
         process.Dispose();
     }
 
-    private static string DescribeShellSyntax(string program) => program is "cd" || program.IndexOfAny([' ', '=']) >= 0
-        ? " The command does not run in a shell. For cd, && or NAME=VALUE, write: -- sh -c 'COMMAND'" : "";
+    private static string Advise(string program) => program switch
+    {
+        "redis-server" => " Install it, for example with apt-get install redis-server or brew install redis, or give its path in --server.",
+        _ when program is "cd" || program.IndexOfAny([' ', '=']) >= 0 =>
+            " The command does not run in a shell. For cd, && or NAME=VALUE, write: -- sh -c 'COMMAND'",
+        _ => "",
+    };
 }

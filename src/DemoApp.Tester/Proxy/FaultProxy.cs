@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
@@ -20,6 +21,12 @@ internal sealed class FaultProxy(
 
     public int Cluster => cluster;
 
+    /// <inheritdoc cref="Exchange.Node"/>
+    public int Node { get; init; }
+
+    /// <summary>Makes it speak TLS to its clients.</summary>
+    public SslStreamCertificateContext? Certificate { get; init; }
+
     public int Port => address.Port;
 
     public ScriptCache Scripts => scripts;
@@ -34,6 +41,9 @@ internal sealed class FaultProxy(
 
     /// <summary>When it last accepted a connection.</summary>
     public TimeSpan? AcceptedAt { get; private set; }
+
+    /// <summary>When a replica's connection last ended. Later writes have reached no replica, until one connects again.</summary>
+    public TimeSpan? ReplicaLeftAt { get; set; }
 
     /// <summary>It is false once the packets of a dead connection could not be dropped.</summary>
     public bool DropsPackets { get; private set; } = true;

@@ -10,13 +10,20 @@ namespace DemoApp.Tester.Proxy;
 /// <summary>Forwards one client's requests and the server's replies, with the faults of its proxy.</summary>
 internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog log, TimeProvider time) : IDisposable
 {
+    /// <summary>The first byte of a TLS handshake, with which no RESP request begins.</summary>
+    private const byte TlsHandshake = 0x16;
+
     private static readonly TimeSpan SlowDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly Conversation conversation = new(log, proxy.Cluster);
+    private readonly Conversation conversation = new(log, proxy.Cluster, proxy.Node);
     private readonly CancellationTokenSource stop = new();
-    private readonly NetworkStream client = new(socket);
-    private readonly bool isSilent = proxy.Mode == ProxyMode.Silent;
+    private readonly Stream client = proxy.Certificate is null ? new NetworkStream(socket) : new SslStream(new NetworkStream(socket));
+    private readonly bool isSilent = proxy.Mode is ProxyMode.Silent or ProxyMode.Hung;
     private volatile bool isDead, isReplica, isUnblocked;
+
+    /// <summary>The first command of a Sentinel or a replica that is connected. Their traffic is not the application's.</summary>
+    private volatile RedisCommand? peer;
+    private bool hasRequests;
     private ITimer? hangUpTimer;
 
     /// <summary>A dead connection has stopped forwarding, and its socket must stay open.</summary>
@@ -27,6 +34,10 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         try
         {
             await using var server = isSilent ? null : await connect(stop.Token);
+            if (!await ShakeHandsAsync())
+            {
+                return;
+            }
             var requests = ForwardRequestsAsync(server);
             if (server is not null)
             {
@@ -35,6 +46,11 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                 await stop.CancelAsync();
             }
             await requests;
+            if (client is SslStream && !hasRequests)
+            {
+                // Some clients check the certificate only after the handshake, and then close the connection without a word.
+                log.TlsProblem ??= (TlsProblem.FailedHandshake, log.Now);
+            }
             if (isUnblocked)
             {
                 await client.WriteAsync(RespValue.EncodeError(ServerStates.Unblocked));
@@ -64,7 +80,12 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                 conversation.HungUpAt ??= log.Now;
                 socket.Shutdown(SocketShutdown.Send);
             }
-            else if (mode == ProxyMode.DeadConnections)
+            else if (mode == ProxyMode.Hung)
+            {
+                isDead = true;
+                Stop();
+            }
+            else if (mode == ProxyMode.DeadConnections && peer is null)
             {
                 isDead = true;
                 proxy.DropPackets(socket);
@@ -101,12 +122,42 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         _ = stop.CancelAsync();
     }
 
+    /// <summary>A silent proxy also completes the handshake, so that the commands which get no reply are in the log.</summary>
+    /// <returns>Whether the client and the proxy agree on TLS.</returns>
+    private async Task<bool> ShakeHandsAsync()
+    {
+        var first = new byte[1];
+        if (await socket.ReceiveAsync(first, SocketFlags.Peek, stop.Token) == 0)
+        {
+            return false;
+        }
+        if ((first[0] == TlsHandshake) != (client is SslStream))
+        {
+            log.TlsProblem ??= (client is SslStream ? TlsProblem.MissingHandshake : TlsProblem.UnexpectedHandshake, log.Now);
+            return false;
+        }
+        try
+        {
+            if (client is SslStream tls)
+            {
+                await tls.AuthenticateAsServerAsync(new() { ServerCertificateContext = proxy.Certificate }, stop.Token);
+            }
+            return true;
+        }
+        catch (Exception e) when (e is AuthenticationException or IOException)
+        {
+            log.TlsProblem ??= (TlsProblem.FailedHandshake, log.Now);
+            return false;
+        }
+    }
+
     private async Task ForwardRequestsAsync(Stream? server)
     {
         try
         {
             await foreach (var (request, frame) in RespValue.ReadAllAsync(client, areRequests: true, stop.Token))
             {
+                hasRequests = true;
                 if (conversation.HungUpAt is not null)
                 {
                     conversation.Close(byClient: false);
@@ -132,11 +183,23 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
             conversation.Close(byClient: !stop.IsCancellationRequested);
             await stop.CancelAsync();
         }
+        finally
+        {
+            if (peer?.Name is "REPLCONF")
+            {
+                proxy.ReplicaLeftAt = log.Now;
+            }
+        }
     }
 
     /// <summary>Logs the request, and returns what the server gets for it.</summary>
     private byte[] Inspect(RedisCommand command, byte[] frame)
     {
+        peer ??= command.IsFromPeer ? command : null;
+        if (peer is not null)
+        {
+            return frame;
+        }
         var scripts = proxy.Scripts;
         if (!isSilent && proxy.Mode != ProxyMode.Loading)
         {
@@ -181,7 +244,8 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
     {
         try
         {
-            await foreach (var (reply, frame) in RespValue.ReadAllAsync(server, areRequests: false, stop.Token))
+            // What a master sends to a replica is not RESP.
+            await foreach (var (reply, frame) in RespValue.ReadAllAsync(server, areRequests: false, stop.Token, () => peer is not null))
             {
                 var request = conversation.OnReply(reply);
                 var rewritten = request switch

@@ -25,4 +25,7 @@ internal enum ProxyMode
 
     /// <summary>Commands that need memory get the error OOM.</summary>
     OutOfMemory,
+
+    /// <summary>Open and new connections are never answered, as by a process that is stopped. They are closed when the mode ends.</summary>
+    Hung,
 }

@@ -21,17 +21,17 @@ internal sealed record RedisUrl(string Host, int Port, bool UsesTls = false, str
         return new(uri.DnsSafeHost, port, uri.Scheme is "rediss", credentials[^2], credentials[^1], database);
     }
 
-    /// <summary>Returns the URL of a proxy in front of this server. It has the same credentials, and no TLS.</summary>
-    public string ToProxyUrl(string host, int port)
+    /// <summary>Returns the URL of a proxy in front of this server. It has the same credentials.</summary>
+    public string ToProxyUrl(string host, int port, bool hasTls = false)
     {
         var credentials = Password is null ? "" : $"{Uri.EscapeDataString(User ?? "")}:{Uri.EscapeDataString(Password)}@";
-        return $"redis://{credentials}{host}:{port}{(Database == 0 ? "" : $"/{Database}")}";
+        return $"{(hasTls ? "rediss" : "redis")}://{credentials}{host}:{port}{(Database == 0 ? "" : $"/{Database}")}";
     }
 
-    /// <summary>Returns the same in the format of StackExchange.Redis.</summary>
-    public string ToConnectionString(string host, int port) =>
+    /// <summary>Returns the same in the format of StackExchange.Redis. A temporary authority has no list of revocations.</summary>
+    public string ToConnectionString(string host, int port, bool hasTls = false) =>
         $"{host}:{port}{(User is null ? "" : $",user={User}")}{(Password is null ? "" : $",password={Password}")}"
-        + (Database == 0 ? "" : $",defaultDatabase={Database}");
+        + (Database == 0 ? "" : $",defaultDatabase={Database}") + (hasTls ? ",ssl=true,checkCertificateRevocation=false" : "");
 
     public override string ToString() => $"{Host}:{Port}";
 }

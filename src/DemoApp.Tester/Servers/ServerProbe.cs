@@ -8,6 +8,12 @@ namespace DemoApp.Tester.Servers;
 /// <summary>Asks a server what it is. AUTH, PING, INFO and COMMAND are the only commands that the test runs on a user's.</summary>
 internal static partial class ServerProbe
 {
+    public const string NoCluster =
+        "Cluster mode is not supported: it hands out addresses that bypass the test's proxy. Use a single server.";
+
+    public const string NoOwnSentinel = "Sentinel is not supported in --redis: it hands out addresses that bypass the test's proxy. "
+        + "Use --sentinel, which starts Sentinels of its own.";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     public static async Task<bool> AnswersAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
@@ -38,13 +44,10 @@ internal static partial class ServerProbe
         }
         if (Mode().Match(replies[1].Text) is { Success: true } mode)
         {
-            throw new AppTestException(DescribeBypass(mode.Groups[1].Value is "sentinel" ? "Sentinel" : "Cluster mode"));
+            throw new AppTestException(mode.Groups[1].Value is "sentinel" ? NoOwnSentinel : NoCluster);
         }
         return new(replies[2]);
     }
-
-    public static string DescribeBypass(string mode) =>
-        $"{mode} is not supported: it hands out addresses that bypass the test's proxy. Use a single server.";
 
     /// <summary>Empties a server that the test has started, and that refuses FLUSHALL, as an Active-Active database does.</summary>
     public static async Task DeleteKeysAsync(IRedisServer server, TimeProvider time, CancellationToken ct)

@@ -12,12 +12,24 @@ internal sealed class ServerProcess(string program, int port, string directory, 
 
     public string Name => Path.GetFileName(program);
 
+    /// <summary>They follow the usual options, and so override them.</summary>
+    public IReadOnlyList<string> Options { get; init; } = [];
+
+    /// <summary>The lines of a configuration file, which a Sentinel must have.</summary>
+    public IReadOnlyList<string> Configuration { get; init; } = [];
+
     public bool IsReplicated => false;
 
     public async Task StartAsync(CancellationToken ct)
     {
         Directory.CreateDirectory(directory);
-        string[] command = [program, "--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", ""];
+        List<string> command = [program];
+        if (Configuration is not [])
+        {
+            command.Add(Path.Combine(directory, "redis.conf"));
+            await File.WriteAllLinesAsync(command[^1], Configuration, ct);
+        }
+        command.AddRange(["--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", "", .. Options]);
         process = new(command, [], adoptsOrphans: false, time);
         for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
         {

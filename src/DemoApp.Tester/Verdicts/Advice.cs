@@ -40,7 +40,7 @@ internal sealed class Advice(Observation seen)
         {
             return $"One of the application's processes has exited. {Supervisor}";
         }
-        if (seen.Scenario.NeedsSecondCluster || !WasUnreachable || FindErrorCode(late) is not null)
+        if (seen.Scenario.NeedsSecondCluster || seen.Failover is not null || !WasUnreachable || FindErrorCode(late) is not null)
         {
             return ForLateReturn(late);
         }
@@ -62,6 +62,10 @@ internal sealed class Advice(Observation seen)
 
     public string? ForLongWait()
     {
+        if (seen.Failover is not null)
+        {
+            return new FailoverAdvice(seen).ForLongWait();
+        }
         if (!WasUnreachable)
         {
             return null;
@@ -86,6 +90,10 @@ internal sealed class Advice(Observation seen)
         if (FindErrorCode(late) is { } code)
         {
             return ForError(code);
+        }
+        if (seen.Failover is not null)
+        {
+            return new FailoverAdvice(seen).ForLateReturn();
         }
         if (seen.Scenario.NeedsSecondCluster)
         {

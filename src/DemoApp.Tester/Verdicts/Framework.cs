@@ -36,7 +36,8 @@ internal sealed record Framework(string Name, Func<Activity, bool> IsUsed, strin
             Reconnect: null,
             DeadConnections: "network_timeout: 1"),
         // RQ sets the timeout of its worker's connection itself, and has no setting for its retry delays.
-        new("RQ", activity => activity.Kind == ActivityKind.BlockingRead && activity.Target.StartsWith("rq:queue:", StringComparison.Ordinal),
+        new("RQ", activity => activity.Kind == ActivityKind.BlockingRead
+            && activity.Target.StartsWith("rq:queue:", StringComparison.Ordinal),
             Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0) for the Queue's connection",
             Reconnect: null,
             DeadConnections: null),

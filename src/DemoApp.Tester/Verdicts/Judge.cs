@@ -98,7 +98,8 @@ internal sealed class Judge(RecoveryStatus status)
             _ when seen.Baseline.Workers.Any() => $"; not judged: {Count(rare.Count, "rare command")}",
             _ => $"; not judged: {Join([.. rare.Select(activity => $"{activity}")], MaxNamed)}",
         };
-        return $"longest wait {Waits.Describe()}, {back}{unjudged}";
+        var election = seen.Failover is { } failover ? $"new master after {Format(failover.SwitchedAt - failover.CausedAt)}, then " : "";
+        return $"longest wait {Waits.Describe()}, {election}{back}{unjudged}";
     }
 
     /// <summary>Deliveries also end when the requests queue nothing, which is not the worker's failure.</summary>
@@ -175,12 +176,13 @@ internal sealed class Judge(RecoveryStatus status)
         {
             return $"now gets {failed.ErrorCode}";
         }
-        var successes = seen.Exchanges
-            .Where(exchange => expected.Matches(exchange) && exchange.Succeeded && exchange.LastedUntil(seen.ReturnedAt)).ToList();
+        var successes = seen.Exchanges.Where(exchange => expected.Matches(exchange) && !seen.IsOnOldMaster(exchange))
+            .Where(exchange => exchange.Succeeded && exchange.LastedUntil(seen.ReturnedAt)).ToList();
+        var place = seen.Failover is null ? "again" : "on the new master";
         return (late.After ?? successes.FirstOrDefault()?.RepliedAt - seen.ReturnedAt) switch
         {
-            null => "never again",
-            { } after when after > late.Limit => $"again only after {Format(after)}",
+            null => $"never {place}",
+            { } after when after > late.Limit => $"{place} only after {Format(after)}",
             _ when expected.Kind == ActivityKind.Subscription && successes.Exists(subscription => subscription.IsOpen) =>
                 "on fewer connections after it",
             _ when expected is { IsOwn: true, IsPrompted: true } && seen.PausedAt is not null => "after it only for requests",

@@ -2,6 +2,7 @@ using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Requests;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Verdicts;
@@ -25,6 +26,9 @@ internal sealed record Observation(
     /// <summary>The application's, if it has exited.</summary>
     public int? ExitCode { get; init; }
 
+    /// <summary>Null unless the Sentinels have changed the master.</summary>
+    public Failover? Failover { get; init; }
+
     /// <summary>Whether one of the application's lasting processes has exited, while its command may still run.</summary>
     public bool HasLostProcess { get; init; }
 
@@ -40,6 +44,8 @@ internal sealed record Observation(
     public TimeSpan BackWithin => Options.BackWithin + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
 
     public bool Had(ProxyMode mode) => Modes.Any(step => step.Mode == mode);
+
+    public bool IsOnOldMaster(Exchange exchange) => exchange.Node == Failover?.OldNode;
 
     public List<RequestSample> GetRequests(UrlBaseline url) => [.. Requests.Where(request => request.Url == url.Url)];
 

@@ -40,7 +40,7 @@ internal sealed class RecoveryStatus
     public TimeSpan? BackAfter => recoveries.TrueForAll(recovery => recovery.After is not null)
         ? recoveries.Select(recovery => recovery.After).DefaultIfEmpty(TimeSpan.Zero).Max() : null;
 
-    /// <summary>Whether everything else is back, and the requests must now pause, because they send the same commands as a worker.</summary>
+    /// <summary>Whether all else is back, and the requests must now pause, because their commands hide a worker's.</summary>
     public bool NeedsPause => HasUnprovenWork && BackAfter is not null;
 
     public bool IsBack => !HasUnprovenWork && BackAfter is not null;
@@ -54,7 +54,7 @@ internal sealed class RecoveryStatus
             var end = Seen.ReturnedAt + limits.Append(Seen.Options.MaxWait).Max();
             var ownRounds = Seen.Baseline.Expectations.Where(expected => expected.IsOwn).Select(expected => 2 * expected.ConfirmationTime);
             var pauseEnd = Seen.QuietFrom + ownRounds.DefaultIfEmpty().Max();
-            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd }.Max() + WatchMargin;
+            return !NeedsPause && Seen.Now >= new[] { end, pauseEnd, Seen.Failover?.DemotedAt }.Max() + WatchMargin;
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class ReturnRules(Observation seen)
     private readonly TimeSpan? quietFrom = seen.QuietFrom;
 
     private readonly List<Exchange> sinceReturn =
-        [.. seen.Exchanges.Where(exchange => exchange.IsForwarded && exchange.LastedUntil(seen.ReturnedAt))];
+        [.. seen.Exchanges.Where(exchange => exchange.IsForwarded && !exchange.IsToSentinel && exchange.LastedUntil(seen.ReturnedAt))];
 
     /// <param name="trustsRequests">Whether commands that the requests may have caused count for the application's own work.</param>
     /// <returns>When the work was back; null if it is not.</returns>
@@ -53,8 +53,8 @@ internal sealed class ReturnRules(Observation seen)
         }
         // A worker with a backlog does not block, and may fetch its jobs by another command than when it is idle.
         var attempts = sinceReturn.FindAll(expected.IsSameJob);
-        var signs = attempts.Skip(attempts.FindLastIndex(attempt => IsFaultError(attempt) && expected.Matches(attempt)) + 1)
-            .Where(attempt => attempt.Succeeded || HasBlocked(attempt));
+        var signs = attempts.Skip(attempts.FindLastIndex(attempt => IsSetback(attempt) && expected.Matches(attempt)) + 1)
+            .Where(attempt => (attempt.Succeeded || HasBlocked(attempt)) && !seen.IsOnOldMaster(attempt));
         return expected.Kind == ActivityKind.Delivery
             ? [.. signs.Select(delivery => delivery with { SentAt = delivery.RepliedAt!.Value }).OrderBy(delivery => delivery.SentAt)]
             : [.. signs];
@@ -64,7 +64,7 @@ internal sealed class ReturnRules(Observation seen)
     private TimeSpan GetMaxPause(Expectation expected, Exchange before) =>
         expected.MaxPause + (expected is { IsWorker: true, WasIdle: false } && before.IsEmpty ? seen.Options.BackWithin : TimeSpan.Zero);
 
-    /// <summary>A client may resend a command or a read for a caller that has given up, so one that ends must be followed by another.</summary>
+    /// <summary>A client may resend a command for a caller that has given up, so one that ends must be followed by another.</summary>
     private bool IsStreak(List<Exchange> run) =>
         (run is [var first, .., var last] && last.SentAt - first.SentAt >= Expectation.MinStreak)
         || run.Exists(sign => sign.IsOpen && seen.Now - sign.SentAt >= Expectation.MinStreak
@@ -78,7 +78,8 @@ internal sealed class ReturnRules(Observation seen)
     private List<Exchange> FindCompleteSubscriptions(Expectation expected)
     {
         var needed = Math.Max(1, expected.Count - CountUnsubscribed(expected));
-        var subscriptions = sinceReturn.FindAll(subscription => subscription.Succeeded && expected.Matches(subscription));
+        var subscriptions = sinceReturn
+            .FindAll(exchange => exchange.Succeeded && expected.Matches(exchange) && !seen.IsOnOldMaster(exchange));
         List<Exchange> complete = [];
         foreach (var latest in subscriptions)
         {
@@ -94,7 +95,7 @@ internal sealed class ReturnRules(Observation seen)
     private int CountUnsubscribed(Expectation expected) => seen.Exchanges.Count(exchange =>
         exchange.IsUnsubscribed && exchange.SentAt < seen.BeganAt && exchange.EndedAt >= seen.BeganAt && expected.Matches(exchange));
 
-    /// <summary>Errors that no fault causes may be part of an application's normal work.</summary>
-    private static bool IsFaultError(Exchange exchange) =>
-        exchange.ErrorCode is "READONLY" or "LOADING" or "NOSCRIPT" or "EXECABORT" or "OOM" or "NOGROUP";
+    /// <summary>Whether it shows that the fault still affects the work. Other errors may be part of an application's normal work.</summary>
+    private bool IsSetback(Exchange exchange) => (exchange.IsWrite && seen.IsOnOldMaster(exchange))
+        || exchange.ErrorCode is "READONLY" or "LOADING" or "NOSCRIPT" or "EXECABORT" or "OOM" or "NOGROUP";
 }

@@ -18,8 +18,9 @@ internal sealed class TimeoutRules(Observation seen)
 
     private readonly RequestSample? longest = new WaitRules(seen).LongestRequest;
 
-    private readonly TimeSpan? silentFrom =
-        seen.Modes.Where(step => step.Mode is ProxyMode.Silent or ProxyMode.DeadConnections).Min(step => (TimeSpan?)step.At);
+    /// <summary>From when a call could only time out. A client that waits for a new master gets no error either.</summary>
+    private readonly TimeSpan? silentFrom = seen.Failover?.CausedAt
+        ?? seen.Modes.Where(step => step.Mode is ProxyMode.Silent or ProxyMode.DeadConnections).Min(step => (TimeSpan?)step.At);
 
     public bool HasTimeout => FindOnWire() is not null || FindAbandonedRequest() is not null;
 
@@ -66,28 +67,28 @@ internal sealed class TimeoutRules(Observation seen)
 
     private TimeSpan Fit(int calls) => TimeSpan.FromMilliseconds(50 * (int)(Budget * seen.Options.MaxWait.TotalMilliseconds / calls / 50));
 
-    /// <summary>Most clients close a silent connection when they give up. A worker alone closes too few to speak for the requests.</summary>
+    private static TimeSpan? FindMedian(List<TimeSpan> waits) => waits is [] ? null : waits.Order().ElementAt(waits.Count / 2);
+
+    /// <summary>Most clients close a silent connection when they give up. A worker closes too few to speak for the requests.</summary>
     private TimeSpan? FindOnWire()
     {
         var waits = seen.Exchanges.Where(exchange => exchange is { IsForwarded: false, IsEndedByClient: true, HungUpAt: null })
             .DistinctBy(exchange => exchange.Connection).Select(first => first.EndedAt!.Value - first.SentAt)
-            .Where(wait => wait >= MinTimeout).Order().ToList();
-        if (waits is [])
-        {
-            return null;
-        }
-        var median = waits[waits.Count / 2];
+            .Where(wait => wait >= MinTimeout).ToList();
+        var median = FindMedian(waits);
         var requests = seen.Requests.Count(request => request.StartedAt >= silentFrom && request.StartedAt + median < seen.FaultEndedAt);
         return requests > 0 && 2 * waits.Count > requests ? median : null;
     }
 
-    /// <summary>Returns the longest wait of a request that gave up while Redis could not answer it.</summary>
-    private TimeSpan? FindAbandonedRequest() => seen.Requests
-        .Where(request => request.StartedAt >= seen.BeganAt && request.EndedAt < seen.FaultEndedAt)
-        // While connections are refused, a short wait shows only a retry delay.
-        .Where(request => request.StartedAt >= silentFrom || request.GetWait(seen.Now) > seen.Options.MaxWait)
-        .Where(request => !request.Succeeded || !seen.Exchanges.Any(
-            exchange => exchange.Succeeded && exchange.RepliedAt >= request.StartedAt && exchange.RepliedAt <= request.EndedAt))
-        .Select(request => (TimeSpan?)request.GetWait(seen.Now))
-        .Where(wait => wait >= MinTimeout).Max();
+    /// <summary>Returns the usual wait of the requests that gave up while Redis could not answer them.</summary>
+    private TimeSpan? FindAbandonedRequest() => FindMedian(
+    [
+        .. seen.Requests.Where(request => request.StartedAt >= seen.BeganAt && request.EndedAt < seen.FaultEndedAt)
+            // While connections are refused, a short wait shows only a retry delay.
+            .Where(request => request.StartedAt >= silentFrom || request.GetWait(seen.Now) > seen.Options.MaxWait)
+            .Where(request => !request.Succeeded || !seen.Exchanges.Any(
+                exchange => exchange.Succeeded && exchange.RepliedAt >= request.StartedAt && exchange.RepliedAt <= request.EndedAt))
+            .Select(request => request.GetWait(seen.Now))
+            .Where(wait => wait >= MinTimeout),
+    ]);
 }

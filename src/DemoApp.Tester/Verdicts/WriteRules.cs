@@ -27,8 +27,20 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     public IEnumerable<string> FindRemarks()
     {
-        string?[] remarks = url.WritesTokens ? [FindWrittenAlthoughFailed(), FindWrittenTwice()] : [CompareCounts()];
+        string?[] remarks = url.WritesTokens ? [FindOnlyOnOldMaster(), FindWrittenAlthoughFailed(), FindWrittenTwice()] : [CompareCounts()];
         return remarks.OfType<string>();
+    }
+
+    /// <summary>No client can avoid all of these, so they fail no scenario.</summary>
+    private string? FindOnlyOnOldMaster()
+    {
+        var kept = seen.Exchanges
+            .Where(exchange => exchange.WasApplied && !(seen.IsOnOldMaster(exchange) && exchange.SentAt > seen.Failover!.ReplicaLeftAt))
+            .SelectMany(write => write.Tokens).ToHashSet();
+        var accepted = requests.FindAll(url.IsAccepted);
+        var lost = accepted.Count(request => written.Contains(request.Number) && !kept.Contains(request.Number));
+        return lost == 0 ? null : $"{lost} of {accepted.Count} accepted writes are lost: only the old master got them, after its replica "
+            + "was promoted. With min-replicas-to-write 1 it refuses them, and so does the new master unless there is a second replica.";
     }
 
     private string? FindWrittenAlthoughFailed()

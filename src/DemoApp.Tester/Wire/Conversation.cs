@@ -9,7 +9,7 @@ internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan Se
 internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error);
 
 /// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
-internal sealed class Conversation(WireLog log, int cluster)
+internal sealed class Conversation(WireLog log, int cluster, int node = 0)
 {
     private readonly Lock gate = new();
     private readonly int connection = log.NextConnection();
@@ -50,7 +50,7 @@ internal sealed class Conversation(WireLog log, int cluster)
             }
             var (activity, blocksFor) = command.Classify(mayBlock: !IsInTransaction);
             IsInTransaction = command.Name is "MULTI" || (IsInTransaction && command.Name is not ("EXEC" or "DISCARD" or "RESET"));
-            var exchange = new Exchange(activity, cluster, connection, log.Now)
+            var exchange = Create(activity) with
             {
                 IsForwarded = handling.IsForwarded,
                 IsWrite = handling.IsWrite,
@@ -148,7 +148,9 @@ internal sealed class Conversation(WireLog log, int cluster)
         }
     }
 
-    private long BeginLasting(Activity activity) => log.Begin(new(activity, cluster, connection, log.Now) { RepliedAt = log.Now });
+    private Exchange Create(Activity activity) => new(activity, cluster, connection, log.Now) { Node = node };
+
+    private long BeginLasting(Activity activity) => log.Begin(Create(activity) with { RepliedAt = log.Now });
 
     private void EndTracking(bool isOnPurpose)
     {
@@ -179,8 +181,7 @@ internal sealed class Conversation(WireLog log, int cluster)
             var isMessage = kind.EndsWith("MESSAGE", StringComparison.Ordinal);
             if (isMessage && RequestToken.Find(reply) is [_, ..] tokens)
             {
-                var message = new Exchange(new(ActivityKind.Housekeeping, "message", ""), cluster, connection, log.Now) { Taken = tokens };
-                Complete(log.Begin(message), error: null);
+                Complete(log.Begin(Create(new(ActivityKind.Housekeeping, "message", "")) with { Taken = tokens }), error: null);
             }
             return reply.Type == '>' || isMessage;
         }

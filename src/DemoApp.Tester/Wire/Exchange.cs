@@ -5,6 +5,11 @@ namespace DemoApp.Tester.Wire;
 /// <param name="Connection">Is unique within the test.</param>
 internal sealed record Exchange(Activity Activity, int Cluster, int Connection, TimeSpan SentAt)
 {
+    public const int SentinelNode = -1;
+
+    /// <summary>With Sentinel, the index of the server that it went to, or <see cref="SentinelNode"/>. All are in cluster 0.</summary>
+    public int Node { get; init; }
+
     /// <summary>It is false if the proxy was silent, so that the server never got the command.</summary>
     public bool IsForwarded { get; init; } = true;
 
@@ -56,8 +61,10 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
 
     public bool GotJob => IsFetch && Succeeded && !IsEmpty;
 
-    /// <summary>Whether it is the application's own work, and no handshake or health check.</summary>
-    public bool IsWork => Activity.Kind != ActivityKind.Housekeeping;
+    /// <summary>Whether it is the application's own work, and no handshake, health check or talk with a Sentinel.</summary>
+    public bool IsWork => Activity.Kind != ActivityKind.Housekeeping && !IsToSentinel;
+
+    public bool IsToSentinel => Node == SentinelNode;
 
     /// <summary>The first word of the error, such as READONLY.</summary>
     public string? ErrorCode => Error?.Split(' ', 2)[0];

@@ -1,11 +1,12 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 
 namespace DemoApp.Tester.Wire;
 
 /// <summary>One request of a client, and what its arguments mean.</summary>
-internal sealed class RedisCommand
+internal sealed partial class RedisCommand
 {
     private static readonly FrozenSet<string> HousekeepingNames = (
         "ACL ASKING AUTH CLIENT CLUSTER COMMAND CONFIG DBSIZE DISCARD ECHO EXEC HELLO INFO LASTSAVE LATENCY MODULE MULTI PING PUBSUB "
@@ -57,6 +58,9 @@ internal sealed class RedisCommand
     public bool IsSubscribe => Name is "SUBSCRIBE" or "PSUBSCRIBE" or "SSUBSCRIBE";
 
     public bool IsHousekeeping => HousekeepingNames.Contains(Name);
+
+    /// <summary>Whether a replica or a Sentinel introduces itself with it.</summary>
+    public bool IsFromPeer => Name is "REPLCONF" || (Is("CLIENT", "SETNAME") && SentinelName().IsMatch(this[2]));
 
     /// <summary>Returns the word at that position, or "" if there is none.</summary>
     public string this[int index] => words.ElementAtOrDefault(index)?.Text ?? "";
@@ -115,4 +119,7 @@ internal sealed class RedisCommand
     private double Number(int index) => double.TryParse(this[index], CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private int Find(string option) => Array.FindIndex(words, word => word.Text.Equals(option, StringComparison.OrdinalIgnoreCase));
+
+    [GeneratedRegex("^sentinel-[0-9a-f]{8}-(cmd|pubsub)$")]
+    private static partial Regex SentinelName();
 }

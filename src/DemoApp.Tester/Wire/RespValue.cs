@@ -24,6 +24,9 @@ internal sealed record RespValue(char Type, byte[] Bytes, RespValue[] Items)
     /// <summary>Whether it is nil, 0, false or empty, or consists of such values.</summary>
     public bool IsEmpty => (Type, Bytes) is (_, []) or (':', [(byte)'0']) or ('#', [(byte)'f']) && Items.All(item => item.IsEmpty);
 
+    /// <summary>Returns the value of a field of a map, or of an array in which names and values alternate.</summary>
+    public string? GetField(string name) => Items.Chunk(2).FirstOrDefault(pair => pair[0].Text == name)?[^1].Text;
+
     public static byte[] EncodeCommand(params IReadOnlyList<byte[]> words) =>
         [.. Encoding.ASCII.GetBytes($"*{words.Count}\r\n"), .. words.SelectMany(word => EncodeString('$', word))];
 
@@ -36,9 +39,10 @@ internal sealed record RespValue(char Type, byte[] Bytes, RespValue[] Items)
 
     /// <summary>Returns each value of the stream with its encoding, until the stream ends.</summary>
     /// <param name="areRequests">Whether a line that is no array is an inline command.</param>
+    /// <param name="isOpaque">While it returns true, the bytes are returned as they come, with a value that means nothing.</param>
     /// <exception cref="InvalidDataException">The stream is not RESP.</exception>
     public static async IAsyncEnumerable<(RespValue Value, byte[] Frame)> ReadAllAsync(
-        Stream stream, bool areRequests, [EnumeratorCancellation] CancellationToken ct)
+        Stream stream, bool areRequests, [EnumeratorCancellation] CancellationToken ct, Func<bool>? isOpaque = null)
     {
         var pipe = PipeReader.Create(stream, new(bufferSize: 32 * 1024, leaveOpen: true));
         var scan = default(RespScanState);
@@ -47,6 +51,11 @@ internal sealed record RespValue(char Type, byte[] Bytes, RespValue[] Items)
         {
             read = await pipe.ReadAsync(ct);
             var rest = read.Buffer;
+            if (isOpaque?.Invoke() is true)
+            {
+                yield return (new('_', [], []), rest.ToArray());
+                rest = rest.Slice(rest.End);
+            }
             while (!rest.IsEmpty && TryRead(rest, areRequests, ref scan) is { } found)
             {
                 rest = rest.Slice(found.Frame.Length);

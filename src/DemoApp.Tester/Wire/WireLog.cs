@@ -1,5 +1,13 @@
 namespace DemoApp.Tester.Wire;
 
+/// <summary>Why a connection ended before its first command.</summary>
+internal enum TlsProblem
+{
+    UnexpectedHandshake,
+    MissingHandshake,
+    FailedHandshake,
+}
+
 /// <summary>Stores the exchanges of all connections, and is the test's monotonic clock.</summary>
 internal sealed class WireLog(TimeProvider time)
 {
@@ -18,6 +26,9 @@ internal sealed class WireLog(TimeProvider time)
 
     /// <summary>The first name that a client reported with CLIENT SETINFO.</summary>
     public string? Library { get; set; }
+
+    /// <summary>The first one of the test.</summary>
+    public (TlsProblem Kind, TimeSpan At)? TlsProblem { get; set; }
 
     public int NextConnection() => Interlocked.Increment(ref lastConnection);
 

@@ -52,8 +52,8 @@ internal static partial class TestArguments
         {
             var scheme = text.Split(':')[0];
             result.AddError(
-                scheme.Contains("sentinel", StringComparison.OrdinalIgnoreCase) ? ServerProbe.DescribeBypass("Sentinel")
-                : scheme.Contains("cluster", StringComparison.OrdinalIgnoreCase) ? ServerProbe.DescribeBypass("Cluster mode")
+                scheme.Contains("sentinel", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoOwnSentinel
+                : scheme.Contains("cluster", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoCluster
                 : "--redis is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.");
         }
         return url;
@@ -72,12 +72,13 @@ internal static partial class TestArguments
         && $"{address}" == Text(result)
             ? address : Refuse<IPAddress>(result, Text(result), "an IPv4 address of this machine, or 0.0.0.0 for all");
 
-    public static Scenario[] ParseScenarios(ArgumentResult result)
+    public static Scenario[] ParseScenarios(ArgumentResult result, bool withSentinel)
     {
         List<Scenario> chosen = [];
         foreach (var name in result.Tokens.SelectMany(token => token.Value.Split(',', StringSplitOptions.TrimEntries)))
         {
-            var found = Scenario.All.Where(scenario => scenario.Name == name || (name is "all" && !scenario.RunsOnlyByName)).ToList();
+            List<Scenario> found =
+                [.. name is "all" ? Scenario.GetAll(withSentinel) : Scenario.All.Where(scenario => scenario.Name == name)];
             if (found is [])
             {
                 Refuse<Scenario>(result, name, $"one of {string.Join(", ", Scenario.All.Select(scenario => scenario.Name))}, or all");

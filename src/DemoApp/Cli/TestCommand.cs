@@ -24,11 +24,13 @@ internal sealed class TestCommand : Command
     private readonly Option<bool> mustServe = new("--must-serve") { Arity = ArgumentArity.Zero };
     private readonly Option<IPAddress> listen = new("--listen") { CustomParser = ParseAddress };
     private readonly Option<string> server = new("--server");
+    private readonly Option<bool> sentinel = new("--sentinel") { Arity = ArgumentArity.Zero };
+    private readonly Option<bool> tls = new("--tls") { Arity = ArgumentArity.Zero };
     private readonly Option<RedisUrl> redis = new("--redis") { CustomParser = ParseRedisUrl };
     private readonly Option<X509Certificate2Collection> cacert =
         new("--cacert") { CustomParser = ParseCertificates, Arity = ArgumentArity.ExactlyOne };
     private readonly Option<int?> port = new("--port") { CustomParser = ParsePort };
-    private readonly Option<Scenario[]> scenarios = new("--scenario") { CustomParser = ParseScenarios };
+    private readonly Option<Scenario[]> scenarios = new("--scenario");
     private readonly Option<TimeSpan?> outage = new("--outage") { CustomParser = ParseDuration };
     private readonly Option<TimeSpan?> maxWait = new("--max-wait") { CustomParser = ParseDuration };
     private readonly Option<TimeSpan?> backWithin = new("--back-within") { CustomParser = ParseDuration };
@@ -41,12 +43,16 @@ internal sealed class TestCommand : Command
     private readonly Option<bool> help = new("--help", "-h", "-?");
 
     private TestCommand()
-        : base(CommandName) => Array.ForEach<Option>(
+        : base(CommandName)
+    {
+        scenarios.CustomParser = result => ParseScenarios(result, result.GetValue(sentinel));
+        Array.ForEach<Option>(
         [
-            urls, method, headers, data, mustServe, check, checkDuring, server, redis, cacert, port, listen, scenarios, outage, maxWait,
-            backWithin, learn, startTimeout, name, junit, report, verbose, help,
+            urls, method, headers, data, mustServe, check, checkDuring, server, sentinel, tls, redis, cacert, port, listen, scenarios,
+            outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
         ],
         Options.Add);
+    }
 
     private static string HelpText => $$"""
         Starts your application, learns what it does with Redis, takes Redis away, and tells whether all of
@@ -71,6 +77,9 @@ internal sealed class TestCommand : Command
 
         The server (testdb, which needs nothing installed)
           --server PROGRAM       starts redis-server, valkey-server or a path
+          --sentinel             starts a master, a replica and three Sentinels from --server (redis-server).
+                                 The command gets REDIS_SENTINELS and REDIS_SENTINEL_MASTER
+          --tls                  the application must use TLS. It gets rediss:// and REDIS_CA_FILE
           --redis URL            uses your server, redis://[USER:PASSWORD@]HOST:PORT or rediss://
           --cacert FILE          the certificate authority for rediss://
           --port PORT            where the application finds Redis (a free port)
@@ -90,7 +99,10 @@ internal sealed class TestCommand : Command
           --verbose              also lists the commands of an application with a worker
 
         --scenario NAME,... or --scenario all (default: those marked *; all leaves out those marked +)
-        {{string.Join('\n', Scenario.All.Select(scenario => $"  {GetLabel(scenario),-23}{scenario.Description}"))}}
+        {{List(scenario => !scenario.FailsOver)}}
+
+        With --sentinel, these, and by name also {{GetNames(scenario => scenario.KeepsMaster)}}
+        {{List(scenario => scenario.FailsOver)}}
 
         Exit code 0: every scenario passed. 1: one failed. 2: one was not judged, or the test could not be run.
         """;
@@ -128,6 +140,9 @@ internal sealed class TestCommand : Command
         return await run(test.ToOptions(parsed, application));
     }
 
+    private static string List(Func<Scenario, bool> filter) =>
+        string.Join('\n', Scenario.All.Where(filter).Select(scenario => $"  {GetLabel(scenario),-23}{scenario.Description}"));
+
     private static string GetLabel(Scenario scenario) => scenario switch
     {
         { IsDefault: true } => $"{scenario.Name} *",
@@ -135,8 +150,11 @@ internal sealed class TestCommand : Command
         _ => scenario.Name,
     };
 
-    private static string GetNames(Func<Scenario, bool> filter) =>
-        string.Join(" and ", Scenario.All.Where(filter).Select(scenario => scenario.Name));
+    private static string GetNames(Func<Scenario, bool> filter)
+    {
+        string[] names = [.. Scenario.All.Where(filter).Select(scenario => scenario.Name)];
+        return names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} and {last}" : string.Concat(names);
+    }
 
     private static IEnumerable<string> FindConflicts(AppTestOptions options)
     {
@@ -152,9 +170,21 @@ internal sealed class TestCommand : Command
             (options is { MustServe: true, Requests.Urls: [] }, "--must-serve needs a --url."),
             (options.Redis is not null && options.Scenarios.Any(scenario => scenario.LosesData),
                 $"{GetNames(scenario => scenario.LosesData)} never runs with --redis, because it empties the server. Use --server."),
+            (options is { UsesSentinel: true, Redis: not null }, "--sentinel starts its own servers, so it does not go with --redis."),
+            (options is { UsesSentinel: true, UsesTls: true }, "--tls does not go with --sentinel."),
+            (options.UsesSentinel && !options.Listen.Equals(IPAddress.Loopback),
+                "--listen does not go with --sentinel, because the Sentinels hand out addresses on 127.0.0.1."),
+            (options.Scenarios.Any(NeedsSentinel), $"Add --sentinel for {GetNames(NeedsSentinel)}."),
+            (options.Scenarios.Any(RulesOutSentinel), $"With --sentinel, the test cannot run {GetNames(RulesOutSentinel)}. "
+                + $"Use {GetNames(scenario => scenario.FailsOver || scenario.KeepsMaster)}."),
             (options.Learn < TimeSpan.FromSeconds(1), "--learn must be at least 1s."),
         ];
         return conflicts.Where(conflict => conflict.Applies).Select(conflict => conflict.Message);
+
+        bool NeedsSentinel(Scenario scenario) => options.Scenarios.Contains(scenario) && !options.UsesSentinel && scenario.FailsOver;
+
+        bool RulesOutSentinel(Scenario scenario) =>
+            options.Scenarios.Contains(scenario) && options.UsesSentinel && scenario is { FailsOver: false, KeepsMaster: false };
     }
 
     private AppTestOptions ToOptions(ParseResult parsed, string[] application)
@@ -169,7 +199,9 @@ internal sealed class TestCommand : Command
                 Headers = parsed.GetValue(headers) ?? [],
                 Body = parsed.GetValue(data),
             },
-            Scenarios = parsed.GetValue(scenarios) is [_, ..] chosen ? chosen : defaults.Scenarios,
+            Scenarios = parsed.GetValue(scenarios) is [_, ..] chosen ? chosen : Scenario.GetDefaults(parsed.GetValue(sentinel)),
+            UsesSentinel = parsed.GetValue(sentinel),
+            UsesTls = parsed.GetValue(tls),
             MaxWait = parsed.GetValue(maxWait) ?? defaults.MaxWait,
             BackWithin = parsed.GetValue(backWithin) ?? defaults.BackWithin,
             StartTimeout = parsed.GetValue(startTimeout) ?? defaults.StartTimeout,

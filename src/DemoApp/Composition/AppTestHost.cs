@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Runtime.InteropServices;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Files;
@@ -5,6 +6,7 @@ using DemoApp.Platform.Loopback;
 using DemoApp.Tester;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
+using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
 
@@ -56,36 +58,61 @@ internal static class AppTestHost
 
     private static async Task TestAsync(TestReport report, CancellationToken ct)
     {
-        var (options, data) = (report.Options, Directory.CreateTempSubdirectory("demoapp-test-"));
+        var data = Directory.CreateTempSubdirectory("demoapp-test-");
         try
         {
             await using var lab = new StandaloneLab(data.FullName, Time);
-            await using IRedisServer server = options switch
-            {
-                { Redis: { } url } => new ExternalServer(url, options.Authorities),
-                { Server: { } program } => new ServerProcess(program, lab.SparePort, Path.Combine(data.FullName, "server"), Time),
-                _ => new TestdbServer(lab),
-            };
-            Console.WriteLine($"{(options.Redis is null ? "Starting" : "Using")} {report.Server = server.Name}");
-            await server.StartAsync(ct);
-            var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
-            await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
-
-            var log = new WireLog(Time);
-            await using FaultProxy first = CreateProxy(0, options.Port ?? lab.Ports[0]), second = CreateProxy(1, lab.Ports[1]);
-            FaultProxy[] proxies = [first, second];
-            await Task.WhenAll(proxies.Select(proxy => proxy.SetModeAsync(ProxyMode.Serving, ct)));
-            lab.StartAvailabilityApi(cluster =>
-                (proxies[cluster].Port, proxies[cluster].Mode is not (ProxyMode.Refusing or ProxyMode.Silent or ProxyMode.Loading)));
-            await new AppTest(new(options, server, proxies, GetRestApiVariables(lab), log, Time), report, Console.Out).RunAsync(ct);
-
-            FaultProxy CreateProxy(int cluster, int port) =>
-                new(cluster, new(options.Listen, port), server, new(flags), StandaloneLab.TryDropPackets, log, Time);
+            var directory = Path.Combine(data.FullName, "server");
+            await (report.Options.UsesSentinel
+                ? TestOnSentinelsAsync(report, lab, directory, ct) : TestOnServerAsync(report, lab, directory, ct));
         }
         finally
         {
             data.Delete(recursive: true);
         }
+    }
+
+    private static async Task TestOnServerAsync(TestReport report, StandaloneLab lab, string directory, CancellationToken ct)
+    {
+        var options = report.Options;
+        await using IRedisServer server = options switch
+        {
+            { Redis: { } url } => new ExternalServer(url, options.Authorities),
+            { Server: { } program } => new ServerProcess(program, lab.Ports[2], directory, Time),
+            _ => new TestdbServer(lab),
+        };
+        Console.WriteLine($"{(options.Redis is null ? "Starting" : "Using")} {report.Server = server.Name}");
+        await server.StartAsync(ct);
+        var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
+        await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
+
+        var log = new WireLog(Time);
+        var certificate = options.UsesTls ? SslStreamCertificateContext.Create(lab.Certificate, null, offline: true) : null;
+        await using FaultProxy first = CreateProxy(0, options.Port ?? lab.Ports[0]), second = CreateProxy(1, lab.Ports[1]);
+        FaultProxy[] proxies = [first, second];
+        await Task.WhenAll(proxies.Select(proxy => proxy.SetModeAsync(ProxyMode.Serving, ct)));
+        lab.StartAvailabilityApi(cluster =>
+            (proxies[cluster].Port, proxies[cluster].Mode is not (ProxyMode.Refusing or ProxyMode.Silent or ProxyMode.Loading)));
+        var variables = GetRestApiVariables(lab).Concat(options.UsesTls ? TlsTrust.CreateVariables(lab.CaFile) : []).ToDictionary();
+        await new AppTest(new(options, server, proxies, variables, log, Time), report, Console.Out).RunAsync(ct);
+
+        FaultProxy CreateProxy(int cluster, int port) =>
+            new(cluster, new(options.Listen, port), server, new(flags), StandaloneLab.TryDropPackets, log, Time)
+            {
+                Certificate = certificate,
+            };
+    }
+
+    private static async Task TestOnSentinelsAsync(TestReport report, StandaloneLab lab, string directory, CancellationToken ct)
+    {
+        var (options, log) = (report.Options, new WireLog(Time));
+        var program = options.Server ?? "redis-server";
+        int[] ports = [options.Port ?? lab.Ports[0], .. lab.Ports.Skip(1)];
+        await using var group = new SentinelGroup(program, ports, directory, StandaloneLab.TryDropPackets, log, Time);
+        Console.WriteLine($"Starting {report.Server = $"{Path.GetFileName(program)} as a master, a replica and three Sentinels"}");
+        await group.StartAsync(ct);
+        var testLab = new TestLab(options, group.Server, group.Sentinels, new Dictionary<string, string>(), log, Time) { Sentinel = group };
+        await new AppTest(testLab, report, Console.Out).RunAsync(ct);
     }
 
     private static async Task SaveAsync(TestReport report)

@@ -100,7 +100,8 @@ public sealed class AppTestCommandTests : IDisposable
                 "--port", $"{port}", "--listen", "127.0.0.2", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure,cold-start");
 
             Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
-            Assert.Matches("(?s)writes each {id}.*PASS {8}node-failure .*NOT JUDGED  cold-start .*must start the application", answer.Output);
+            Assert.Matches(
+                "(?s)writes each {id}.*PASS {8}node-failure .*NOT JUDGED  cold-start .*must start the application", answer.Output);
             Assert.False(service.HasExited);
         }
         finally
@@ -146,10 +147,11 @@ FAIL  slow .*
     public async Task Application_ThatKeepsSendingARefusedCommand_IsToldBeforeTheTimeout()
     {
         var answer = await test.RunAsync(
-            "--url", test.Url, "--start-timeout", "1h", "--", "sh", "-c", "while sleep 0.2; do redis-cli -u $REDIS_URL CLIENT TRACKING ON; done");
+            "--url", test.Url, "--start-timeout", "1h",
+            "--", "sh", "-c", "while sleep 0.2; do redis-cli -u $REDIS_URL CLIENT TRACKING ON; done");
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
-        Assert.Contains("keeps sending CLIENT TRACKING, and testdb refuses that", answer.Error, StringComparison.Ordinal);
+        Assert.Contains("does not get past CLIENT TRACKING, and testdb refuses that", answer.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class FrameworkTests(SideBySide runs)
 
     private static readonly string[] Frameworks = ["celery", "signalr", "hybridcache", "bullmq", "sidekiq", "socket.io", "django"];
 
-    private static readonly string DotNetFrameworks =
+    internal static readonly string DotNetFrameworks =
         Path.Combine(Repository.Root, "tests", "DemoApp.Frameworks", "bin", Repository.Configuration, "net10.0", "DemoApp.Frameworks.dll");
 
     internal static IEnumerable<string> Rows =>

@@ -32,6 +32,10 @@ public sealed class SideBySide : IAsyncDisposable
     {
         // The longest runs come first.
         runs[ShopUnderTestTests.Row] = RunAsync(Repository.Output("examples", "shop", "junit.xml"), "shop", ShopUnderTestTests.GetArguments);
+        foreach (var row in SentinelTests.Rows)
+        {
+            runs[$"sentinel/{row}"] = RunAsync(Repository.Output("sentinel", row, "junit.xml"), row, SentinelTests.GetArguments);
+        }
         foreach (var row in ExampleTests.Rows)
         {
             runs[row] = RunAsync(Repository.Output("examples", row, "junit.xml"), row, ExampleTests.GetArguments);

@@ -24,8 +24,8 @@ public sealed class GeneratedAppTests
         {
             TestContext.Current.TestOutputHelper!.WriteLine($"{(isSound ? "sound" : "defective")}, {verdict}: {total}");
         }
-        var wrong = runs.FindAll(run => IsWrong(run.App, run.Result.Verdict));
-        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(10).Select(run => Describe(run.App, run.Result)))}");
+        var wrong = runs.FindAll(run => IsWrong(run.App, run.Result.Verdict)).ConvertAll(run => Describe(run.App, run.Result));
+        Assert.True(wrong is [], $"{wrong.Count} are wrong:\n{string.Join('\n', wrong.Take(10))}");
         var sound = runs.FindAll(run => run.App.IsSound);
         Assert.InRange(sound.Count(run => run.Result.Verdict == Verdict.NotJudged), 0, sound.Count / 20);
     }

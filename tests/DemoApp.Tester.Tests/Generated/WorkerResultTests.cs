@@ -63,7 +63,8 @@ public sealed class WorkerResultTests
     public void Restart_ForgetsNothing_AndLoosensOnlyTheNamesThatHaveChanged()
     {
         var baseline = new Baseline(
-            [new(new Activity(ActivityKind.Command, "LPOP", "jobs:mail")), new(new Activity(ActivityKind.Command, "SET", "worker:ada"))], []);
+            [new(new Activity(ActivityKind.Command, "LPOP", "jobs:mail")), new(new Activity(ActivityKind.Command, "SET", "worker:ada"))],
+            []);
 
         var restarted = baseline.ForNewProcess([new(baseline.Expectations[0].Activity, 0, 1, default)]);
 

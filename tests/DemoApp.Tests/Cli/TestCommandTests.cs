@@ -37,6 +37,16 @@ public sealed class TestCommandTests
             test.Scenarios.Select(scenario => scenario.Name));
     }
 
+    [Theory]
+    [InlineData("--sentinel", "master-down master-hangs sentinel-hangs")]
+    [InlineData("--scenario all,slow --sentinel", "master-down master-hangs sentinel-hangs switchover slow")]
+    public async Task Test_WithSentinel_HasItsOwnScenarios(string line, string names)
+    {
+        var test = (await CommandRun.RunAsync(["test", .. line.Split(' '), "--", "app"])).Test!;
+
+        Assert.Equal(names.Split(' '), test.Scenarios.Select(scenario => scenario.Name));
+    }
+
     [Fact]
     public async Task Test_WithARequest_SendsItWithACounter()
     {
@@ -78,6 +88,11 @@ public sealed class TestCommandTests
     [InlineData("--scenario outage,fire -- app", "--scenario is 'fire'. Use one of outage, node-failure")]
     [InlineData("--junit . -- app", "--junit is '.'. Use a file, not a folder.")]
     [InlineData("--Lab:Pace=1 -- app", "Unrecognized command or argument '--Lab:Pace=1'")]
+    [InlineData("--sentinel --listen 0.0.0.0 -- app", "--listen does not go with --sentinel")]
+    [InlineData("--sentinel --redis redis://db -- app", "--sentinel starts its own servers")]
+    [InlineData("--sentinel --tls -- app", "--tls does not go with --sentinel.")]
+    [InlineData("--sentinel --scenario slow,outage,restart -- app", "With --sentinel, the test cannot run outage and restart.")]
+    [InlineData("--scenario switchover -- app", "Add --sentinel for switchover.")]
     [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
     [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
     [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]

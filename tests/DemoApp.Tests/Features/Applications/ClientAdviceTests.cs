@@ -38,6 +38,7 @@ public sealed class ClientAdviceTests
     [InlineData("socket.io", "socket-io.mjs")]
     [InlineData("Celery", "celery_app.py")]
     [InlineData("Sidekiq", "sidekiq_app.rb")]
+    [InlineData("RQ", "../queues/web.py")]
     public void FrameworkAdvice_IsInTheDocs_AndIsWhatTheRealFrameworkRunsWith(string name, string file)
     {
         var framework = Framework.All.Single(one => one.Name == name);
@@ -47,6 +48,22 @@ public sealed class ClientAdviceTests
         Assert.Contains($"| {name} | {string.Join(" | ", advice.Select(one => one ?? "none"))} |", lines);
         Assert.All(advice.OfType<string>(), one =>
             Assert.Contains(one.Split(" for ")[0], Read($"tests/libraries/frameworks/{file}"), StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("SE.Redis", "tests/DemoApp.Frameworks/OrdersService.cs")]
+    [InlineData("ioredis", "tests/libraries/sentinel/clients.mjs")]
+    [InlineData("node-redis", "tests/libraries/sentinel/clients.mjs")]
+    [InlineData("redis-py", "tests/libraries/sentinel/redis_py.py")]
+    public void SentinelAdvice_IsInTheDocs_AndIsWhatTheRealClientRunsWith(string reported, string file)
+    {
+        var settings = ClientLibrary.Find(reported).Sentinel;
+
+        Assert.All(new[] { settings.Timeout, settings.HungMaster, settings.HungSentinel, settings.Switchover }.OfType<string>(), setting =>
+        {
+            Assert.Contains(setting, Read("docs/your-app.md"), StringComparison.Ordinal);
+            Assert.Contains(setting, Read(file), StringComparison.Ordinal);
+        });
     }
 
     private static string Read(string file) =>

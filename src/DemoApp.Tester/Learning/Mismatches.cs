@@ -1,0 +1,37 @@
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Learning;
+
+/// <summary>The rules for an application that expects another kind of Redis than the options provide.</summary>
+internal static class Mismatches
+{
+    public const string NeedsSentinel = "It is a Sentinel client. Add --sentinel, and give it REDIS_SENTINELS and REDIS_SENTINEL_MASTER.";
+
+    /// <summary>A client may try one way first and then another, so a sign counts only if nothing has worked for this long.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
+
+    /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
+    /// <param name="now">Is <see cref="TimeSpan.MaxValue"/> for an application that has exited.</param>
+    public static string? Find(IReadOnlyList<Exchange> exchanges, (TlsProblem Kind, TimeSpan At)? tls, TimeSpan now)
+    {
+        if (now - tls?.At >= Grace && !exchanges.Any(exchange => exchange.Succeeded))
+        {
+            return tls!.Value.Kind switch
+            {
+                TlsProblem.UnexpectedHandshake => "The application begins a TLS handshake. Add --tls.",
+                TlsProblem.MissingHandshake =>
+                    "The application connects without TLS. Let it use rediss:// as in REDIS_URL, or leave out --tls.",
+                _ => "The application broke off the TLS handshake. It must trust the authority in REDIS_CA_FILE, "
+                    + "and connect to 127.0.0.1 or localhost.",
+            };
+        }
+        var misdirected = exchanges
+            .FirstOrDefault(exchange => exchange.IsToSentinel && exchange.Activity.Kind != ActivityKind.Housekeeping);
+        if (now - misdirected?.SentAt >= Grace && !exchanges.Any(exchange => exchange.Activity.Command is "SENTINEL"))
+        {
+            return $"The application sent {misdirected!.Activity.Command} to a Sentinel, and never asked for the master. "
+                + "Let it use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or leave out --sentinel.";
+        }
+        return null;
+    }
+}

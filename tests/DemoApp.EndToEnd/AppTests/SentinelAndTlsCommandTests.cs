@@ -1,0 +1,69 @@
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.AppTests;
+
+/// <summary><c>--tls</c>, and what <c>--sentinel</c> does besides its verdicts, which <see cref="SentinelTests"/> has.</summary>
+[Long]
+public sealed class SentinelAndTlsCommandTests : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-tls-");
+    private readonly AppTestCommand test = new();
+
+    public void Dispose() => folder.Delete(true);
+
+    [Theory]
+    [InlineData("node")]
+    [InlineData("python")]
+    [InlineData("dotnet")]
+    public async Task Service_TrustsTheProxy_ByItsEnvironmentAlone(string runtime)
+    {
+        test.Environment["TRUTH"] = Path.Combine(folder.FullName, "log");
+        string[] command = runtime switch
+        {
+            "node" => ["node", Path.Combine(Repository.Root, "examples", "node", "server.mjs")],
+            "python" => [CondaTools.Find("python3"), Path.Combine(Repository.Root, "examples", "python", "server.py")],
+            _ => ["dotnet", FrameworkTests.DotNetFrameworks, "orders"],
+        };
+
+        var answer = await test.RunAsync(
+            ["--tls", "--url", test.Url, "--scenario", "node-failure", "--max-wait", "20s", "--back-within", "20s", "--", .. command]);
+
+        Assert.True(answer.ExitCode == 0, answer.Output + answer.Error);
+    }
+
+    [Theory]
+    [InlineData("--verbose", "--tls INCR visits", "begins a TLS handshake. Add --tls.")]
+    [InlineData("--tls", "INCR visits", "connects without TLS.")]
+    [InlineData("--tls", "--tls --cacertdir /etc INCR visits", "must trust the authority in REDIS_CA_FILE")]
+    [InlineData("--verbose", "SENTINEL get-master-addr-by-name mymaster", "Add --sentinel")]
+    [InlineData("--sentinel", "INCR visits", "sent INCR to a Sentinel, and never asked for the master")]
+    public async Task Client_ThatExpectsAnotherKindOfRedis_IsToldBeforeTheTimeout(string option, string arguments, string message)
+    {
+        var answer = await test.RunAsync(
+            option, "--start-timeout", "1h", "--", "sh", "-c", $"while sleep 0.5; do redis-cli -p $REDIS_PORT {arguments}; done");
+
+        Assert.True(answer.ExitCode == 2 && answer.Error.Contains(message, StringComparison.Ordinal), answer.Output + answer.Error);
+    }
+
+    [Fact]
+    public async Task Sentinel_AtAFixedPort_CanBeAttachedTo_AndCtrlCEndsAllFiveProcesses()
+    {
+        var port = FreePort.Next();
+        using var process = test.Start("--sentinel", "--port", $"{port}");
+        using var lines = new Lines(process);
+        await Until.TrueAsync(
+            "the Sentinels", () => process.HasExited || lines.Text.Contains("Waiting for", StringComparison.Ordinal), () => lines.Text,
+            TimeSpan.FromMinutes(3));
+        var quorum = await Tool.RunAsync("redis-cli", ["-p", $"{port}", "SENTINEL", "CKQUORUM", "mymaster"]);
+        var children = await Tool.RunAsync("sh", ["-c", $"grep -ls '^PPid:.{process.Id}$' /proc/[0-9]*/status"]);
+        var servers = children.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+        (await Tool.RunAsync("kill", ["-INT", $"{process.Id}"])).Succeeded();
+        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("OK 3 usable", quorum.Output, StringComparison.Ordinal);
+        Assert.Equal((2, 5), (process.ExitCode, servers.Length));
+        Assert.DoesNotContain(servers, File.Exists);
+    }
+}
