@@ -93,7 +93,7 @@ internal static class Incidents
             FindCause = e => e.Cluster.Federated?.Any(endpoint => endpoint.Ready && endpoint.Target?.Contains('/') == true) == true
                 ? null : $"{ClusterConfig.Federated} in {e.Cluster.Name} still has no endpoint in another cluster.",
             Causes = setup => [new(Causes.Label, setup.Other), new(Causes.Label, setup.Cluster)],
-            Steps = s => [.. s.StepsOf(new FederateRequest([s.Broken.Name])), .. s.TakeNodeDown()],
+            Steps = s => [.. s.FederateWithoutPeer(), .. s.TakeNodeDown()],
             Script = s => new(
                 $"The shop in {s.Broken.Name} returns 500, although it was set up to fail over. {NoHelp}",
                 new("Which Service does the shop use, and what is behind it?"),

@@ -34,6 +34,13 @@ internal sealed record Scene(Setup Setup, ObservedState World)
     public IEnumerable<OperationStep> StepsOf(OperationRequest request) =>
         request.Draft(World).Steps.Where(step => step.Lane == Setup.Cluster);
 
+    /// <summary>Federates only the broken cluster. No peer will appear behind its Service, so the local endpoint is enough.</summary>
+    public IEnumerable<OperationStep> FederateWithoutPeer()
+    {
+        var waitForLocal = WaitUntil(world => world.Cluster(Setup.Cluster).Federated?.Any(endpoint => endpoint.Ready) == true);
+        return StepsOf(new FederateRequest([Setup.Cluster])).Select(step => step.Id == FederationSteps.EndpointStep ? waitForLocal : step);
+    }
+
     public IEnumerable<OperationStep> KillAllPods() =>
         StepsOf(new KillPodsRequest(Setup.Cluster, Quorum.Of(Broken).Pods.Length));
 

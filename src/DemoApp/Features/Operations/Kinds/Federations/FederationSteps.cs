@@ -6,6 +6,9 @@ namespace DemoApp.Features.Operations.Kinds.Federations;
 /// <summary>Builds the steps that several providers share.</summary>
 internal static class FederationSteps
 {
+    /// <summary>The id of <see cref="WaitForEndpoint"/>.</summary>
+    public const string EndpointStep = "endpoint-ready";
+
     /// <summary>The products react within seconds, so one that takes this long is not running.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
@@ -17,7 +20,7 @@ internal static class FederationSteps
     /// <param name="writes">The object that the product is expected to write.</param>
     /// <param name="timeout">One minute by default.</param>
     public static OperationStep WaitForEndpoint(string cluster, string product, string writes, TimeSpan? timeout = null) =>
-        new(cluster, "endpoint-ready", $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
+        new(cluster, EndpointStep, $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
         {
             Timeout = new(
                 timeout ?? Timeout,
