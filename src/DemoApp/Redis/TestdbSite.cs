@@ -218,7 +218,9 @@ internal sealed partial class TestdbSite : IAsyncDisposable
                 firstRoute.TrySetResult();
             }
             next = CreatePool(service);
-            await next.ConnectAsync(cancellationToken);
+            // After a start, the lab's federated service needs a few seconds to open its port.
+            var timeout = firstRouteWait.IsCompleted ? options.Deadline * 2 : FirstRouteTimeout / 2;
+            await next.ConnectAsync(timeout, cancellationToken);
             return next;
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)

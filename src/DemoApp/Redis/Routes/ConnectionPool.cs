@@ -97,10 +97,10 @@ internal sealed class ConnectionPool : IAsyncDisposable
     }
 
     /// <summary>Connects before the route is used. Returns once one member works and the others have had a moment, or gives up.</summary>
-    public async Task ConnectAsync(CancellationToken cancellationToken)
+    public async Task ConnectAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var all = Task.WhenAll(Members.Select(member => member.Prober.PrepareAsync(options.Deadline * 2, stop.Token)));
+        var all = Task.WhenAll(Members.Select(member => member.Prober.PrepareAsync(timeout, stop.Token)));
         while (!all.IsCompleted)
         {
             var probed = NextProbe;
