@@ -34,6 +34,18 @@ public sealed class SlicePlanTests
     }
 
     [Fact]
+    public void Slice_WithoutAnOwner_AsOfAnImportedService_IsKept()
+    {
+        var metadata = new V1ObjectMeta { GenerateName = "testdb-demo-clusterb-" };
+        var slice = ServiceSlices.Plan(Service, [Objects.Pod("p1")], []).Create.Single();
+        SliceContent[] contents = [new(slice.AddressType, [.. slice.Ports], [.. slice.Endpoints])];
+
+        var there = Named(SlicePlan.For(metadata, contents, []));
+
+        Assert.True(SlicePlan.For(metadata, contents, there).IsEmpty);
+    }
+
+    [Fact]
     public void Slice_ThroughAnOutage_IsEmptiedAndFilledUnderItsName()
     {
         var there = Named(ServiceSlices.Plan(Service, [Objects.Pod("p1")], []));

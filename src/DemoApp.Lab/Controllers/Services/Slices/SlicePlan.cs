@@ -46,7 +46,7 @@ internal sealed record SlicePlan(
     private static bool SameOwner(V1ObjectMeta owner, V1ObjectMeta meta) =>
         StringMaps.Same(owner.Labels, meta.Labels)
         && owner.Annotations.Copy().All(a => a.Key == ServiceFacts.TriggerTime || meta.Annotations.ValueOf(a.Key) == a.Value)
-        && KubernetesJson.Serialize(owner.OwnerReferences) == KubernetesJson.Serialize(meta.OwnerReferences);
+        && KubernetesJson.Serialize(owner.OwnerReferences ?? []) == KubernetesJson.Serialize(meta.OwnerReferences ?? []);
 
     private static V1EndpointSlice Slice(V1ObjectMeta owner, SliceContent content, V1EndpointSlice? instead) => new()
     {
