@@ -89,6 +89,13 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
             await base.InitializeAsync();
             // By hand: an operation that ends as its program does may go on after the restart.
             await FederateByHandAsync(Program);
+            foreach (var cluster in new[] { "demo-clustera", "demo-clusterb" })
+            {
+                await Until.SeenAsync(
+                    $"Calico's endpoints in {cluster}",
+                    async () => (await Program.KubectlAsync("--context", cluster, "-n", "redis", "get", "endpoints/testdb-federated", "-o", "yaml")).Output,
+                    yaml => yaml.Contains("demo-clustera-0", StringComparison.Ordinal) && yaml.Contains("demo-clusterb-0", StringComparison.Ordinal));
+            }
             await Program.InterruptAsync();
         }
 
