@@ -39,7 +39,8 @@ internal sealed record ClientLibrary(
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
             MinTimeout = TimeSpan.FromSeconds(1),
-            Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false", null, null, null),
+            // It blocks threads of the pool while it switches to the new master, which stalls all requests on a small machine.
+            Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false with ThreadPool.SetMinThreads(32, 32)", null, null, null),
         },
         new("ioredis", "ioredis",
             Timeout: "commandTimeout: 1000",
