@@ -134,7 +134,8 @@ internal sealed class Judge(RecoveryStatus status)
     {
         if (late.After is { } after)
         {
-            return $"The worker took jobs again only after {Format(after)}.";
+            var which = seen.Baseline.Workers.Count() > 1 ? $" ({late.Expectation!.Name})" : "";
+            return $"The worker took jobs again only after {Format(after)}{which}.";
         }
         var error = seen.FindError(late.Expectation!) is { } failed ? $" {late.Expectation!.Name} now gets {failed.ErrorCode}." : "";
         if (Jobs.DescribeUntaken() is { } untaken)

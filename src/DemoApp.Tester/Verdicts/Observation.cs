@@ -43,6 +43,9 @@ internal sealed record Observation(
     /// <summary>An application that starts during the fault gets its usual startup time on top.</summary>
     public TimeSpan BackWithin => Options.BackWithin + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
 
+    /// <summary>After a lasting fault, a rare command may only find its old connection broken when it is first due.</summary>
+    public TimeSpan GetLimit(Expectation expected) => BackWithin + (expected.Allowance * (Scenario.IsPermanent ? 2 : 1));
+
     public bool Had(ProxyMode mode) => Modes.Any(step => step.Mode == mode);
 
     public bool IsOnOldMaster(Exchange exchange) => exchange.Node == Failover?.OldNode;

@@ -26,7 +26,7 @@ internal sealed class RecoveryStatus
             }
             else
             {
-                recoveries.Add(new(null, expected, backAt - seen.ReturnedAt, seen.BackWithin + expected.Allowance));
+                recoveries.Add(new(null, expected, backAt - seen.ReturnedAt, seen.GetLimit(expected)));
             }
         }
     }

@@ -32,7 +32,7 @@ internal sealed class ReturnRules(Observation seen)
         var pauses = Rhythm.FindPauses(signs).Where(pause => pause.Length > GetMaxPause(expected, pause.Before)).ToList();
         List<TimeSpan> starts = [signs[0].SentAt, .. pauses.Select(pause => pause.After.SentAt), TimeSpan.MaxValue];
         // A hiccup does not undo a streak, but a pause beyond the limit does.
-        var first = pauses.FindLastIndex(pause => pause.Length > seen.BackWithin + expected.Allowance) + 1;
+        var first = pauses.FindLastIndex(pause => pause.Length > seen.GetLimit(expected)) + 1;
         for (var i = first; i < starts.Count - 1; i++)
         {
             var run = signs.FindAll(sign => sign.SentAt >= starts[i] && sign.SentAt < starts[i + 1]);

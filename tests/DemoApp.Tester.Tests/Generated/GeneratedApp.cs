@@ -79,8 +79,11 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
         var wait = app.Blocks ? Pick<int>(scenario is "dead-connections" ? [1, 2] : [1, 2, 5, 30]) : Between(0.1, 5);
         // A long read that never returns would hide the defect from the application itself.
         app = app with { Wait = wait, Resends = app.Resends && wait <= 5 };
-        var limit = 5 + (fetch is Fetch.Polling or Fetch.SharedScript ? wait : 0);
-        return app with { Pause = limit + 1 + Between(0.5, 4) + (app.Resends ? 0 : 4) };
+        var interval = fetch is Fetch.Polling or Fetch.SharedScript ? wait : 0;
+        var limit = 5 + (scenario is "dead-connections" ? 2 * interval : interval);
+        app = app with { Pause = limit + 1 + Between(0.5, 4) + (app.Resends ? 0 : 4) };
+        // Many loops sleep after an error for as long as after an empty queue. With work waiting, that would be too long.
+        return interval > 0 && app is { Backlog: 0, HasUrl: false } && Toss() ? app with { RetryDelay = interval } : app;
 
         bool Toss() => random.Next(2) == 0;
 

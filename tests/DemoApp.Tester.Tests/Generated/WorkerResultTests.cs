@@ -22,6 +22,17 @@ public sealed class WorkerResultTests
     }
 
     [Fact]
+    public void Worker_ThatFindsItsConnectionDeadAtItsNextPoll_PassesWithThePollAfterThat()
+    {
+        var rare = Sound with { Scenario = "dead-connections", HasUrl = false, HasId = false, Wait = 4.9, RetryDelay = 4.9 };
+
+        var results = Enumerable.Range(0, 10).Select(start => SimulatedTest.Run(rare with { StartDelay = start / 4.0 })).ToList();
+
+        Assert.All(results, result => Assert.Equal(Verdict.Passed, result.Verdict));
+        Assert.Contains(results, result => result.Recoveries.Any(recovery => recovery.After > TimeSpan.FromSeconds(10.2)));
+    }
+
+    [Fact]
     public void Worker_ThatIsSlowerThanTheRequests_Passes_AndItsBacklogIsCounted()
     {
         var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Blocking, Wait = 1, JobTime = 0.9 });
