@@ -51,12 +51,26 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
     /// <summary>Waits until nothing runs, all of that is stored, and nothing is held. It replaces a replica that dies meanwhile.</summary>
     private async Task UntilIdleAsync()
     {
-        await lab.UntilAsync("the end of all operations", () => Replica.IsDead || !Replica.Log.Current.Any(view => view.IsRunning));
+        await lab.UntilAsync("the end of all operations", async () =>
+        {
+            await RetryFailedActAsync();
+            return Replica.IsDead || !Replica.Log.Current.Any(view => view.IsRunning);
+        });
         await lab.UntilAsync("no Lease held while nothing runs", async () => Replica.IsDead || await IsIdleAsync(), within: 3 * Lease);
         if (Replica.IsDead)
         {
             await TakeoverTakesOneLeaseTimeAsync();
             await UntilIdleAsync();
+        }
+    }
+
+    /// <summary>A story pauses when an act fails, until its presenter presses next.</summary>
+    private async Task RetryFailedActAsync()
+    {
+        if (!Replica.IsDead && Replica.Log.Current.FirstOrDefault(view => view.Status == OperationStatus.Paused) is { } story
+            && Replica.Get<OperationRegistry>().IsMine(story.Id))
+        {
+            await Replica.Get<StoryMailbox>().SendAsync(story.Id, StoryCommand.Next, Ct);
         }
     }
 
