@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
 using Xunit;
@@ -179,5 +180,32 @@ public abstract class StoredDataTests(
         }
 
         public sealed class Data() : StoredData("release-27162d0e");
+    }
+
+    public sealed class Release0a269f56(Release0a269f56.Data stored)
+        : StoredDataTests(stored, "0a269f56", "20261228-232238-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release0a269f56.Data>
+    {
+        private const string Cookies = "cart=448bfcb9e3861022be80af7894ef4c70; writes=448bfcb9.2.demo-clustera:23.demo-clusterb:1";
+
+        [Fact]
+        public async Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend()
+        {
+            var ct = TestContext.Current.CancellationToken;
+            using var attendee = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = Program.Address };
+            attendee.DefaultRequestHeaders.Add("Cookie", Cookies);
+            attendee.DefaultRequestHeaders.Add("Idempotency-Key", "mug-20");
+
+            using var resent = await attendee.PostAsJsonAsync("/api/v1/sites/demo-clustera/cart", new { product = "mug", quantity = 1 }, ct);
+            var shop = JsonNode.Parse(await attendee.GetStringAsync("/api/v1/sites/demo-clustera/shop", ct))!;
+
+            Assert.True(resent.IsSuccessStatusCode);
+            Assert.Equal(["20 mug", "1 lamp"], shop["cart"]!["lines"]!.AsArray().Select(line => $"{line!["quantity"]} {line["product"]}"));
+            Assert.Equal("7FB2709A", $"{Assert.Single(shop["orders"]!.AsArray())!["number"]}");
+            Assert.Equal(0, (int)shop["writes"]!["notHere"]!);
+            Assert.True((int)shop["writes"]!["here"]! >= 24, $"{shop}");
+        }
+
+        public sealed class Data() : StoredData("release-0a269f56");
     }
 }
