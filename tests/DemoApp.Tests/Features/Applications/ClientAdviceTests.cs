@@ -58,8 +58,9 @@ public sealed class ClientAdviceTests
     public void SentinelAdvice_IsInTheDocs_AndIsWhatTheRealClientRunsWith(string reported, string file)
     {
         var settings = ClientLibrary.Find(reported).Sentinel;
+        string?[] advice = [settings.Timeout, settings.HungMaster, settings.HungSentinel, settings.Switchover];
 
-        Assert.All(new[] { settings.Timeout, settings.HungMaster, settings.HungSentinel, settings.Switchover }.OfType<string>(), setting =>
+        Assert.All(advice.OfType<string>().SelectMany(one => one.Split(" with ")), setting =>
         {
             Assert.Contains(setting, Read("docs/your-app.md"), StringComparison.Ordinal);
             Assert.Contains(setting, Read(file), StringComparison.Ordinal);
