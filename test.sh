@@ -22,13 +22,15 @@ configuration=Debug tier=Full
 finish() {
   local tail=""
   [ "$skipped" = 0 ] || tail=", $skipped skipped"
+  # The names come last, because a CI log may keep only its end.
+  [ "$failed" = 0 ] || grep -hsE '\[FAIL\]|^ *not ok|^test\.sh: ' "$results"/*.log | sed $'s/\e\\[[0-9;]*m//g' | cut -c 1-200 | head -n 20
   echo "$passed passed, $failed failed$tail"
   [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
   exit
 }
 
 fail() { # what -> one failure that no test project counts
-  echo "test.sh: $1"
+  echo "test.sh: $1" | tee -a "$results/failures.log"
   failed=$((failed + 1))
 }
 
