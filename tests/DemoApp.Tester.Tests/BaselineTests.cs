@@ -150,6 +150,21 @@ public sealed class BaselineTests
         [new(new(ActivityKind.BlockingRead, "BLPOP", "jobs"), 0, 1, From) { EndedAt = Now, IsEndedByClient = true }], Now));
 
     [Theory]
+    [InlineData("a growing pool", false, null, 3.0)]
+    [InlineData("a job that connects each time", true, null, null)]
+    [InlineData("a job in a pool that was open before", true, -5.0, 3.0)]
+    public void Command_OncePerConnection_IsLearned_UnlessItOnlySetsUpAPool(string what, bool isLearned, double? before, double? after)
+    {
+        var exchanges = Enumerable.Range(0, 3).SelectMany(connection => new[] { before, after }.OfType<double>()
+            .Select(at => Command("other", at)).Append(Command("k", connection + 0.9))
+            .Select(exchange => exchange with { Connection = connection }));
+
+        var learned = Learn(exchanges.OrderBy(exchange => exchange.SentAt)).Expectations;
+
+        Assert.True(isLearned == learned.Any(expected => expected.Name is "SET k"), what);
+    }
+
+    [Theory]
     [InlineData("MAINT_NOTIFICATIONS", false)]
     [InlineData("TRACKING", true)]
     public void LastError_OfAHarmlessProbe_IsNotBlamed(string subcommand, bool isBlamed)

@@ -12,6 +12,8 @@ internal sealed class WorkRules(TimeSpan from, TimeSpan now)
     /// <summary>A subscription that the client keeps renewing lasts if it is there for this share of the time.</summary>
     private const double MinCoverage = 0.75;
 
+    private static readonly TimeSpan MaxSetupTime = TimeSpan.FromSeconds(1);
+
     /// <param name="work">What got no error since the application's start, in the order in which it was sent.</param>
     public List<Expectation> Learn(List<Exchange> work)
     {
@@ -26,7 +28,26 @@ internal sealed class WorkRules(TimeSpan from, TimeSpan now)
     {
         var rare = work.Where(exchange => !exchange.Activity.IsLasting).GroupBy(exchange => exchange.Activity)
             .Where(byActivity => !learned.Exists(expected => expected.IsSameJob(byActivity.First())));
-        return [.. learned, .. rare.SelectMany(LearnPeriodic)];
+        return [.. learned.Concat(rare.SelectMany(LearnPeriodic)).Where(expected => !IsConnectionSetup(expected, work))];
+    }
+
+    /// <summary>
+    /// What a pool sends once on each new connection looks steady while the pool grows. A job that connects anew each time differs,
+    /// because it leaves its connections.
+    /// </summary>
+    private static bool IsConnectionSetup(Expectation expected, List<Exchange> work)
+    {
+        if (expected is not { Kind: ActivityKind.Command, Queues: [] } || work.FindLast(expected.Matches) is not { } latest)
+        {
+            return false;
+        }
+        var connections = work.ToLookup(exchange => exchange.Connection);
+        var uses = work.Where(expected.Matches).GroupBy(exchange => exchange.Connection).ToList();
+        return AreClose(connections[latest.Connection].First(), latest)
+            && uses.TrueForAll(use => AreClose(use.First(), use.Last()))
+            && uses.Exists(use => !AreClose(use.Last(), connections[use.Key].Last()));
+
+        static bool AreClose(Exchange earlier, Exchange later) => later.SentAt - earlier.SentAt < MaxSetupTime;
     }
 
     /// <summary>A subscription or tracking lasts if it was there all along, or is there now and was for most of the time.</summary>
