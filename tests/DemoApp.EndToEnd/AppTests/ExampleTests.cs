@@ -34,7 +34,7 @@ public sealed class ExampleTests(SideBySide runs)
     [InlineData("csharp", "syncTimeout", @"FAIL  cold-start .*\n +The application exited with code \d+\. .*abortConnect=false")]
     [InlineData("node", "commandTimeout",
         @"FAIL  readonly .*\n.*HINCRBY cart before the fault, and now gets READONLY\. .*reconnectOnError")]
-    [InlineData("python", "socket_timeout", @"FAIL  readonly .*\n.*HINCRBY cart before the fault, and now gets READONLY\.")]
+    [InlineData("python", "socket_timeout", @"FAIL  dead-connections .*\n +A request took longer than 2\.0 s\.")]
     public async Task Fragile_Fails_AndIsToldTheSetting(string language, string setting, string secondFailure)
     {
         var run = await runs[language];
@@ -54,7 +54,14 @@ public sealed class ExampleTests(SideBySide runs)
         {
             return ["--url", test.Url, "--scenario", "all", "--", .. GetCommand(language), "--resilient"];
         }
-        return ["--url", test.Url, "--scenario", row is "csharp" ? "outage,cold-start" : "outage,readonly", "--", .. GetCommand(row)];
+        // redis-py gets past readonly by chance, when two requests overlap and its pool opens a new connection.
+        var second = row switch
+        {
+            "csharp" => "cold-start",
+            "node" => "readonly",
+            _ => "dead-connections",
+        };
+        return ["--url", test.Url, "--scenario", $"outage,{second}", "--", .. GetCommand(row)];
     }
 
     private static string[] GetCommand(string language) => language switch
