@@ -32,8 +32,8 @@ internal sealed class WorkRules(TimeSpan from, TimeSpan now)
     }
 
     /// <summary>
-    /// What a pool sends once on each new connection looks steady while the pool grows. A job that connects anew each time differs,
-    /// because it leaves its connections.
+    /// What a pool sends once on each new connection looks steady while the pool grows. A job that connects each time does not count,
+    /// because it never uses a connection again.
     /// </summary>
     private static bool IsConnectionSetup(Expectation expected, List<Exchange> work)
     {

@@ -60,7 +60,7 @@ public sealed class ClientAdviceTests
         var settings = ClientLibrary.Find(reported).Sentinel;
         string?[] advice = [settings.Timeout, settings.HungMaster, settings.HungSentinel, settings.Switchover];
 
-        Assert.All(advice.OfType<string>().SelectMany(one => one.Split(" with ")), setting =>
+        Assert.All(advice.OfType<string>().SelectMany(text => text.Split(" with ")), setting =>
         {
             Assert.Contains(setting, Read("docs/your-app.md"), StringComparison.Ordinal);
             Assert.Contains(setting, Read(file), StringComparison.Ordinal);

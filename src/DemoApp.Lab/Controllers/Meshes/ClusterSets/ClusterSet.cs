@@ -33,7 +33,8 @@ internal sealed class ClusterSet(ClusterContext cluster, Informers informers, Pe
             [
                 others.RunAsync(cancellationToken), exports.RunAsync(cancellationToken),
                 .. remote.Values.Select(one => one.RunAsync(cancellationToken)),
-                loop.RunAsync([informers.Services, informers.Endpoints, informers.EndpointSlices, exports], ReconcileAsync, cancellationToken),
+                loop.RunAsync(
+                    [informers.Services, informers.Endpoints, informers.EndpointSlices, exports], ReconcileAsync, cancellationToken),
             ]);
     }
 
