@@ -25,8 +25,8 @@ public sealed class TalkTests
         await ShowsAsync("Healthy", "Scan the code", "to start Break");
 
         // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
-        await stage.Keyboard.PressAsync("PageDown");
-        await Expect(stage.Locator("#act-words")).ToContainTextAsync("Sign in at /admin");
+        // The press is repeated, because the stage may learn later than the console that Healthy is over.
+        await Until.SeenAsync("the notice", PressOnStageAsync, text => text.Contains("Sign in at /admin", StringComparison.Ordinal));
         await console.GetByLabel("Auto-refresh phones").FocusAsync();
         await console.Keyboard.PressAsync("PageDown");
         await ShowsAsync("Break", "No pod, no quorum, no database.", "Press nothing. Waiting for the pods");
@@ -59,6 +59,12 @@ public sealed class TalkTests
 
         Assert.Empty(axe.Violations);
         browsers.AssertNoComplaints();
+
+        async Task<string> PressOnStageAsync()
+        {
+            await stage.Keyboard.PressAsync("PageDown");
+            return await stage.Locator("#act-words").InnerTextAsync();
+        }
 
         async Task ShowsAsync(string act, string line, string instruction)
         {

@@ -70,6 +70,7 @@ export function createStageActs(head) {
   async function lead(command) {
     if (command === "wait") {
       waitedAt = performance.now();
+      refusedAt = -Infinity;
       return show();
     }
     const isSignedOut = (await whoAmI())?.presenter === false;
@@ -85,9 +86,12 @@ export function createStageActs(head) {
 
   return {
     show(feed, nowMs, history) {
+      const statusBefore = story?.status;
       let act;
       ({ story, act, caption } = follow(feed, nowMs, history));
       witness.show(story);
+      // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
+      if (act !== now || story?.status !== statusBefore) refusedAt = -Infinity;
       if (act !== now) told = now = act;
       urgent = false;
       show();

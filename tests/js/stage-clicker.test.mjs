@@ -1,0 +1,78 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { createStageActs } from "../../wwwroot/js/stage/stage-acts.js";
+import { at, feedOf, iso, record } from "./clusters.mjs";
+
+/** The part of the DOM that the stage's heading uses. */
+class Element {
+  classList = new Set();
+  dataset = {};
+  textContent = "";
+
+  setAttribute() {}
+
+  append(...children) {
+    this.textContent += children.map((child) => child.textContent ?? child).join("");
+  }
+
+  replaceChildren(...children) {
+    this.textContent = "";
+    this.append(...children);
+  }
+}
+
+const BREAKING = { begunAt: iso(1) };
+
+/** Opens a stage that is not signed in, presses forward on it, and lets the test set the time. */
+async function refusedStage(context) {
+  let second = 0;
+  context.mock.method(performance, "now", () => second * 1000);
+  context.mock.method(globalThis, "fetch", async () => Response.json({ presenter: false }));
+  globalThis.Element = Element;
+  globalThis.document = Object.assign(new EventTarget(), { createElement: () => new Element() });
+  const head = { title: new Element(), text: new Element(), steps: new Element() };
+  const acts = createStageActs(head), history = record([]);
+
+  function captionAt(time, change = {}, status = "playing") {
+    second = time;
+    const story = { act: "healthy", next: "break", pause: null, nextAt: null, begunAt: null, waitsFor: null, ...change };
+    acts.show(feedOf(history, second, [{ id: "story-1", kind: "story", status, steps: [], story }]), at(second), history);
+    return head.text.textContent;
+  }
+
+  async function pressForward() {
+    globalThis.document.dispatchEvent(Object.assign(new Event("keydown"), { key: "PageDown" }));
+    await setImmediate();
+    return head.text.textContent;
+  }
+
+  captionAt(0);
+  assert.match(await pressForward(), /Sign in/);
+  return { captionAt, pressForward };
+}
+
+test("SignInNotice_WhileNothingHappens_StaysForSixSeconds", async (context) => {
+  const { captionAt } = await refusedStage(context);
+  assert.match(captionAt(5.9), /Sign in/);
+  assert.doesNotMatch(captionAt(6), /Sign in/);
+});
+
+test("SignInNotice_WhenTheNextActBegins_Ends", async (context) => {
+  const { captionAt } = await refusedStage(context);
+  assert.doesNotMatch(captionAt(1, BREAKING), /Sign in/);
+});
+
+test("SignInNotice_WhenTheStoryIsPaused_Ends", async (context) => {
+  const { captionAt } = await refusedStage(context);
+  assert.match(captionAt(1, {}, "paused"), /Paused\.$/);
+});
+
+test("EarlyPress_SoonAfterARefusedOne_SaysWhatTheActWaitsFor", async (context) => {
+  const { captionAt, pressForward } = await refusedStage(context);
+  const starting = { nextAt: iso(1) };
+  captionAt(1, starting);
+  assert.match(await pressForward(), /Breaking the cluster\.$/);
+  assert.match(captionAt(4.9, BREAKING), /Breaking the cluster\.$/);
+  assert.doesNotMatch(captionAt(5, BREAKING), /Breaking the cluster/);
+});
