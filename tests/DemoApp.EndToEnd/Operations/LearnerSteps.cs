@@ -22,8 +22,8 @@ internal static class LearnerSteps
     private const string Redis = "healthy exec $H-0 -- redis-cli -h testdb -p 11069";
     private const string Filler = $"$({Redis} keys '*' | grep -v -e ^demoapp: -e ^shop: -e ^{Key})";
 
-    /// <summary>A drill allows an interruption of 4 s.</summary>
-    private const string Linger = "sleep 6";
+    /// <summary>A drill allows an interruption of 4 s, and its checks may see one 2 s shorter than it was.</summary>
+    private const string Linger = "sleep 8";
 
     private const string NodesReady =
         """until [ "$(healthy get pods -l redis.io/role=node --no-headers | grep -c '2/2 *Running')" = 3 ]; do sleep 0.2; done""";
@@ -39,7 +39,7 @@ internal static class LearnerSteps
     private const string Partition = """
         healthy apply -f - <<END
         {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "NetworkChaos", "metadata": {"name": "mine"}, "spec": {"action": "partition",
-         "mode": "all", "selector": {"labelSelectors": {"redis.io/role": "node"}}, "duration": "6s"}}
+         "mode": "all", "selector": {"labelSelectors": {"redis.io/role": "node"}}, "duration": "8s"}}
         END
 
         """;
