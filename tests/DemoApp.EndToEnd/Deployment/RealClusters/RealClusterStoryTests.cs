@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Operations;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
@@ -49,6 +50,28 @@ public sealed class RealClusterStoryTests
             "the same objects as before the installation",
             async () => await ListAsync(clusters) is var now ? string.Join(", ", now.Except(before).Concat(before.Except(now))) : "",
             difference => difference.Length == 0);
+    }
+
+    /// <summary>The lab sees no writes on these API servers, so a verdict can only come from observed states.</summary>
+    [Fact]
+    public async Task Drill_WithLabKubeconfig_IsDamagedOnlyIfDataWasDeleted()
+    {
+        using var clusters = new ControlPlanes();
+        await clusters.StartAsync();
+        await using var lab = await DemoProgram.StartAsync("0.05", $"--Lab:Kubeconfig={clusters.Kubeconfig}");
+        foreach (var (deletesData, outcome) in new[] { (false, "repaired"), (true, "damaged") })
+        {
+            var drill = await PlayedDrill.BeginAsync(lab, incident: 6);
+            if (deletesData)
+            {
+                (await lab.RedisAsync(0, "DEL", $"demoapp:canary:{drill.Id}")).Succeeded();
+            }
+
+            var remedy = string.Join('\n', (await drill.HintsAsync())[2]!["commands"]!.AsArray());
+            (await Tool.RunAsync("sh", ["-ec", remedy], environment: clusters.Environment)).Succeeded();
+            var debrief = (await drill.EndedAsync())["debrief"]!;
+            Assert.True($"{debrief["outcome"]}" == outcome, $"{debrief}");
+        }
     }
 
     /// <summary>The lab does not print its federated ports. With a fixed port they follow from it: each is one higher.</summary>
