@@ -22,8 +22,8 @@ internal sealed class ClusterRecords
     {
         (this.calls, space) = (calls, calls.Config.Namespace);
         watch = new(
-            api, $"api/v1/namespaces/{space}/configmaps?includeObject=Object&labelSelector={Uri.EscapeDataString(Label)}", calls.Time, () =>
-                OnChanged());
+            api, $"api/v1/namespaces/{space}/configmaps?includeObject=Object&labelSelector={Uri.EscapeDataString(Label)}", calls.Time,
+            new Lock(), OnChanged);
     }
 
     /// <summary>Raised after the watch saw something. Handlers must be quick and must not throw.</summary>

@@ -63,7 +63,7 @@ internal sealed partial class ClusterWatcher : IDisposable
         (Maps, Accounts) = (new(calls, api), new(calls, api));
         (Commands, Access, Users) = (new(calls), new(calls), new(calls));
         (Leases, Records, this.keeps) = (new(calls), new(calls, api), keeps);
-        recs = new(api, RecQuery, time, Refresh);
+        recs = new(api, RecQuery, time, gate, Refresh);
         pods = Watch("api/v1", "pods");
         slices = Watch("apis/discovery.k8s.io/v1", "endpointslices");
         endpoints = Watch("api/v1", "endpoints");
@@ -71,7 +71,7 @@ internal sealed partial class ClusterWatcher : IDisposable
         federated = Watch("api/v1", "services", $"&fieldSelector=metadata.name%3D{ClusterConfig.Federated}");
         chaos = Watch($"apis/{NetworkChaos.Group}/{NetworkChaos.Version}", NetworkChaos.Plural);
         chaosPermission = new(Access, time, Refresh);
-        federations = new(config, api, time, Refresh);
+        federations = new(config, api, time, gate, Refresh);
         databases = Watch(DatabasePath, "redisenterprisedatabases");
         activeActive = Watch(DatabasePath, "redisenterpriseactiveactivedatabases");
         rights = new(
@@ -80,7 +80,7 @@ internal sealed partial class ClusterWatcher : IDisposable
         current = ClusterSnapshot.Unseen(config);
 
         TableWatch Watch(string group, string resource, string query = "") =>
-            new(api, $"{group}/namespaces/{config.Namespace}/{resource}?includeObject=Object{query}", time, Refresh);
+            new(api, $"{group}/namespaces/{config.Namespace}/{resource}?includeObject=Object{query}", time, gate, Refresh);
     }
 
     /// <summary>

@@ -3,7 +3,8 @@ using System.Text.Json;
 namespace DemoApp.Kubernetes;
 
 /// <summary>One collection kept up to date: list, then watch from that version; list again after an error. Never gives up.</summary>
-internal sealed class TableWatch(ApiReader api, string path, TimeProvider time, Action changed)
+/// <param name="gate">The watch changes only under this lock, so whoever holds it reads a table and flags that belong together.</param>
+internal sealed class TableWatch(ApiReader api, string path, TimeProvider time, Lock gate, Action changed)
 {
     private static readonly TimeSpan FirstBackoff = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestBackoff = TimeSpan.FromSeconds(2);
@@ -106,7 +107,10 @@ internal sealed class TableWatch(ApiReader api, string path, TimeProvider time, 
 
     private void Set(KubernetesTable table, string? missing)
     {
-        (current, denied, IsListed) = (table, missing, true);
+        lock (gate)
+        {
+            (current, denied, IsListed) = (table, missing, true);
+        }
         changed();
     }
 }

@@ -29,7 +29,7 @@ public sealed class TableWatchTests
         File.Delete(kubeconfig);
         var clock = new RecordingClock(TimeSpan.FromSeconds(2));
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        var watch = new TableWatch(new(client), "api/v1/pods?includeObject=Object", clock, () => { });
+        var watch = new TableWatch(new(client), "api/v1/pods?includeObject=Object", clock, new Lock(), () => { });
 
         var running = watch.RunAsync(stop.Token);
         var delays = await clock.NextDelaysAsync(7, stop.Token);

@@ -7,7 +7,8 @@ namespace DemoApp.Kubernetes.Federation;
 /// Detects a cluster's federation products through API discovery, which every account may use. It polls, because a product may be installed
 /// at any time. It also watches the ServiceImport of Multi-Cluster Services, and the Service that Linkerd names after the database's.
 /// </summary>
-internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeProvider time, Action changed)
+/// <param name="gate">Discovery changes only under this lock, as a <see cref="TableWatch"/> does.</param>
+internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeProvider time, Lock gate, Action changed)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
@@ -71,7 +72,7 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
             }
             if (Found?.FirstOrDefault(one => one.Product == FederationProduct.MultiClusterServices) is { } exports && exports != import?.Api)
             {
-                var watch = new TableWatch(api, ImportsOf(exports), time, changed);
+                var watch = new TableWatch(api, ImportsOf(exports), time, gate, changed);
                 import = new(exports, watch);
                 following = Task.WhenAll(following, watch.RunAsync(ct));
             }
@@ -79,7 +80,7 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
                 && Found?.Any(one => one.Product == FederationProduct.Linkerd) == true)
             {
                 var query = $"api/v1/namespaces/{config.Namespace}/services?includeObject=Object&fieldSelector=metadata.name%3D";
-                mirror = new(api, $"{query}{config.Service}-federated", time, changed);
+                mirror = new(api, $"{query}{config.Service}-federated", time, gate, changed);
                 following = Task.WhenAll(following, mirror.RunAsync(ct));
             }
             await Task.Delay(pause, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -110,7 +111,10 @@ internal sealed class FederationWatch(ClusterConfig config, ApiReader api, TimeP
     private bool Publish(ImmutableArray<FederationApi>? now)
     {
         var hasChanged = !IsAnswered || (now is { } found && Found?.SequenceEqual(found) != true);
-        discovery = new(now);
+        lock (gate)
+        {
+            discovery = new(now);
+        }
         if (hasChanged)
         {
             changed();

@@ -31,7 +31,7 @@ public sealed class EngineTests : IAsyncLifetime
 
         var refusal = await RefusalAsync(blind, new KillPodsRequest(B, 1));
 
-        Assert.Equal(B, refusal.Confirm);
+        Assert.True(refusal.Confirm == B, $"{refusal}");
         Assert.Contains("does not know whether the emergency stop is pressed", refusal.Risk, StringComparison.Ordinal);
         await lab.RunAsync(new RouteRequest("group", B));
         await lab.RunAsync(new KillPodsRequest(B, 1, Confirm: B));
