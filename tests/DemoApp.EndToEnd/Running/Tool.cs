@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
@@ -17,7 +18,7 @@ internal sealed record ToolAnswer(int? ExitCode, string Output, string Error)
 }
 
 /// <summary>Runs a stranger's program. Where it is missing the test skips with its reason; under CI that is a failure.</summary>
-internal static class Tool
+internal static partial class Tool
 {
     public static async Task<ToolAnswer> RunAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan? patience = null, IReadOnlyDictionary<string, string>? environment = null)
@@ -29,7 +30,7 @@ internal static class Tool
         try
         {
             await process.WaitForExitAsync(deadline.Token);
-            return new ToolAnswer(process.ExitCode, await output, await error);
+            return new ToolAnswer(process.ExitCode, await output, EarlyMessageWarning().Replace(await error, ""));
         }
         catch (OperationCanceledException)
         {
@@ -66,4 +67,11 @@ internal static class Tool
         }
         Assert.Skip(reason);
     }
+
+    /// <summary>
+    /// On a busy machine, kubectl 1.30 to 1.33 may read the empty first message of an exec before it has a stream for it
+    /// (kubernetes/kubernetes#131203). It then logs this line, which is not the command's output.
+    /// </summary>
+    [GeneratedRegex(@"^E.* websocket\.go:\d+\] Unknown stream id 1, discarding message\n", RegexOptions.Multiline)]
+    private static partial Regex EarlyMessageWarning();
 }
