@@ -53,11 +53,8 @@ internal sealed partial class Transcript(DemoProgram program, string name)
         masked = Elapsed().Replace(masked, "Elapsed Time: 0:00:00");
         masked = Version().Replace(masked, "resourceVersion: \"VERSION\"");
         masked = Hash().Replace(masked, "-HASH");
-        // How many steps are told on the way depends on how long the way takes; and on a busy machine kubectl may read the empty message
-        // every exec begins with before it has made the stream for it.
-        var lines = masked.Split('\n').Where(line =>
-            !line.EndsWith("] Restoring from disk", StringComparison.Ordinal)
-            && !line.EndsWith("] Unknown stream id 1, discarding message", StringComparison.Ordinal));
+        // How many steps are told on the way depends on how long the way takes.
+        var lines = masked.Split('\n').Where(line => !line.EndsWith("] Restoring from disk", StringComparison.Ordinal));
         masked = string.Join('\n', lines.Select(line => Age().Replace(line, "AGE")));
         // Columns are as wide as what was masked in them.
         return Gap().Replace(masked, "   ");
