@@ -199,6 +199,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         "CLUSTER" => ServerProbe.NoCluster,
         _ when refused.ErrorCode is "NOAUTH" or "WRONGPASS" or "NOPERM" =>
             "Use the credentials in REDIS_URL, and check what that user may do.",
+        _ when refused.IsToSentinel => $"The application sent it to a Sentinel. {Mismatches.IgnoresSentinel}",
         _ when lab.Server.IsReplicated => "Test it on a real Redis, with --server redis-server or --redis redis://HOST:PORT.",
         _ => "Use a server that has this command.",
     };

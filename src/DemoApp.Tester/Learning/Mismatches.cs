@@ -7,6 +7,8 @@ internal static class Mismatches
 {
     public const string NeedsSentinel = "It is a Sentinel client. Add --sentinel, and give it REDIS_SENTINELS and REDIS_SENTINEL_MASTER.";
 
+    public const string IgnoresSentinel = "Let it use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or leave out --sentinel.";
+
     /// <summary>A client may try one way first and then another, so a sign counts only if nothing has worked for this long.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
@@ -29,9 +31,17 @@ internal static class Mismatches
             .FirstOrDefault(exchange => exchange.IsToSentinel && exchange.Activity.Kind != ActivityKind.Housekeeping);
         if (now - misdirected?.SentAt >= Grace && !exchanges.Any(exchange => exchange.Activity.Command is "SENTINEL"))
         {
-            return $"The application sent {misdirected!.Activity.Command} to a Sentinel, and never asked for the master. "
-                + "Let it use REDIS_SENTINELS and REDIS_SENTINEL_MASTER, or leave out --sentinel.";
+            return $"The application sent {misdirected!.Activity.Command} to a Sentinel, and never asked for the master. {IgnoresSentinel}";
+        }
+        // StackExchange.Redis probes every server with SENTINEL, so that command alone does not show a Sentinel client.
+        var refused = exchanges.FirstOrDefault(exchange => exchange.Activity.Command is "SENTINEL" && Refusals.IsRefused(exchange));
+        if (now - refused?.SentAt >= Grace && exchanges.All(exchange => !exchange.IsToSentinel && IsSentinelCommand(exchange)))
+        {
+            return $"The application sent SENTINEL to a plain Redis, and read or wrote no key.\n{NeedsSentinel}";
         }
         return null;
     }
+
+    private static bool IsSentinelCommand(Exchange exchange) => exchange.Activity.Command
+        is "SENTINEL" or "AUTH" or "HELLO" or "CLIENT" or "PING" or "INFO" or "ROLE" or "SUBSCRIBE" or "PSUBSCRIBE" or "QUIT";
 }

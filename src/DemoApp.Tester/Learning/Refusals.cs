@@ -42,29 +42,38 @@ internal static partial class Refusals
         .FirstOrDefault(work => work.Key.Kind == ActivityKind.BlockingRead || work.Count() > MaxProbes || new Rhythm(work).Rounds.Count > 2)
         ?.Last();
 
-    /// <summary>Finds an error after which nothing succeeded on its connection, unless it was for an optional probe.</summary>
-    public static Exchange? FindLastError(IEnumerable<Exchange> exchanges) => exchanges
-        .Where(exchange => exchange.RepliedAt is not null)
-        .Where(exchange => $"{exchange.Activity}" is not ("QUIT" or "CLIENT SETINFO" or "CLIENT MAINT_NOTIFICATIONS"))
-        .GroupBy(exchange => exchange.Connection).Select(connection => connection.Last())
-        .LastOrDefault(last => last.Error is not null);
+    /// <summary>Finds an error after which the client sent nothing on its connection, unless it was for an optional probe.</summary>
+    public static Exchange? FindLastError(IEnumerable<Exchange> exchanges) => FindLastErrors(exchanges).LastOrDefault();
 
     /// <summary>Finds a refused part of a handshake after which the application has done no work for some time.</summary>
     /// <returns>The last such refusal, and whether the application evidently cannot do without it.</returns>
     public static (Exchange Refused, bool IsFatal)? FindObstacle(IReadOnlyList<Exchange> exchanges, TimeSpan now)
     {
-        if (exchanges.Any(exchange => exchange is { IsWork: true, WasApplied: true }) || FindLastError(exchanges) is not { } last)
+        var hasWorked = exchanges.Any(exchange => exchange is { IsWork: true, WasApplied: true });
+        if (hasWorked || FindLastErrors(exchanges) is not [.., var last] errors)
         {
             return null;
         }
-        var attempts = exchanges.Where(exchange => exchange.Activity == last.Activity && IsRefused(exchange)).ToList();
+        // On a connection that went on, the same refusal was only a probe.
+        var stuck = errors.Where(error => error.Activity == last.Activity).Select(error => error.Connection).ToHashSet();
+        var attempts = exchanges
+            .Where(exchange => stuck.Contains(exchange.Connection) && exchange.Activity == last.Activity && IsRefused(exchange)).ToList();
         if (attempts is [] || now - attempts[0].SentAt < ProbeTimeout)
         {
             return null;
         }
         var isRepeated = attempts.Count > 2 && last.SentAt - attempts[0].SentAt >= ProbeTimeout;
-        return (last, isRepeated || last.Activity.Command is "SENTINEL");
+        return (last, isRepeated);
     }
+
+    /// <summary>A command that still waits for its reply counts, because the log may be read in the middle of a handshake.</summary>
+    private static List<Exchange> FindLastErrors(IEnumerable<Exchange> exchanges) =>
+    [
+        .. exchanges.Where(exchange => exchange.IsOpen || exchange.RepliedAt is not null)
+            .Where(exchange => $"{exchange.Activity}" is not ("QUIT" or "CLIENT SETINFO" or "CLIENT MAINT_NOTIFICATIONS"))
+            .GroupBy(exchange => exchange.Connection).Select(connection => connection.Last())
+            .Where(last => last.Error is not null),
+    ];
 
     private static bool HasFailed(Exchange exchange) =>
         exchange.Error is { } error ? !NothingToDo().IsMatch(error) : exchange is { RepliedAt: null, IsEndedByClient: true };

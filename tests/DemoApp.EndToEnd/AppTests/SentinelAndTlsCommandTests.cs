@@ -46,6 +46,20 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
         Assert.True(answer.ExitCode == 2 && answer.Error.Contains(message, StringComparison.Ordinal), answer.Output + answer.Error);
     }
 
+    // This client sends SENTINEL in every handshake, with and without a serviceName.
+    [Theory]
+    [InlineData("--verbose", "serviceName=mymaster", "Add --sentinel")]
+    [InlineData("--sentinel", "abortConnect=false", "leave out --sentinel")]
+    public async Task StackExchangeRedis_ThatExpectsAnotherKindOfRedis_IsToldTheFlag(string option, string setting, string message)
+    {
+        test.Environment["TRUTH"] = Path.Combine(folder.FullName, "log");
+        var service = $"ConnectionStrings__redis=127.0.0.1:$REDIS_PORT,{setting} exec dotnet '{FrameworkTests.DotNetFrameworks}' orders";
+
+        var answer = await test.RunAsync(option, "--start-timeout", "1h", "--url", test.Url, "--", "sh", "-c", service);
+
+        Assert.True(answer.ExitCode == 2 && answer.Error.Contains(message, StringComparison.Ordinal), answer.Output + answer.Error);
+    }
+
     [Fact]
     public async Task Sentinel_AtAFixedPort_CanBeAttachedTo_AndCtrlCEndsAllFiveProcesses()
     {

@@ -1,0 +1,81 @@
+using DemoApp.Tester.Learning;
+using DemoApp.Tester.Wire;
+using Xunit;
+
+namespace DemoApp.Tester.Tests;
+
+/// <summary>The test polls the log at any moment, also in the middle of a handshake. A command with ! is refused.</summary>
+public sealed class HandshakeTests
+{
+    [Theory]
+    [InlineData("HELLO CLIENT CONFIG SENTINEL! INFO INFO CLUSTER! CLUSTER! ECHO")] // StackExchange.Redis
+    [InlineData("HELLO CLIENT CONFIG! CONFIG! SENTINEL! INFO INFO CLUSTER! ECHO")]
+    [InlineData("SENTINEL! INFO ECHO")]
+    [InlineData("HELLO! PING")]
+    public void Probe_OfAnApplicationThatStartsSlowly_IsNeverBlamed(string handshake)
+    {
+        for (var seed = 0; seed < 50; seed++)
+        {
+            foreach (var (log, now) in Poll(Connect(handshake, seed)))
+            {
+                Assert.True(Refusals.FindObstacle(log, now) is null, $"An obstacle at {now} with seed {seed}");
+                Assert.True(Mismatches.Find(log, null, now) is null, $"A mismatch at {now} with seed {seed}");
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("HELLO!", false)]
+    [InlineData("HELLO CLUSTER!", false)]
+    [InlineData("PING CLIENT!", true)]
+    public void Refusal_ThatEndsEveryAttempt_IsFatal(string handshake, bool reusesConnection)
+    {
+        var attempts = Connect(handshake, seed: 1).ConvertAll(sent => reusesConnection ? sent with { Connection = 0 } : sent);
+
+        Assert.Equal((attempts[^1], true), Refusals.FindObstacle(attempts, attempts[^1].EndedAt!.Value));
+    }
+
+    [Theory]
+    [InlineData("HELLO CLIENT SENTINEL!", true)]
+    [InlineData("HELLO PING SENTINEL! INFO INFO PING SUBSCRIBE", true)] // StackExchange.Redis with a serviceName
+    [InlineData("HELLO CLIENT CONFIG SENTINEL! INFO INFO CLUSTER! ECHO", false)]
+    [InlineData("HELLO PING", false)]
+    public void Application_ThatExits_IsASentinelClient_OnlyIfItTalkedAsToASentinel(string handshake, bool isSentinelClient) =>
+        Assert.Equal(isSentinelClient, Mismatches.Find(Connect(handshake, seed: 1), null, TimeSpan.MaxValue) is not null);
+
+    /// <summary>Opens five connections over some seconds. With an even seed the handshakes are pipelined, and the server is slow.</summary>
+    private static List<Exchange> Connect(string handshake, int seed)
+    {
+        var random = new Random(seed);
+        var isPipelined = seed % 2 == 0;
+        var exchanges = new List<Exchange>();
+        for (var connection = 0; connection < 5; connection++)
+        {
+            var openedAt = TimeSpan.FromMilliseconds((connection * 1500) + random.Next(500));
+            var repliedAt = openedAt;
+            foreach (var word in handshake.Split(' '))
+            {
+                var sentAt = isPipelined ? openedAt : repliedAt + TimeSpan.FromMilliseconds(random.Next(1, 100));
+                repliedAt += TimeSpan.FromMilliseconds(random.Next(100, isPipelined ? 3000 : 200));
+                exchanges.Add(new(new(ActivityKind.Housekeeping, word.TrimEnd('!'), ""), 0, connection, sentAt)
+                {
+                    RepliedAt = repliedAt,
+                    EndedAt = repliedAt,
+                    Error = word.EndsWith('!') ? "ERR unknown command" : null,
+                });
+            }
+        }
+        return [.. exchanges.OrderBy(exchange => exchange.SentAt)];
+    }
+
+    /// <summary>Returns the log as it was at each reply.</summary>
+    private static IEnumerable<(List<Exchange> Log, TimeSpan Now)> Poll(List<Exchange> exchanges)
+    {
+        foreach (var now in exchanges.Select(exchange => exchange.RepliedAt!.Value))
+        {
+            var log = exchanges.FindAll(exchange => exchange.SentAt <= now)
+                .ConvertAll(sent => sent.RepliedAt <= now ? sent : sent with { RepliedAt = null, EndedAt = null, Error = null });
+            yield return (log, now);
+        }
+    }
+}
