@@ -34,7 +34,8 @@ internal static partial class Tool
         }
         catch (OperationCanceledException)
         {
-            process.Kill();
+            // A shell's child would keep the pipes open, and the output would never end.
+            process.Kill(entireProcessTree: true);
             return new ToolAnswer(null, await output, await error);
         }
     }
