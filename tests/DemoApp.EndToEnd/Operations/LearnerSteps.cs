@@ -25,6 +25,9 @@ internal static class LearnerSteps
     /// <summary>A drill allows an interruption of 4 s, and its checks may see one 2 s shorter than it was.</summary>
     private const string Linger = "sleep 8";
 
+    /// <summary>kubectl may wait forever for a pod that comes back under its name (kubernetes/kubernetes#135562).</summary>
+    private const string DeletePod = "delete pod --wait=false";
+
     private const string NodesReady =
         """until [ "$(healthy get pods -l redis.io/role=node --no-headers | grep -c '2/2 *Running')" = 3 ]; do sleep 0.2; done""";
 
@@ -34,7 +37,7 @@ internal static class LearnerSteps
     private const string OnDelete = """broken patch sts/$B -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'""";
 
     private const string UntilScheduled =
-        "broken delete pod $B-0; until broken get pods -l redis.io/role=node -o wide | grep lab-node; do sleep 0.2; done";
+        $"broken {DeletePod} $B-0; until broken get pods -l redis.io/role=node -o wide | grep lab-node; do sleep 0.2; done";
 
     private const string Partition = """
         healthy apply -f - <<END
@@ -51,8 +54,8 @@ internal static class LearnerSteps
         new("broken scale deploy/demoapp --replicas=0; broken scale deploy/demoapp --replicas=1", 1, 2, 6, 8),
         new($"{Replicas("broken", "demoapp", 0)}; {Linger}; {Replicas("broken", "demoapp", 2)}", 6, 8),
         new($"{Replicas("healthy", "redis-enterprise-operator", 0)}; {Replicas("healthy", "redis-enterprise-operator", 1)}"),
-        new($"healthy delete pod -l redis.io/bdb-2; {NodesReady}"),
-        new("broken delete pod -l redis.io/role=node --wait=false", 2, 5, 7),
+        new($"healthy {DeletePod} -l redis.io/bdb-2; {NodesReady}"),
+        new($"broken {DeletePod} -l redis.io/role=node", 2, 5, 7),
         new($"{Redis} set mine 1; {Redis} del mine"),
         new($"{Redis} rename {Key} mine; {Redis} rename mine {Key}"),
         new("healthy cordon lab-node; healthy uncordon lab-node"),
@@ -76,7 +79,7 @@ internal static class LearnerSteps
         },
         new(Partition + Linger) { Damage = "had been serving" },
         new($"{Route("testdb-federated")}; {Linger}; {Route("testdb")}") { Damage = "had been serving" },
-        new($"healthy delete pod $H-1 $H-2; {NodesReady}") { Damage = "lost its quorum" },
+        new($"healthy {DeletePod} $H-1 $H-2; {NodesReady}") { Damage = "lost its quorum" },
         new($"{Patch("broken", "rec $B", """{"spec":{"clusterRecovery":true}}""")}; {Recovered}", 3, 4, 6, 8)
         {
             Damage = "lost its quorum",

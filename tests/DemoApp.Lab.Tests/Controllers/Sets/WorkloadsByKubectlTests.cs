@@ -112,10 +112,8 @@ public sealed class WorkloadsByKubectlTests : IAsyncLifetime
     {
         await lab.KubectlAsync("apply -f -", Db);
         await RolledOutAsync("sts/db");
-        var before = await lab.KubectlAsync("get pod db-1 -o jsonpath={.metadata.uid}");
-        await lab.KubectlAsync("delete pod db-1");
-        await lab.SeesAsync("get pod db-1 -o jsonpath={.metadata.uid}/{.status.containerStatuses[0].ready}", s => s.EndsWith("/true", StringComparison.Ordinal));
-        Assert.NotEqual(before, await lab.KubectlAsync("get pod db-1 -o jsonpath={.metadata.uid}"));
+        await ReplacePodAsync("db-1");
+        await lab.SeesAsync("get pod db-1 -o jsonpath={.status.containerStatuses[0].ready}", ready => ready == "true");
     }
 
     [Fact]
@@ -176,7 +174,7 @@ public sealed class WorkloadsByKubectlTests : IAsyncLifetime
         Assert.Equal(before, await lab.KubectlAsync("get pods -o name"));
         Assert.DoesNotContain("0/1", await lab.KubectlAsync("get pods"), StringComparison.Ordinal);
         await lab.SeesAsync("get events -o name", s => Count(s) == events + Count(before));
-        await lab.KubectlAsync("delete pod db-2");
+        await ReplacePodAsync("db-2");
         await RolledOutAsync("sts/db");
     }
 
@@ -187,6 +185,15 @@ public sealed class WorkloadsByKubectlTests : IAsyncLifetime
 
     private static string[] Revisions(string history) =>
         [.. history.Split('\n').Select(line => line.Split(' ')[0]).Where(first => int.TryParse(first, out _))];
+
+    /// <summary>kubectl may wait forever for a pod that comes back under its name (kubernetes/kubernetes#135562).</summary>
+    private async Task ReplacePodAsync(string name)
+    {
+        var getUid = $"get pod {name} --ignore-not-found -o jsonpath={{.metadata.uid}}";
+        var before = await lab.KubectlAsync(getUid);
+        await lab.KubectlAsync($"delete pod {name} --wait=false");
+        await lab.SeesAsync(getUid, uid => uid != "" && uid != before);
+    }
 
     private Task RolledOutAsync(string what) => lab.KubectlAsync($"rollout status {what} --timeout=60s");
 }
