@@ -65,7 +65,11 @@ internal static class RecMachine
                 return state;
             case RecoveringFirstPod when set.Ready >= 1:
                 return Enter(state, RejoiningNodes, effects, "NodesJoining", "The first node is back; the others are joining it.");
-            case ClearingRecovery when !seen.ClusterRecovery:
+            case ClearingRecovery when seen.ClusterRecovery:
+                // This repeats, because somebody may set the field again before the operator has seen it cleared.
+                effects.Add(new RecEffect.ClearRecovery());
+                return state;
+            case ClearingRecovery:
                 return Finish(state, effects);
             default:
                 return state;
@@ -81,7 +85,6 @@ internal static class RecMachine
             case PodsGone:
                 return Enter(state, RecoveringFirstPod, effects, "RecoveringFirstPod", "Bringing back the first node from its volume.");
             case Settling when state is { Recovering: true, Seen.ClusterRecovery: true }:
-                effects.Add(new RecEffect.ClearRecovery());
                 return state with { Phase = ClearingRecovery };
             case Settling:
                 return Finish(state, effects);

@@ -67,14 +67,14 @@ internal sealed class RecPlay
 
         // As the controller does: until nothing more follows.
         RecState before;
-        bool scaled;
+        bool patched;
         do
         {
-            (before, var had) = (state, replicas);
+            (before, var had) = (state, (replicas, recovery));
             Step(Seen(), said);
-            scaled = had != replicas;
+            patched = had != (replicas, recovery);
         }
-        while (state.Phase != before.Phase || scaled);
+        while (state.Phase != before.Phase || patched);
         return said.Append(CultureInfo.InvariantCulture, $"[{state.Phase}]").ToString();
     }
 
