@@ -23,8 +23,9 @@ internal static class FederationProducts
 
     /// <summary>Lists the CRDs that a start with another setting may have left. A new cluster has Calico's.</summary>
     public static IEnumerable<string> GetOtherDefinitions(LabFederation federation) =>
-        Definitions.Where(definition => definition.Product != federation).Select(definition => definition.Name)
-            .Append(RemoteClusterApi.Public.Definition);
+        Definitions.Select(definition => (definition.Product, definition.Name))
+            .Append((Product: LabFederation.Calico, Name: RemoteClusterApi.Public.Definition))
+            .Where(definition => definition.Product != federation).Select(definition => definition.Name);
 
     /// <param name="others">The kubeconfig of each other cluster, by its name.</param>
     /// <returns>Null if the product needs no routes beyond the cluster's own EndpointSlices.</returns>

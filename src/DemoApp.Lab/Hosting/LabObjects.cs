@@ -66,24 +66,25 @@ internal sealed class LabObjects(
     {
         if (federation != LabFederation.Calico)
         {
-            await Task.WhenAll(FederationProducts.GetOtherDefinitions(federation).Select(name => ForgetAsync(name, ct)));
+            await UninstallOtherProductsAsync(ct);
             await Task.WhenAll(FederationProducts.GetDefinitions(federation).Select(one => DefineAsync(one.Name, one.File, ct)));
             return RemoteClusterApi.Public;
         }
         var (remotes, isServed) = await RemoteClusterApis.FindAsync(client, ct);
         if (!isServed)
         {
+            await UninstallOtherProductsAsync(ct);
             await DefineAsync(remotes.Definition, "remote-cluster-crd.yaml", ct, ("GROUP", remotes.Group), ("VERSION", remotes.Version));
         }
         return remotes;
     }
 
     /// <summary>In clusters that are not the lab's own, a definition may be somebody else's.</summary>
-    private async Task ForgetAsync(string definition, CancellationToken ct)
+    private async Task UninstallOtherProductsAsync(CancellationToken ct)
     {
         if (at is not { IsGuest: true })
         {
-            await client.ApiextensionsV1.DeleteCustomResourceDefinitionAsync(definition, cancellationToken: ct).Unless(HttpStatusCode.NotFound);
+            await new FederationUninstaller(client, ns).UninstallAllExceptAsync(federation, ct);
         }
     }
 

@@ -6,7 +6,7 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Act 4 with each product that clusters may have, played by the lab and seen with the real kubectl.</summary>
 [Long]
-public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) : IClassFixture<FederationStoryTests.CalicoLab>
+public sealed class FederationStoryTests
 {
     private const string Federate = """{"kind":"federate"}""";
 
@@ -27,21 +27,39 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
         await program.DoAsync("""{"kind":"reset"}""");
     }
 
+    /// <param name="previous">The product with which the lab was federated before a restart.</param>
     /// <param name="product">As Lab:Federation names it.</param>
     /// <param name="name">As the plan names it.</param>
     /// <param name="made">What a person sees of it with kubectl.</param>
     [Theory]
-    [InlineData("mcs", "Multi-Cluster Services", "serviceimport.multicluster.x-k8s.io/testdb")]
-    [InlineData("cilium", "Cilium Cluster Mesh", "service/testdb-federated")]
-    [InlineData("linkerd", "Linkerd multicluster", "service/testdb-federated")]
-    public async Task Federate_WithEachProduct_LeadsThePageToTheOtherClusterAndLeavesNothingBehind(string product, string name, string made)
+    [InlineData("calico", "mcs", "Multi-Cluster Services", "serviceimport.multicluster.x-k8s.io/testdb")]
+    [InlineData("mcs", "calico", "Calico", "service/testdb-federated")]
+    [InlineData("linkerd", "cilium", "Cilium Cluster Mesh", "service/testdb-federated")]
+    [InlineData("cilium", "linkerd", "Linkerd multicluster", "service/testdb-federated")]
+    public async Task Federate_WithEachProduct_LeadsThePageToTheOtherClusterAndLeavesNothingBehind(
+        string previous, string product, string name, string made)
     {
-        await using var program = await DemoProgram.StartAsync(
-            "0.05", $"--Lab:DataDirectory={calico.CopyDataDirectory(product)}", $"--Lab:Federation={product}");
-        var first = (await program.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.ToJsonString();
-        Assert.DoesNotContain("federation=yes", first, StringComparison.Ordinal);
+        await using var before = await DemoProgram.StartAsync("0.05", $"--Lab:Federation={previous}");
+        // The test uses kubectl, because an operation that ends as its program does may be resumed after the restart.
+        await FederateByHandAsync(before);
+        await PlanSaysAsync(before, "already federated");
+        await KubectlAsync(before, "patch", "configmap", "demoapp-route", "--patch", """{"data":{"service":"testdb-federated"}}""");
+        await before.InterruptAsync();
 
-        // What was made for Calico is neither taken for the new product's nor left behind.
+        await using var program = await DemoProgram.StartAsync(
+            "0.05", $"--Lab:DataDirectory={before.DataDirectory}", $"--Lab:Federation={product}");
+        await Until.SeenAsync(
+            $"no object or label of {previous}", () => KubectlAsync(program, "get", "services,endpoints,endpointslices", "--show-labels"),
+            table => !table.Contains("federat", StringComparison.Ordinal) && !table.Contains("multicluster", StringComparison.Ordinal));
+        await PlanSaysAsync(program, name);
+        await program.StatusBecomesAsync("/", 200);
+
+        if (product != "linkerd")
+        {
+            // A Service from Calico's manifest must not be in the way of another product, and must not be left behind.
+            await KubectlAsync(program, "apply", "-f", Path.Combine(Repository.Root, "k8s/federation/testdb-federated.yaml"));
+        }
+
         await program.BeginAsync(Requests.Break);
         await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
         await program.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
@@ -52,9 +70,7 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
             await Until.SeenAsync($"{gone} to be gone", () => ObjectsAsync(program, gone), there => there.Length == 0);
         }
 
-        await Until.SeenAsync(
-            $"the plan with {name}", async () => (await program.AskAsync(Federate, "?validateOnly=true")).Body["willHappen"]!.ToJsonString(),
-            lines => lines.Contains(name, StringComparison.Ordinal));
+        await PlanSaysAsync(program, name);
 
         // By hand, as the plan shows it, and back by the console: it knows its own.
         await FederateByHandAsync(program);
@@ -62,6 +78,10 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
         await program.DoAsync("""{"kind":"unfederate"}""");
         await Until.SeenAsync("all of it gone", () => ObjectsAsync(program, made), there => there.Length == 0);
     }
+
+    private static Task<string> PlanSaysAsync(DemoProgram program, string text) => Until.SeenAsync(
+        $"the plan with {text}", async () => (await program.AskAsync(Federate, "?validateOnly=true")).Body["willHappen"]!.ToJsonString(),
+        lines => lines.Contains(text, StringComparison.Ordinal));
 
     private static async Task FederateByHandAsync(DemoProgram program)
     {
@@ -80,35 +100,4 @@ public sealed class FederationStoryTests(FederationStoryTests.CalicoLab calico) 
 
     private static async Task<string> KubectlAsync(DemoProgram program, params string[] arguments) =>
         (await program.KubectlAsync(["--context", "demo-clustera", "-n", "redis", .. arguments])).Succeeded().Output;
-
-    /// <summary>The data of a lab that was federated with Calico. Each test starts another product on a copy.</summary>
-    public sealed class CalicoLab : SharedLab
-    {
-        public override async ValueTask InitializeAsync()
-        {
-            await base.InitializeAsync();
-            // By hand: an operation that ends as its program does may go on after the restart.
-            await FederateByHandAsync(Program);
-            foreach (var cluster in new[] { "demo-clustera", "demo-clusterb" })
-            {
-                await Until.SeenAsync(
-                    $"Calico's endpoints in {cluster}",
-                    async () => (await Program.KubectlAsync("--context", cluster, "-n", "redis", "get", "endpoints/testdb-federated", "-o", "yaml")).Output,
-                    yaml => yaml.Contains("demo-clustera-0", StringComparison.Ordinal) && yaml.Contains("demo-clusterb-0", StringComparison.Ordinal));
-            }
-            await Program.InterruptAsync();
-        }
-
-        internal string CopyDataDirectory(string name)
-        {
-            var copy = Path.Combine(Program.Folder, name);
-            foreach (var file in Directory.EnumerateFiles(Program.DataDirectory, "*", SearchOption.AllDirectories))
-            {
-                var target = Path.Combine(copy, Path.GetRelativePath(Program.DataDirectory, file));
-                Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-                File.Copy(file, target);
-            }
-            return copy;
-        }
-    }
 }

@@ -13,7 +13,7 @@ internal sealed class ImportWriter(ClusterContext cluster)
 {
     private const string ServiceLabel = "multicluster.kubernetes.io/service-name";
     private const string ClusterLabel = "multicluster.kubernetes.io/source-cluster";
-    private const string Manager = "cluster-set.demoapp-lab";
+    public const string Manager = "cluster-set.demoapp-lab";
     private readonly string ns = cluster.Namespace;
 
     /// <summary>Sets the condition Valid of an export.</summary>
