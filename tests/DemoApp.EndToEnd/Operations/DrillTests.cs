@@ -60,7 +60,7 @@ public sealed class DrillTests
             log => log.Contains("OOM", StringComparison.Ordinal) && log.Contains("names 'mine'", StringComparison.Ordinal));
         await StaysUnsolvedAsync(drill);
         Assert.Contains($"ALERT  The shop in {drill.Broken}", first.Output, StringComparison.Ordinal);
-        Assert.Matches($@"{drill.Broken} +\[ok\] a pod runs +\[NO\] the shop fails", first.Output);
+        Assert.Matches($@"{drill.Broken} +\[ok\] the shop has a pod +\[NO\] the shop fails", first.Output);
         await first.InterruptAsync();
 
         await using var lab = await DemoProgram.RestartAsync(first, DemoProgram.Launch, "drill");

@@ -20,7 +20,7 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
     [
         new(Cluster, "pod", HasPod, HasPod switch
         {
-            true => "a pod runs",
+            true => "the shop has a pod",
             false => "the shop has no pod",
             null => "Kubernetes does not answer",
         }),
