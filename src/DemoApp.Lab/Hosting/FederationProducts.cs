@@ -9,9 +9,10 @@ namespace DemoApp.Lab.Hosting;
 /// <summary>Maps each <see cref="LabFederation"/> to the CRDs and the mesh that it adds to a cluster.</summary>
 internal static class FederationProducts
 {
-    /// <summary>The CRDs by which clients detect a product. Calico's is not listed, because its group depends on the cluster.</summary>
+    /// <summary>The CRDs by which clients detect a product. Calico's is installed separately, because its group varies.</summary>
     private static readonly (LabFederation Product, string Name, string File)[] Definitions =
     [
+        (LabFederation.Calico, RemoteClusterApi.Public.Definition, "remote-cluster-crd.yaml"),
         (LabFederation.Mcs, "serviceexports.multicluster.x-k8s.io", "service-export-crd.yaml"),
         (LabFederation.Mcs, "serviceimports.multicluster.x-k8s.io", "service-import-crd.yaml"),
         (LabFederation.Cilium, "ciliumnodes.cilium.io", "cilium-node-crd.yaml"),
@@ -23,9 +24,7 @@ internal static class FederationProducts
 
     /// <summary>Lists the CRDs that a start with another setting may have left. A new cluster has Calico's.</summary>
     public static IEnumerable<string> GetOtherDefinitions(LabFederation federation) =>
-        Definitions.Select(definition => (definition.Product, definition.Name))
-            .Append((Product: LabFederation.Calico, Name: RemoteClusterApi.Public.Definition))
-            .Where(definition => definition.Product != federation).Select(definition => definition.Name);
+        Definitions.Where(definition => definition.Product != federation).Select(definition => definition.Name);
 
     /// <param name="others">The kubeconfig of each other cluster, by its name.</param>
     /// <returns>Null if the product needs no routes beyond the cluster's own EndpointSlices.</returns>

@@ -59,13 +59,7 @@ internal sealed class FederationUninstaller(IKubernetes client, string ns)
     {
         await client.CoreV1.DeleteNamespacedServiceAsync(FederatedService, ns, cancellationToken: ct).Unless(HttpStatusCode.NotFound);
         await client.CoreV1.DeleteNamespacedEndpointsAsync(FederatedService, ns, cancellationToken: ct).Unless(HttpStatusCode.NotFound);
-
-        var imported = await client.DiscoveryV1.ListNamespacedEndpointSliceAsync(
+        await client.DiscoveryV1.DeleteCollectionNamespacedEndpointSliceAsync(
             ns, labelSelector: $"{SliceNames.ManagedBy}={ImportWriter.Manager}", cancellationToken: ct);
-        foreach (var slice in imported.Items)
-        {
-            await client.DiscoveryV1.DeleteNamespacedEndpointSliceAsync(slice.Metadata.Name, ns, cancellationToken: ct)
-                .Unless(HttpStatusCode.NotFound);
-        }
     }
 }
