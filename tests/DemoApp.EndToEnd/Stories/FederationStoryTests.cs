@@ -48,16 +48,19 @@ public sealed class FederationStoryTests
 
         await using var program = await DemoProgram.StartAsync(
             "0.05", $"--Lab:DataDirectory={before.DataDirectory}", $"--Lab:Federation={product}");
+        var firstCommands = (await program.AskAsync(Federate, "?validateOnly=true")).Body["kubectl"]!.ToJsonString();
+        Assert.Equal(product == "calico", firstCommands.Contains("federation=yes", StringComparison.Ordinal));
         await Until.SeenAsync(
             $"no object or label of {previous}", () => KubectlAsync(program, "get", "services,endpoints,endpointslices", "--show-labels"),
             table => !table.Contains("federat", StringComparison.Ordinal) && !table.Contains("multicluster", StringComparison.Ordinal));
         await PlanSaysAsync(program, name);
         await program.StatusBecomesAsync("/", 200);
 
-        if (product != "linkerd")
+        // A Service from Calico's manifest blocks only Linkerd, for which docs/federation.md says to unfederate first.
+        await KubectlAsync(program, "apply", "-f", Path.Combine(Repository.Root, "k8s/federation/testdb-federated.yaml"));
+        if (product == "linkerd")
         {
-            // A Service from Calico's manifest must not be in the way of another product, and must not be left behind.
-            await KubectlAsync(program, "apply", "-f", Path.Combine(Repository.Root, "k8s/federation/testdb-federated.yaml"));
+            await program.DoAsync("""{"kind":"unfederate"}""");
         }
 
         await program.BeginAsync(Requests.Break);
