@@ -3,7 +3,7 @@
 // Needs https or localhost; without it the pages look by themselves.
 
 const MARKER = "X-DemoApp";
-const KEPT = "away-4";
+const KEPT = "away-5";
 // A classic worker cannot import js/shared/root.js. Its own file is at the root of the application.
 const rooted = (path) => new URL(`.${path}`, self.location.href).pathname;
 const PAGE = rooted("/away.html");

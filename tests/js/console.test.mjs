@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { adviceFor } from "../../wwwroot/js/console/advice.js";
 import { breakRequest, failuresFor } from "../../wwwroot/js/console/break-form.js";
-import { servingShop } from "../../wwwroot/js/console/console-header.js";
 import { brokeOutside } from "../../wwwroot/js/console/outside-break.js";
 import { isAbout, latestOf } from "../../wwwroot/js/console/results.js";
 import { actNext } from "../../wwwroot/js/shared/acts.js";
@@ -73,13 +72,6 @@ test("Result_OfAnotherClusterOrKind_DoesNotBelongToTheButton", () => {
   assert.equal(isAbout(succeeded("break"), { kind: "break", clusters: ["a"] }), true);
   assert.equal(isAbout(succeeded("break"), { kind: "break", clusters: ["b"] }), false);
   assert.equal(isAbout(succeeded("break"), { kind: "killPods", cluster: "a" }), false);
-});
-
-test("ShopLink_LeadsToAShopThatServes", () => {
-  const home = (status) => cluster("a", status, { home: true });
-  assert.equal(servingShop([cluster("b"), home("Serving")]).name, "a");
-  assert.equal(servingShop([home("Refused"), cluster("b", "Silent"), cluster("c")]).name, "c");
-  assert.equal(servingShop([home("Silent")]), null);
 });
 
 test("Break_CountsAsOutside_IfKubernetesShowsItAndNoOperationExplainsIt", () => {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
@@ -43,6 +44,41 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await Expect(anyone.Locator("section.stop")).ToBeHiddenAsync();
         await Expect(presenter.Locator(".plan-reasons")).ToBeHiddenAsync();
         browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task ThreeClicks_ShowTheWholeOutageInTheFrame_WhichIsNoAttendee()
+    {
+        var browsers = await BrowsersAsync();
+        var attendees = await CountAttendeesAsync();
+        var console = await browsers.SignInAsync(Lab);
+        var shop = console.FrameLocator("iframe");
+        await shop.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).PressAsync("Enter");
+        await Expect(shop.Locator("#cart")).ToContainTextAsync("1 item");
+        await using var cordon = await Cordon.CreateAsync(Lab);
+
+        await console.ClusterAction("Break").ClickAsync();
+        await Expect(shop.Locator("h1")).ToContainTextAsync("500");
+        await cordon.LiftAsync();
+        await Expect(shop.Locator("h1")).ToContainTextAsync("504");
+
+        await console.ClusterAction("Break", "demo-clusterb").ClickAsync();
+        await Expect(console.GetByRole(AriaRole.Dialog).GetByLabel("Type demo-clusterb to confirm")).ToBeVisibleAsync();
+        await console.Keyboard.PressAsync("Escape");
+        await console.ToggleDetailAsync("kubectl view");
+        await Expect(console.ClusterAction("Repair")).ToBeInViewportAsync();
+
+        await console.ClusterAction("Fail over").ClickAsync();
+        await Expect(shop.Locator("#cart")).ToContainTextAsync("1 item");
+        await console.ClusterAction("Repair").ClickAsync();
+        await console.DatabaseIsAsync("Serving");
+
+        Assert.Equal(attendees, await CountAttendeesAsync());
+        await console.GetByRole(AriaRole.Button, new() { Name = "Hide shop" }).ClickAsync();
+        await Expect(console.Locator("iframe")).ToHaveCountAsync(0);
+        browsers.AssertNoComplaints();
+
+        async Task<int> CountAttendeesAsync() => (int)JsonNode.Parse(await Lab.Http.GetStringAsync("/api/v1/audience"))!["attendees"]!;
     }
 
     [Fact]
@@ -99,7 +135,7 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
 
         await presenter.DatabaseIsAsync("Silent");
         await Expect(presenter.Locator(".act-choose .result").GetByRole(AriaRole.Button, new() { Name = "Undo" })).ToBeVisibleAsync();
-        await Expect(presenter.Locator("[data-part=shop]")).ToHaveAttributeAsync("href", "/sites/demo-clusterb");
+        await Expect(presenter.ClusterAction("End fault")).ToBeVisibleAsync();
         await presenter.GetByRole(AriaRole.Tab, new() { Name = "Watch" }).ClickAsync();
         await Expect(presenter.Locator("#act .advice")).ToContainTextAsync("delete networkchaos");
         await Expect(presenter.Locator("#act .advice")).Not.ToContainTextAsync("rladmin");

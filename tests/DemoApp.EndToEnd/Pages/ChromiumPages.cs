@@ -129,7 +129,7 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
 
     public async Task BreakByKeyboardAsync()
     {
-        var button = console.GetByRole(AriaRole.Button, new() { Name = "Break demo-clustera" });
+        var button = console.ClusterAction("Break");
         await Expect(button).ToBeEnabledAsync();
         await console.TabToAsync(button);
         await console.Keyboard.PressAsync("Enter");

@@ -18,6 +18,10 @@ internal static class ConsoleScreen
     public static Task DatabaseIsAsync(this IPage console, string state, string cluster = "demo-clustera") =>
         Expect(console.Locator($"#diagram [data-cluster='{cluster}']")).ToHaveAttributeAsync("data-database", state);
 
+    /// <summary>Returns one of the buttons under a cluster of the diagram.</summary>
+    public static ILocator ClusterAction(this IPage console, string label, string cluster = "demo-clustera") =>
+        console.GetByRole(AriaRole.Group, new() { Name = cluster, Exact = true }).GetByRole(AriaRole.Button, new() { Name = label });
+
     /// <summary>Opens or closes one of the views below the diagram.</summary>
     public static Task ToggleDetailAsync(this IPage console, string name) =>
         console.Locator("#details").GetByRole(AriaRole.Button, new() { Name = name }).ClickAsync();

@@ -49,6 +49,8 @@ export function createActs({ onSignedOut, explanations, notes }) {
   let selected = "", lastReset = "";
   /** Whether the talk has just ended. Its last lines stay until the presenter selects an act. */
   let isClosing = false;
+  /** Whether the selection moves with the outage. It does after a cluster's action, until the presenter selects an act. */
+  let isFollowing = false;
 
   manual.addEventListener("change", showExplanation);
 
@@ -78,7 +80,15 @@ export function createActs({ onSignedOut, explanations, notes }) {
   function select(act) {
     selected = act;
     isClosing = false;
+    isFollowing = false;
     render();
+  }
+
+  /** Shows the steps and the result of an operation that a cluster's action has started. @param {string} act */
+  function follow(act) {
+    if (isTold(room.story)) return;
+    select(act);
+    isFollowing = true;
   }
 
   /** @param {Feed} nextFeed @param {Room} nextRoom */
@@ -104,6 +114,7 @@ export function createActs({ onSignedOut, explanations, notes }) {
   /** @param {Feed} nextFeed @param {Room} nextRoom */
   function followClusters(nextFeed, { act, now }) {
     if (!selected && nextFeed.clusters.length > 0) selected = actNext(nextFeed);
+    if (isFollowing && act !== null && act !== room.act) selected = act;
     // A break with kubectl opens Watch. A break by the button keeps its steps and result open.
     if (feed && brokeOutside(feed, nextFeed, now)) [selected, isClosing] = ["watch", false];
     // A console that was opened while the clusters were starting has nothing to watch once they are up.
@@ -153,7 +164,7 @@ export function createActs({ onSignedOut, explanations, notes }) {
 
   /** @param {string} act */
   function createPanel(act) {
-    if (act === "healthy") return createStartPanel({ onSignedOut, onBreak: () => select("break") });
+    if (act === "healthy") return createStartPanel({ onSignedOut });
     return act === "watch" ? createWatchPanel() : createActPanel(act, { onSignedOut });
   }
 
@@ -171,5 +182,5 @@ export function createActs({ onSignedOut, explanations, notes }) {
     for (const act of panels.keys()) if (act !== selected && act !== "healthy") panels.delete(act);
   }
 
-  return { tabs, storyBar: storyBar.element, panel, show };
+  return { tabs, storyBar: storyBar.element, panel, show, follow };
 }

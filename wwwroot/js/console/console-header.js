@@ -1,7 +1,6 @@
 // The console's head: which world this is, how fresh the link to it is, who is looking.
 import { setText } from "../shared/dom.js";
-import { rooted } from "../shared/root.js";
-import { SHAPES, clusterState, linkWords, pageState } from "../shared/words.js";
+import { SHAPES, clusterState, linkWords } from "../shared/words.js";
 
 const BADGES = { lab: "LAB", real: "REAL" };
 const BADGE_TITLES = { lab: "Clusters simulated by this program", real: "Real clusters: operations affect real workloads" };
@@ -10,7 +9,7 @@ const SEVERITY = ["Down", "Silent", "Unknown"];
 export function createHeader(root) {
   const part = (name) => root.querySelector(`[data-part="${name}"]`);
   const badge = part("badge"), link = part("link"), linkSaid = part("link-said");
-  const visitor = part("visitor"), presenter = part("presenter"), shop = part("shop");
+  const visitor = part("visitor"), presenter = part("presenter");
   let lastLink = "";
 
   return {
@@ -19,10 +18,6 @@ export function createHeader(root) {
       badge.dataset.mode = feed.mode ?? "";
       setText(badge, BADGES[feed.mode] ?? feed.mode);
       badge.title = BADGE_TITLES[feed.mode] ?? "";
-      const serving = servingShop(feed.clusters);
-      shop.hidden = serving === null;
-      if (serving !== null) shop.href = rooted(serving.home ? "/" : `/sites/${encodeURIComponent(serving.name)}`);
-      setText(shop.lastChild, serving === null || serving.home ? "" : ` in ${serving.name}`);
       document.title = titleOf(feed.clusters);
     },
     showLink(status) {
@@ -39,12 +34,6 @@ export function createHeader(root) {
       presenter.hidden = signedIn !== true;
     },
   };
-}
-
-/** Returns the cluster whose shop the header links to: the home cluster if its shop serves, else another that does, else null. */
-export function servingShop(clusters) {
-  const serving = clusters.filter((cluster) => pageState(cluster) === "Serving");
-  return serving.find((cluster) => cluster.home) ?? serving[0] ?? null;
 }
 
 function titleOf(clusters) {

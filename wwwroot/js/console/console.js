@@ -7,6 +7,7 @@ import { createDiagram } from "../shared/diagram.js";
 import { setSentence, setText } from "../shared/dom.js";
 import { liveHistory } from "../shared/live-history.js";
 import { followCaption } from "../shared/room-caption.js";
+import { createClusterActions } from "./cluster-actions.js";
 import { createConnection } from "./connection.js";
 import { createHeader } from "./console-header.js";
 import { createDetails } from "./details.js";
@@ -15,6 +16,7 @@ import { createNotices } from "./notices.js";
 import { createOperations } from "./operations.js";
 import { createReader } from "./reader.js";
 import { forgetOn, sessionEnded } from "./session.js";
+import { createShopPanel } from "./shop-panel.js";
 import { createStop } from "./stop.js";
 
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -23,6 +25,8 @@ const onSignedOut = () => void setSignedIn(false);
 const header = createHeader(byId("head")), connection = createConnection(byId("tools"));
 const diagram = createDiagram(byId("diagram")), bands = createBands(byId("bands"));
 const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
+const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
+const actions = createClusterActions(byId("cluster-actions"), (action, cluster) => presenter?.startAction(action, cluster));
 const follow = followCaption();
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));
 
@@ -61,6 +65,7 @@ function show() {
   stop.show(feed);
   reader.show(feed);
   operations.show(feed);
+  actions.show(feed, signedIn);
   tick();
 }
 
@@ -75,6 +80,7 @@ function tick() {
   setSentence(byId("caption-text"), caption.text);
   diagram.update(feed, live.now(), { stale: lost });
   bands.update(feed, live.now(), { stale: lost });
+  if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
   presenter?.show(feed, { story, act: caption.act ?? act, now: live.now() });

@@ -1,5 +1,5 @@
 // @ts-check
-// The row of buttons under the diagram. Each opens one view below it, and the URL's fragment remembers which.
+// The row of buttons under the diagram. Each opens one view, on a laptop in the diagram's place, and the URL's fragment remembers which.
 import { importWithRetry } from "./lazy.js";
 
 /** @import { Feed, Since } from "./types.js" */

@@ -86,9 +86,9 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     render();
   }
 
-  /** Returns whether the server accepted the operation. @param {OperationRequest | null} body */
+  /** Returns the operation, or null if it did not start. @param {OperationRequest | null} body */
   async function start(body) {
-    if (!canStart() || body === null) return false;
+    if (!canStart() || body === null) return null;
     starting = true;
     render();
     showError(null);
@@ -100,7 +100,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     else showError(`Not started. ${response.sentence}`);
     plannedRequest = "";
     replan();
-    return response.ok;
+    return response.ok ? response.body : null;
   }
 
   function canStart() {
@@ -119,7 +119,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
   }
 
   return {
-    guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart,
+    guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart, showError,
     isRefused: () => plan?.allowed === false && !plan.confirm,
     /** Returns whether the lists still show the plan of an earlier choice. */
     isOutdated: () => JSON.stringify(request()) !== plannedChoice,

@@ -3,7 +3,6 @@
 import { getInvitation } from "../shared/api.js";
 import { el, sentence, setSentence } from "../shared/dom.js";
 import { rooted } from "../shared/root.js";
-import { breakLabel } from "../shared/words.js";
 import { createActPanel } from "./act-panel.js";
 import { controls } from "./connection.js";
 import { createChoices, createSelect } from "./form-fields.js";
@@ -18,8 +17,8 @@ const ACTS = 6;
 const MODES = { once: "Once", repeat: "On a loop" };
 const PAUSES = { PT5S: "5 s", PT10S: "10 s", PT20S: "20 s", PT30S: "30 s", PT1M: "1 min" };
 
-/** @param {{ onSignedOut: () => void, onBreak: () => void }} options */
-export function createStartPanel({ onSignedOut, onBreak }) {
+/** @param {{ onSignedOut: () => void }} options */
+export function createStartPanel({ onSignedOut }) {
   const cluster = createSelect("Break", () => planner.onChoice());
   const pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
   const story = (/** @type {object} */ fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
@@ -28,9 +27,6 @@ export function createStartPanel({ onSignedOut, onBreak }) {
   const play = createButton("button-quiet", "Play by itself", () =>
     planner.start(story({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" })));
   const rehearse = createButton("button-quiet", "Rehearse", () => planner.start(story({ rehearsal: true })));
-  const breakNow = createButton("button-quiet", "", async () => {
-    if (await planner.start({ kind: "break", clusters: [cluster.value()] })) onBreak();
-  });
   const real = el("p.plan-warning"), warnings = el("ul.plan-warning.small");
   const result = createResultLine({ onSignedOut }), verdict = createVerdict(), scale = createActPanel("healthy", { onSignedOut });
 
@@ -41,7 +37,7 @@ export function createStartPanel({ onSignedOut, onBreak }) {
     controls("div.start-buttons", planner.guard, talk, play, rehearse,
       el("p.small.soft", {}, "with timed pauses"), el("p.small.soft", {}, "checks your setup")),
     planner.reasons, planner.error, result.element, verdict.element,
-    controls("div.start-by-hand", el("p.small", {}, "Or go act by act. This deletes the database's pods at once."), breakNow),
+    el("p.start-by-hand", {}, el("b", {}, "On your own? "), "Press Break under a cluster, and watch what happens to its shop."),
     el("details.fold", {}, el("summary", {}, "More choices"),
       el("div.start-more", {},
         cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
@@ -69,8 +65,7 @@ export function createStartPanel({ onSignedOut, onBreak }) {
     verdict.show(latest);
     real.hidden = feed.mode !== "real";
     setSentence(real, `These clusters are real: the talk deletes the database's pods in ${cluster.value()}.`);
-    setSentence(breakNow, breakLabel([cluster.value()]));
-    for (const button of [talk, play, rehearse, breakNow]) button.disabled = !planner.canStart();
+    for (const button of [talk, play, rehearse]) button.disabled = !planner.canStart();
   }
 
   return {
@@ -87,7 +82,7 @@ export function createStartPanel({ onSignedOut, onBreak }) {
 
 /** @param {string[]} missingSettings */
 function phonesHint(missingSettings) {
-  if (missingSettings.length === 0) return "The key Q enlarges its QR code.";
+  if (missingSettings.length === 0) return "It shows the QR code for the phones.";
   return `For phones to join, restart with ${missingSettings.join(" ")}.`;
 }
 

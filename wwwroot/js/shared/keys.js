@@ -36,6 +36,8 @@ export function clickerStep({ key }, scrolls) {
  * @param {KeyboardEvent} event
  */
 export function isForClicker({ target, ctrlKey, metaKey, altKey }) {
-  const isTyping = target instanceof Element && target.matches("textarea, input:not([type=radio], [type=checkbox], [type=range])");
+  // The target may be in the shop's frame, whose elements are not instances of this window's Element.
+  const element = /** @type {Partial<Element> | null} */ (target);
+  const isTyping = element?.matches?.("dialog *, textarea, input:not([type=radio], [type=checkbox], [type=range])");
   return !isTyping && !ctrlKey && !metaKey && !altKey;
 }

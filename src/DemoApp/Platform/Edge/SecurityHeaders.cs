@@ -4,7 +4,7 @@ namespace DemoApp.Platform.Edge;
 
 /// <summary>
 /// Headers every answer has, fail pages included: scripts and styles come from here and from files only, text never becomes markup,
-/// nobody frames a page and nobody else reads one.
+/// and no other origin frames or reads a page. Only the shop and its fail pages can be framed, for the console and the stage.
 /// </summary>
 internal static class SecurityHeaders
 {
@@ -13,10 +13,13 @@ internal static class SecurityHeaders
 
     private const string Own =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; "
-        + "manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+        + "manifest-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     /// <summary>Each policy names one worker's file, and nothing else (js/shop/offline.js, js/shared/live-shared.js).</summary>
     private static readonly StringValues Policy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
+
+    private static readonly StringValues ShopPolicy =
+        Policy.ToString().Replace("frame-ancestors 'none'", "frame-ancestors 'self'", StringComparison.Ordinal);
 
     /// <summary>
     /// Swagger UI writes markup and knows no trusted types. Its scripts and styles are files, but for one rule that its script
@@ -42,6 +45,14 @@ internal static class SecurityHeaders
         headers[Marker] = Here;
         headers.ContentSecurityPolicy =
             http.Request.Path.StartsWithSegments("/swagger", StringComparison.OrdinalIgnoreCase) ? SwaggerPolicy : Policy;
+        if (IsShop(http.Request.Path))
+        {
+            headers.XFrameOptions = "SAMEORIGIN";
+            headers.ContentSecurityPolicy = ShopPolicy;
+        }
         return next(http);
     });
+
+    private static bool IsShop(PathString path) =>
+        path.Value is "" or "/" or "/away.html" || path.StartsWithSegments("/sites", StringComparison.OrdinalIgnoreCase);
 }

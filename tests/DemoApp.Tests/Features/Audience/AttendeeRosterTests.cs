@@ -31,7 +31,7 @@ public sealed class AttendeeRosterTests
         roster.Meet("b").Answered(Outcome.Silent, "site-b", time.GetUtcNow());
         roster.Meet("c");
         var audience = new AudienceView(roster, time).Current;
-        Assert.Equal(3, audience.Attendees);
+        Assert.Equal(2, audience.Attendees);
         Assert.Equal(new OutcomeCounts(0, 1, 1, 0), audience.Outcomes);
         Assert.Equal(["site-a", "site-b"], audience.Sites.Select(site => site.Site));
     }

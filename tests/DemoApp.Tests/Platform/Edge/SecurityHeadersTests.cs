@@ -24,6 +24,29 @@ public sealed class SecurityHeadersTests
     }
 
     [Fact]
+    public async Task Framing_IsAllowedOnlyForTheShop_AndOnlyToItsOwnOrigin()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        foreach (var path in new[] { "/", "/sites/site-a", "/sites/site-a/cart", "/away.html" })
+        {
+            Assert.Equal(("SAMEORIGIN", "frame-ancestors 'self'"), await FramingAsync(path));
+        }
+        foreach (var path in new[] { "/admin", "/admin?framed", "/stage", "/swagger", "/sitesx", "/api/v1/sites/site-a/shop" })
+        {
+            Assert.Equal(("DENY", "frame-ancestors 'none'"), await FramingAsync(path));
+        }
+
+        async Task<(string, string)> FramingAsync(string path)
+        {
+            var headers = (await host.GetAsync(path)).Response.Headers;
+            var ancestors = headers.GetValues("Content-Security-Policy").Single().Split("; ")
+                .Single(directive => directive.StartsWith("frame-ancestors", StringComparison.Ordinal));
+            return (headers.GetValues("X-Frame-Options").Single(), ancestors);
+        }
+    }
+
+    [Fact]
     public async Task FailPages_OfBothKinds_HaveThem()
     {
         using var redis = new RedisServer();

@@ -1,0 +1,11 @@
+namespace DemoApp.Features.Shop.Pages;
+
+/// <summary>Recognises the shop that the console and the stage show in a frame (js/shared/shop-frame.js), which is not an attendee.</summary>
+internal static class ShopFrame
+{
+    private const string Query = "?framed";
+
+    /// <summary>The framed page has the query in its address, so its refreshes and forms have it in their referrer.</summary>
+    public static bool IsFromFrame(this HttpRequest request) =>
+        request.QueryString.Value == Query || request.Headers.Referer.ToString().EndsWith(Query, StringComparison.Ordinal);
+}

@@ -1,0 +1,77 @@
+// @ts-check
+// Starts a cluster's next action. In the lab one click is enough. The plan comes first, in a dialog, if the clusters are real, if it has a
+// warning, or if a guard objects.
+import { planOperation, startOperation } from "../shared/api.js";
+import { el, setText } from "../shared/dom.js";
+import { controls } from "./connection.js";
+import { createPlanner } from "./planner.js";
+
+/** @import { Action } from "./next-actions.js" */
+/** @import { Feed, OperationRequest } from "./types.js" */
+
+/** @param {{ onSignedOut: () => void, onStarted: (act: string) => void }} options */
+export function createActionDialog({ onSignedOut, onStarted }) {
+  /** @type {OperationRequest | null} */
+  let request = null;
+  let isLab = false, isBusy = false;
+  const planner = createPlanner("action", { request: () => request, onPlan() {}, render, onSignedOut });
+  const title = el("h2", { id: "action-title" }), confirm = el("button.button", { type: "submit" });
+  const cancel = el("button.button-quiet", { type: "button", autofocus: true, onclick: () => dialog.close() }, "Cancel");
+  const form = el("form.act-body", { onsubmit }, title, planner.reasons, planner.effects, planner.guard, planner.error,
+    el("div.dialog-buttons", {}, cancel, controls("div", confirm)));
+  /** @type {HTMLDialogElement} */
+  const dialog = el("dialog.action-dialog", { "aria-labelledby": "action-title", onclose: () => dialog.remove() }, form);
+
+  function render() {
+    confirm.disabled = !planner.canStart();
+    for (const list of [planner.reasons, planner.effects]) list.toggleAttribute("data-outdated", planner.isOutdated());
+  }
+
+  /** @param {SubmitEvent} event */
+  async function onsubmit(event) {
+    event.preventDefault();
+    const operation = await planner.start(request);
+    if (operation === null) return;
+    dialog.close();
+    onStarted(operation.act);
+  }
+
+  /** @param {Action} action @param {string} cluster */
+  async function run(action, cluster) {
+    const chosen = await choose(action);
+    const isRoutine = isLab && chosen.plan !== null && !chosen.plan.warnings?.length;
+    const response = isRoutine ? await startOperation(chosen.request) : null;
+    if (response?.ok) return onStarted(response.body.act);
+    ({ request } = chosen);
+    setText(title, `${action.label}: ${cluster}`);
+    setText(confirm, action.label);
+    planner.onChoice();
+    if (response) planner.showError(response.sentence);
+    document.body.append(dialog);
+    dialog.showModal();
+  }
+
+  return {
+    /** @param {Action} action @param {string} cluster */
+    start(action, cluster) {
+      if (isBusy) return;
+      isBusy = true;
+      void run(action, cluster).finally(() => { isBusy = false; });
+    },
+    /** @param {Feed} feed */
+    show(feed) {
+      isLab = feed.mode === "lab";
+      if (dialog.open) planner.observe(feed);
+    },
+    close: () => dialog.close(),
+  };
+}
+
+/** Returns the first of the action's requests that is allowed, with its plan. @param {Action} action */
+async function choose({ request, fallback }) {
+  for (const candidate of fallback ? [request, fallback] : [request]) {
+    const { body: plan } = await planOperation(candidate);
+    if (plan?.allowed) return { request: candidate, plan };
+  }
+  return { request, plan: null };
+}

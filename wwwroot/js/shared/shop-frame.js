@@ -1,0 +1,93 @@
+// @ts-check
+// The shop's real page in a frame the size of a phone, for the console and the stage.
+import { el } from "./dom.js";
+import { isFailing } from "./incidents.js";
+import { isForClicker } from "./keys.js";
+import { rooted } from "./root.js";
+import { pageState } from "./words.js";
+
+/** @import { Cluster } from "../console/types.js" */
+
+/** The server does not count a page with this query as an attendee (ShopFrame.cs). */
+const FRAMED = "?framed";
+const PHONE_WIDTH = 360, MIN_RELOAD_INTERVAL_MS = 2000;
+
+/** @param {string} cluster */
+export function shopPath(cluster) {
+  return rooted(`/sites/${encodeURIComponent(cluster)}`);
+}
+
+/** @param {HTMLElement} host The frame fills it. */
+export function createShopFrame(host) {
+  /** @type {HTMLIFrameElement} */
+  const frame = el("iframe", { title: "The shop, as on an attendee's phone", width: PHONE_WIDTH, onload });
+  /** @type {string[]} */
+  let failing = [];
+  let site = "", loadedState = "", loadedAt = 0;
+
+  new ResizeObserver(() => host.style.setProperty("--scale", String(host.clientWidth / PHONE_WIDTH))).observe(host);
+
+  /** @param {Cluster} cluster */
+  function load(cluster) {
+    site = cluster.name;
+    loadedState = stateOf(cluster);
+    loadedAt = Infinity;
+    // A frame that navigates while it is attached adds an entry to the browser's history.
+    frame.remove();
+    frame.src = shopPath(site) + FRAMED;
+    host.append(frame);
+  }
+
+  function onload() {
+    loadedAt = performance.now();
+    const page = frame.contentDocument;
+    if (page === null) return;
+    // A link or a form may have led to another shop, and to an address without the query.
+    site = page.body.dataset.site || site;
+    if (page.location.search !== FRAMED) frame.contentWindow?.history.replaceState(null, "", FRAMED);
+    page.documentElement.style.scrollbarWidth = "none";
+    page.addEventListener("keydown", forwardKey);
+    for (const link of Array.from(page.links)) {
+      const canBeFramed = link.pathname === rooted("/") || link.pathname.startsWith(rooted("/sites/"));
+      if (!canBeFramed) Object.assign(link, { target: "_blank", rel: "noreferrer" });
+    }
+  }
+
+  /** An attendee would refresh the shop by hand. The fail page follows the outage by itself. @param {Cluster} cluster */
+  function needsReload(cluster) {
+    if (performance.now() - loadedAt < MIN_RELOAD_INTERVAL_MS) return false;
+    const body = frame.contentDocument?.body;
+    // The browser shows its own error page if DemoApp was down, and DemoApp's pages for other errors name no site.
+    if (!body?.dataset.site) return true;
+    if (body.classList.contains("failure")) {
+      loadedState = stateOf(cluster);
+      return false;
+    }
+    return isFailing(pageState(cluster)) || stateOf(cluster) !== loadedState;
+  }
+
+  return {
+    site: () => site,
+    load,
+    /** Shows the home cluster's shop at first, and then the one that last began to fail. @param {Cluster[]} clusters */
+    show(clusters) {
+      const failingNow = clusters.filter((cluster) => isFailing(pageState(cluster)));
+      const cluster = failingNow.find(({ name }) => !failing.includes(name))
+        ?? clusters.find(({ name }) => name === site) ?? clusters.find(({ home }) => home) ?? clusters[0];
+      failing = failingNow.map(({ name }) => name);
+      if (cluster && (cluster.name !== site || !frame.isConnected || needsReload(cluster))) load(cluster);
+    },
+    /** Unloads the page, so that it makes no more requests. */
+    hide: () => frame.remove(),
+  };
+}
+
+/** @param {Cluster} cluster */
+function stateOf(cluster) {
+  return `${cluster.route?.service} ${cluster.database?.status}`;
+}
+
+/** A click in the shop moves the focus into the frame, where the presenter's clicker must still work. @param {KeyboardEvent} event */
+function forwardKey(event) {
+  if (isForClicker(event) && !document.body.dispatchEvent(new KeyboardEvent("keydown", event))) event.preventDefault();
+}
