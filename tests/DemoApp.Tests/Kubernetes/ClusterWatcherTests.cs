@@ -1,49 +1,124 @@
+using System.Net;
 using DemoApp.Kubernetes;
-using DemoApp.Tests.Running;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
+using DemoApp.Kubernetes.Federation;
+using k8s;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
 
-[FullTier]
-public sealed class ClusterWatcherTests(RunningApplication program) : IClassFixture<RunningApplication>
+public sealed class ClusterWatcherTests : IAsyncLifetime
 {
+    private WatchedCluster cluster = null!;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => cluster = await WatchedCluster.StartAsync();
+
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+
     [Fact]
-    public async Task Snapshot_ThatIsListed_HasWhatWasListed()
+    public async Task FirstListedSnapshot_HasEverythingThatWasListed()
     {
-        var ct = TestContext.Current.CancellationToken;
-        var config = program.Services.GetRequiredService<ClusterWatchers>().Home;
-        using var watcher = new ClusterWatcher(config, new SlowClock(), NullLogger.Instance);
-        var listed = new TaskCompletionSource<ClusterSnapshot>(TaskCreationOptions.RunContinuationsAsynchronously);
-        watcher.Changed += snapshot =>
-        {
-            if (snapshot.IsListed)
-            {
-                listed.TrySetResult(snapshot);
-            }
-        };
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        await cluster.UntilAsync(_ => cluster.Changes.Any(snapshot => snapshot.IsListed));
+        var first = cluster.Changes.First(snapshot => snapshot.IsListed);
 
-        var running = watcher.RunAsync(stop.Token);
-        var first = await listed.Task.WaitAsync(TimeSpan.FromSeconds(60), TimeProvider.System, ct);
-        await stop.CancelAsync();
-        await running;
-
-        Assert.NotNull(first.Rec);
-        Assert.NotEmpty(first.Pods);
-        Assert.NotEmpty(first.Databases);
-        Assert.NotNull(first.Route);
+        Assert.Equal((true, "Running", "testdb"), (first.Connected, first.Rec?.State, first.Route));
+        Assert.Equal([("first", "0/1", "Pending")], first.Pods.Select(pod => (pod.Name, pod.Ready, pod.Status)));
+        Assert.Equal(["NAME", "AGE"], first.RecTable.Columns);
         Assert.NotNull(first.Federations);
+        Assert.False(first.Chaos.IsServed);
     }
 
-    /// <summary>The watcher reads the time while it builds a snapshot, so other lists arrive in the middle of that.</summary>
-    private sealed class SlowClock : TimeProvider
+    [Fact]
+    public async Task PodChanges_ArriveInOrder_ThroughTheWatch()
     {
-        public override DateTimeOffset GetUtcNow()
-        {
-            Thread.Sleep(50);
-            return base.GetUtcNow();
-        }
+        await cluster.CreatePodAsync("second");
+        await cluster.Client.CoreV1.DeleteNamespacedPodAsync("first", WatchedCluster.Namespace, gracePeriodSeconds: 0, cancellationToken: Ct);
+        await cluster.UntilAsync(_ => PodNames(cluster.Changes.Last()) == "second");
+
+        Assert.Equal(["first", "first second", "second"], cluster.Changes.Where(snapshot => snapshot.IsListed).Select(PodNames).Distinct());
     }
+
+    [Fact]
+    public async Task RecChange_ThatNoCellShows_IsPublished()
+    {
+        await cluster.PatchRecAsync("""{"spec":{"clusterRecovery":true}}""");
+
+        await cluster.UntilAsync(_ => cluster.Changes.Last().Rec is { ClusterRecovery: true, Generation: 2 });
+    }
+
+    [Fact]
+    public async Task CutStream_IsListedAgain_WithoutAWarning()
+    {
+        cluster.Cut("/pods?");
+        await cluster.CreatePodAsync("second");
+
+        await cluster.UntilAsync(snapshot => PodNames(snapshot) == "first second");
+        Assert.Empty(cluster.Warnings);
+    }
+
+    [Fact]
+    public async Task ListThatFindsNothingNew_IsNoChange()
+    {
+        await cluster.UntilAsync(_ => cluster.Changes.Last() is { IsListed: true, Chaos.MayCreate: true });
+        cluster.Changes.Clear();
+        cluster.Requests.Clear();
+
+        cluster.Cut("/pods?");
+        await cluster.UntilAsync(_ => cluster.Requests.Any(path => path.Contains("/pods?includeObject=Object&watch")));
+        await cluster.CreatePodAsync("second");
+        await cluster.UntilAsync(_ => !cluster.Changes.IsEmpty);
+
+        Assert.Equal("first second", PodNames(cluster.Changes.First()));
+    }
+
+    [Fact]
+    public async Task ForbiddenList_NamesThePermission_AndDropsTheObjects()
+    {
+        cluster.Fail("/pods?", HttpStatusCode.Forbidden);
+
+        var snapshot = await cluster.UntilAsync(snapshot => !snapshot.NotAllowed.IsEmpty);
+        Assert.Equal(new("list", "", "pods"), Assert.Single(snapshot.NotAllowed).Need);
+        Assert.Empty(snapshot.Pods);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task ForbiddenWatch_NamesThePermission_AndPolls()
+    {
+        cluster.Fail("/pods?includeObject=Object&watch", HttpStatusCode.Forbidden);
+        await cluster.UntilAsync(snapshot => !snapshot.NotAllowed.IsEmpty);
+        await cluster.CreatePodAsync("second");
+
+        var snapshot = await cluster.UntilAsync(snapshot => PodNames(snapshot) == "first second");
+        Assert.Equal(new("watch", "", "pods"), Assert.Single(snapshot.NotAllowed).Need);
+        cluster.Heal();
+        await cluster.UntilAsync(snapshot => snapshot.NotAllowed.IsEmpty);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task ApiServer_ThatFails_IsDisconnectedUntilItAnswersAgain()
+    {
+        cluster.Fail("/", HttpStatusCode.InternalServerError);
+        var lost = await cluster.UntilAsync(snapshot => !snapshot.Connected);
+        Assert.Equal(("the API server returned 500: etcd timed out", "first"), (lost.Error, PodNames(lost)));
+
+        await cluster.CreatePodAsync("second");
+        cluster.Heal();
+
+        await cluster.UntilAsync(snapshot => snapshot is { Connected: true, Error: null } && PodNames(snapshot) == "first second");
+    }
+
+    [Fact]
+    public async Task Rediscovery_IsInTheSnapshotWhenItReturns()
+    {
+        await cluster.DefineAsync("cilium.io", "ciliumnodes", "CiliumNode");
+
+        await cluster.Watchers.RediscoverAsync(Ct);
+
+        Assert.Equal([new(FederationProduct.Cilium, "cilium.io", "v1")], cluster.Watchers.Current[0].Federations!.Value);
+    }
+
+    private static string PodNames(ClusterSnapshot snapshot) => string.Join(' ', snapshot.Pods.Select(pod => pod.Name));
 }
