@@ -8,15 +8,15 @@ namespace DemoApp.Auth;
 /// Bearer tokens of the home cluster, where they are let in (<c>Presenter:ClusterTokens</c>): who may break the rec by kubectl is a
 /// presenter here. What each operation needs is asked for that one again.
 /// </summary>
-internal sealed partial class ClusterTokens(ClusterWatchers clusters, PresenterOptions options, ILogger<ClusterTokens> logger)
+internal sealed partial class ClusterTokens(ClusterApis clusters, PresenterOptions options, ILogger<ClusterTokens> logger)
 {
     public bool AreLetIn => options.ClusterTokens;
 
     /// <returns>Whose it is, a presenter or not; null: nobody's that is known, or nobody could say.</returns>
     public async Task<ClaimsPrincipal?> FindAsync(string text, string scheme, CancellationToken ct)
     {
-        var (home, token) = (clusters.Home, new ClusterToken(text, options.TokenAudience));
-        var users = clusters.Users(home.Name);
+        var (home, token) = (clusters.Home.Config, new ClusterToken(text, options.TokenAudience));
+        var users = clusters.Home.Users;
         try
         {
             if (await users.NameAsync(token, ct) is not { } name)

@@ -14,15 +14,13 @@ namespace DemoApp.Auth;
 /// is written when it can be.
 /// </summary>
 internal sealed partial class SignOuts(
-    PresenterSessions sessions, SessionFile file, ClusterWatchers clusters, TimeProvider time, ILogger<SignOuts> logger) : BackgroundService
+    PresenterSessions sessions, SessionFile file, ClusterRecords records, TimeProvider time, ILogger<SignOuts> logger) : BackgroundService
 {
     private const string Prefix = "demoapp-signed-out-";
     private const string Kind = "signed-out";
     private const string Until = "until";
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
     private readonly Channel<(string Session, DateTimeOffset Until)> unwritten = Channel.CreateUnbounded<(string, DateTimeOffset)>();
-
-    private ClusterRecords Records => clusters.Records;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -31,7 +29,7 @@ internal sealed partial class SignOuts(
             sessions.Learn(session, until);
         }
         sessions.Ended += OnEnded;
-        Records.Changed += OnRecords;
+        records.Changed += OnRecords;
         // The watch may have been quicker.
         OnRecords();
         return base.StartAsync(cancellationToken);
@@ -40,7 +38,7 @@ internal sealed partial class SignOuts(
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         sessions.Ended -= OnEnded;
-        Records.Changed -= OnRecords;
+        records.Changed -= OnRecords;
         await base.StopAsync(cancellationToken);
     }
 
@@ -69,7 +67,7 @@ internal sealed partial class SignOuts(
 
     private void OnRecords()
     {
-        foreach (var record in Records.Current)
+        foreach (var record in records.Current)
         {
             if (UntilOf(record) is { } until)
             {
@@ -83,10 +81,10 @@ internal sealed partial class SignOuts(
         try
         {
             var seconds = until.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-            await Records.CreateAsync(Prefix + session, Kind, ImmutableDictionary<string, string>.Empty.Add(Until, seconds), ct);
-            foreach (var old in Records.Current.Where(record => UntilOf(record) <= time.GetUtcNow()))
+            await records.CreateAsync(Prefix + session, Kind, ImmutableDictionary<string, string>.Empty.Add(Until, seconds), ct);
+            foreach (var old in records.Current.Where(record => UntilOf(record) <= time.GetUtcNow()))
             {
-                await Records.DeleteAsync(old.Name, ct);
+                await records.DeleteAsync(old.Name, ct);
             }
             return file.Save();
         }

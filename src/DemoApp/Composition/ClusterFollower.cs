@@ -45,7 +45,7 @@ internal sealed partial class ClusterFollower(
 
     private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)
     {
-        if (cluster is { Route: null, Error: not null })
+        if (cluster.Route is null && (cluster.Error is not null || cluster.Stale.Any(stale => stale.Resource == "configmaps")))
         {
             // The route cannot be read, so requests must not wait for it.
             site.Follow(options.FallbackRoute);

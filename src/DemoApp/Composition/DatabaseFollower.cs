@@ -7,7 +7,7 @@ namespace DemoApp.Composition;
 /// Passes each site the port and password from its REDB and Secret, so that the Kubernetes and Redis code stay independent.
 /// </summary>
 internal sealed partial class DatabaseFollower(
-    ClusterWatchers clusters, TestdbSites sites, TimeProvider time, ILogger<DatabaseFollower> logger) : BackgroundService
+    ClusterApis clusters, TestdbSites sites, TimeProvider time, ILogger<DatabaseFollower> logger) : BackgroundService
 {
     /// <summary>A changed password is noticed within this time.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
@@ -30,7 +30,7 @@ internal sealed partial class DatabaseFollower(
             string? obstacle = null;
             try
             {
-                var account = await clusters.Accounts(site.Config.Name).ReadAsync(redb, !access.HasPassword, cancellationToken);
+                var account = await clusters[site.Config.Name].Credentials.ReadAsync(redb, !access.HasPassword, cancellationToken);
                 site.Config.SetRedbInfo(new(account.Port, account.Password, account.RequiresTls));
             }
             catch (Exception error) when (error is not OutOfMemoryException)

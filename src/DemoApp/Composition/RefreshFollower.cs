@@ -11,7 +11,7 @@ namespace DemoApp.Composition;
 /// the next start find it.
 /// </summary>
 internal sealed partial class RefreshFollower(
-    RefreshRate rate, AudienceOptions options, OperationLog operations, ClusterWatchers clusters, TimeProvider time,
+    RefreshRate rate, AudienceOptions options, OperationLog operations, ClusterRecords records, TimeProvider time,
     ILogger<RefreshFollower> logger) : BackgroundService
 {
     private const string Name = "demoapp-refresh";
@@ -26,7 +26,7 @@ internal sealed partial class RefreshFollower(
     {
         rate.Chosen += OnChosen;
         operations.Changed += OnOperation;
-        clusters.Records.Changed += OnRecords;
+        records.Changed += OnRecords;
         OnOperation(null);
         OnRecords();
         return base.StartAsync(cancellationToken);
@@ -36,7 +36,7 @@ internal sealed partial class RefreshFollower(
     {
         rate.Chosen -= OnChosen;
         operations.Changed -= OnOperation;
-        clusters.Records.Changed -= OnRecords;
+        records.Changed -= OnRecords;
         return base.StopAsync(cancellationToken);
     }
 
@@ -59,7 +59,7 @@ internal sealed partial class RefreshFollower(
     /// <summary>Ignores a choice made under another <c>Audience:Refresh</c>, so that changing that setting has an effect.</summary>
     private void OnRecords()
     {
-        if (clusters.Records.Current.FirstOrDefault(record => record.Name == Name)?.Data is { } data
+        if (records.Current.FirstOrDefault(record => record.Name == Name)?.Data is { } data
             && data.GetValueOrDefault("configured") == Configured
             && int.TryParse(data.GetValueOrDefault("seconds"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             && seconds <= RefreshRate.Most
@@ -81,7 +81,7 @@ internal sealed partial class RefreshFollower(
         };
         try
         {
-            return await clusters.Records.PatchAsync(Name, data, ct) || await clusters.Records.CreateAsync(Name, "refresh", data, ct);
+            return await records.PatchAsync(Name, data, ct) || await records.CreateAsync(Name, "refresh", data, ct);
         }
         catch (ApiAnswerException e)
         {

@@ -1,71 +1,63 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
+using DemoApp.Kubernetes.Watches;
 
 namespace DemoApp.Kubernetes;
 
 /// <summary>Reads tables from one API server with the client's own connection and credentials.</summary>
-internal sealed class ApiReader(ClusterClient way)
+internal sealed class ApiReader(ClusterClient client, string space)
 {
     private const string Plain = "application/json";
     private const string Table = $"{Plain};as=Table;v=v1;g=meta.k8s.io,{Plain}";
     private const int WatchSeconds = 20;
 
-    /// <summary>
-    /// The server is asked to end each watch, and to be asked anew, after a while: one that it has not ended by then goes over a
-    /// connection that died without a word. A quiet collection looks the same, so nothing else would tell.
-    /// </summary>
-    public static TimeSpan WatchLimit => TimeSpan.FromSeconds(WatchSeconds + 5);
+    /// <summary>The server is asked to end each watch before this time, so a watch that lasts longer is on a dead connection.</summary>
+    public static TimeSpan WatchTimeout => TimeSpan.FromSeconds(WatchSeconds + 5);
 
-    /// <returns>Null when the server does not know the collection (404): the definition is not installed.</returns>
+    /// <returns>Null if the resource is not installed.</returns>
     /// <exception cref="ApiAnswerException">The server refused.</exception>
-    public async Task<KubernetesTable?> ListAsync(string path, CancellationToken ct) =>
-        await ReadAsync(path, Table, ct) is { } table ? KubernetesTable.Read(table) : null;
-
-    /// <summary>What the server says of its own APIs, under a path such as <c>apis</c>.</summary>
-    /// <returns>Null when it has nothing there.</returns>
-    /// <exception cref="ApiAnswerException">The server refused.</exception>
-    public Task<JsonElement?> DiscoverAsync(string path, CancellationToken ct) => ReadAsync(path, Plain, ct);
-
-    /// <summary>Events after a version, until the server ends the watch.</summary>
-    /// <param name="begun">Called once the server has agreed.</param>
-    /// <exception cref="ApiAnswerException">The server refused, or the version is too old.</exception>
-    public async IAsyncEnumerable<(string Type, JsonElement Table)> WatchAsync(
-        string path, string version, Action begun, [EnumeratorCancellation] CancellationToken ct)
+    public async Task<TableResponse?> ListAsync(ResourceQuery query, CancellationToken ct)
     {
-        var query = $"{path}&watch=true&allowWatchBookmarks=true&timeoutSeconds={WatchSeconds}&resourceVersion={version}";
-        using var answer = await SendAsync(query, Table, HttpCompletionOption.ResponseHeadersRead, ct);
-        await EnsureAsync(answer, ct);
-        begun();
-        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(ct));
-        while (await lines.ReadLineAsync(ct) is { } line)
+        var table = await GetAsync<TableResponse>(query.ToUrl(space), Table, ct);
+        if (table is { ColumnDefinitions: null, Rows: null })
         {
-            using var document = JsonDocument.Parse(line);
-            var (type, obj) =
-                (document.RootElement.GetProperty("type").GetString() ?? "", document.RootElement.GetProperty("object").Clone());
-            if (type == "ERROR")
-            {
-                throw new ApiAnswerException(KubernetesRow.Text(obj, "message") ?? "the watch ended with an error");
-            }
-            yield return (type, obj);
+            throw new ApiAnswerException("the server did not return a table: is it a Kubernetes API server?");
         }
+
+        return table;
     }
 
-    private async Task<JsonElement?> ReadAsync(string path, string accept, CancellationToken ct)
+    /// <summary>Reads a discovery document, such as <c>apis</c>.</summary>
+    /// <returns>Null if the server has none at that path.</returns>
+    /// <exception cref="ApiAnswerException">The server refused.</exception>
+    public Task<T?> DiscoverAsync<T>(string path, CancellationToken ct) => GetAsync<T>(path, Plain, ct);
+
+    /// <summary>Opens the stream of the events after a resource version.</summary>
+    /// <exception cref="ApiAnswerException">The server refused.</exception>
+    public async Task<WatchStream> WatchAsync(ResourceQuery query, string version, CancellationToken ct)
     {
-        using var answer = await SendAsync(path, accept, HttpCompletionOption.ResponseContentRead, ct);
-        if (answer.StatusCode == HttpStatusCode.NotFound)
+        var url = $"{query.ToUrl(space)}&watch=true&allowWatchBookmarks=true&timeoutSeconds={WatchSeconds}&resourceVersion={version}";
+        var response = await SendAsync(url, Table, HttpCompletionOption.ResponseHeadersRead, ct);
+        await EnsureAsync(response, ct);
+        return new(await response.Content.ReadAsStreamAsync(ct));
+    }
+
+    private async Task<T?> GetAsync<T>(string path, string accept, CancellationToken ct)
+    {
+        using var response = await SendAsync(path, accept, HttpCompletionOption.ResponseContentRead, ct);
+        if (response.StatusCode == HttpStatusCode.NotFound)
         {
-            return null;
+            return default;
         }
-        await EnsureAsync(answer, ct);
-        using var document = await JsonDocument.ParseAsync(await answer.Content.ReadAsStreamAsync(ct), cancellationToken: ct);
-        return document.RootElement.Clone();
+
+        await EnsureAsync(response, ct);
+        return await response.Content.ReadFromJsonAsync<T>(ct);
     }
 
     private async Task<HttpResponseMessage> SendAsync(string path, string accept, HttpCompletionOption completion, CancellationToken ct)
     {
-        var connection = way.Current;
+        var connection = client.Current;
         using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(connection.Address, path));
         // TLS asks for the name that the request is for.
         request.Headers.Host = connection.ServerName;
@@ -100,7 +92,7 @@ internal sealed class ApiReader(ClusterClient way)
         try
         {
             using var document = JsonDocument.Parse(text);
-            return KubernetesRow.Text(document.RootElement, "message") ?? text;
+            return JsonFields.Text(document.RootElement, "message") ?? text;
         }
         catch (JsonException)
         {

@@ -13,6 +13,7 @@ internal sealed class ClusterClient : IDisposable
 {
     private readonly ClusterConfig config;
     private volatile ApiConnection current;
+    private CancellationTokenSource reconnected = new();
     private string madeOf;
 
     /// <exception cref="KubeConfigException">There is no such kubeconfig, or it has no such context.</exception>
@@ -34,7 +35,7 @@ internal sealed class ClusterClient : IDisposable
             var address = Read();
             if (Fingerprint(address) is var now && now != madeOf)
             {
-                // What still waits on the old one ends by itself, or with the next round of the watches.
+                // What still waits on the old one ends by itself, or at the next reconnect.
                 (current, madeOf) = (new(address, config.CreateHandler), now);
                 return;
             }
@@ -52,6 +53,13 @@ internal sealed class ClusterClient : IDisposable
             // It is being exchanged just now.
         }
     }
+
+    /// <summary>Returns a source that is cancelled with the token, or by the next <see cref="Reconnect"/>.</summary>
+    public CancellationTokenSource CancelOnReconnect(CancellationToken ct) =>
+        CancellationTokenSource.CreateLinkedTokenSource(ct, Volatile.Read(ref reconnected).Token);
+
+    /// <summary>Restarts the watches after an outage, because they may be backing off or waiting on a dead connection.</summary>
+    public void Reconnect() => Interlocked.Exchange(ref reconnected, new()).Cancel();
 
     public void Dispose() => current.Dispose();
 

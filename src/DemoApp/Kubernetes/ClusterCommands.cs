@@ -37,7 +37,7 @@ internal sealed class ClusterCommands(ApiCalls calls)
         {
             long? generation = null;
             await ApiCalls.FoundAsync(
-                async () => generation = KubernetesRow.Find(await GetRecAsync(limit), "metadata", "generation")?.GetInt64());
+                async () => generation = JsonFields.Find(await GetRecAsync(limit), "metadata", "generation")?.GetInt64());
             return generation;
         },
         ct);
@@ -83,7 +83,7 @@ internal sealed class ClusterCommands(ApiCalls calls)
                         Kind = "RedisEnterpriseCluster",
                         Name = config.Rec,
                         NamespaceProperty = config.Namespace,
-                        Uid = KubernetesRow.Text(rec, "metadata", "uid"),
+                        Uid = JsonFields.Text(rec, "metadata", "uid"),
                     },
                     Reason = reason,
                     Message = message,

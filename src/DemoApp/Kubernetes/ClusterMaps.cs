@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Kubernetes.Resources;
 using k8s;
 using k8s.Models;
 
@@ -41,8 +42,8 @@ internal sealed class ClusterMaps(ApiCalls calls, ApiReader api)
         "to list reports",
         async limit =>
         {
-            var path = $"api/v1/namespaces/{space}/configmaps?includeObject=Metadata&labelSelector={Label}%3D{LabelValue}";
-            return [.. (await api.ListAsync(path, limit) ?? KubernetesTable.Empty).Rows.Keys];
+            var query = ResourceQuery.ConfigMaps.Labelled($"{Label}={LabelValue}") with { MetadataOnly = true };
+            return [.. ResourceTable<PartialObject>.From(await api.ListAsync(query, limit)).Rows.Keys];
         },
         ct);
 

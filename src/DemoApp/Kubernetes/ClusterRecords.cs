@@ -1,30 +1,24 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
+using DemoApp.Kubernetes.Watches;
 using k8s;
 using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
 /// <summary>
-/// What the program keeps in a cluster: small ConfigMaps with a label of their own, each a few named texts. Watched, so that every
+/// What the program keeps in the home cluster: small ConfigMaps with a label of their own, each a few named texts. Watched, so that every
 /// replica knows them all.
 /// </summary>
-internal sealed class ClusterRecords
+internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogger<ClusterRecords> logger) : BackgroundService
 {
     private const string Label = "demoapp/record";
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
-    private readonly ApiCalls calls;
-    private readonly TableWatch watch;
-    private readonly string space;
+    private readonly ApiCalls calls = apis.Home.Calls;
+    private readonly string space = apis.Home.Config.Namespace;
     private readonly TaskCompletionSource listed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    public ClusterRecords(ApiCalls calls, ApiReader api)
-    {
-        (this.calls, space) = (calls, calls.Config.Namespace);
-        watch = new(
-            api, $"api/v1/namespaces/{space}/configmaps?includeObject=Object&labelSelector={Uri.EscapeDataString(Label)}", calls.Time,
-            new Lock(), OnChanged);
-    }
+    private volatile ResourceTable<V1ConfigMap> watched = ResourceTable<V1ConfigMap>.Empty;
 
     /// <summary>Raised after the watch saw something. Handlers must be quick and must not throw.</summary>
     public event Action? Changed;
@@ -33,14 +27,10 @@ internal sealed class ClusterRecords
     public Task Listed => listed.Task;
 
     /// <summary>As the watch saw them last, by name.</summary>
-    public IEnumerable<ClusterRecord> Current =>
-        watch.Current.Rows.Values.Select(row => new ClusterRecord(row.Name, row.Version, Data(row.Object)));
+    public IEnumerable<ClusterRecord> Current => watched.Objects.Select(Of);
 
     /// <summary>Returns one record as the watch saw it last, or null.</summary>
-    public ClusterRecord? Find(string name) =>
-        watch.Current.Rows.TryGetValue(name, out var row) ? new(row.Name, row.Version, Data(row.Object)) : null;
-
-    public Task RunAsync(CancellationToken ct) => watch.RunAsync(ct);
+    public ClusterRecord? Find(string name) => watched.Find(name) is { } map ? Of(map) : null;
 
     /// <returns>False: there is one of this name already.</returns>
     public Task<bool> CreateAsync(string name, string kind, IReadOnlyDictionary<string, string> data, CancellationToken ct) =>
@@ -92,6 +82,9 @@ internal sealed class ClusterRecords
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
         ct, Limit);
 
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        new ResourceWatch<V1ConfigMap>(apis.Home, ResourceQuery.ConfigMaps.Labelled(Label), time, logger, OnReport).RunAsync(stoppingToken);
+
     private Task<bool> MergeAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
         $"ConfigMap {name}",
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
@@ -101,20 +94,20 @@ internal sealed class ClusterRecords
     private static Dictionary<string, string> LabelsOf(string kind) =>
         new() { [Label] = kind, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue };
 
-    private void OnChanged()
+    private void OnReport(ResourceTable<V1ConfigMap> table, WatchStatus status)
     {
+        if (status.SyncedAt is null || (table == watched && Listed.IsCompleted))
+        {
+            return;
+        }
+
+        watched = table;
         Changed?.Invoke();
         listed.TrySetResult();
     }
 
     private static ClusterRecord Of(V1ConfigMap map) => new(
         map.Metadata.Name, map.Metadata.ResourceVersion, map.Data?.ToImmutableDictionary() ?? ImmutableDictionary<string, string>.Empty);
-
-    private static ImmutableDictionary<string, string> Data(JsonElement map) =>
-        map.TryGetProperty("data", out var data) && data.ValueKind == JsonValueKind.Object
-        ? data.EnumerateObject().Where(text => text.Value.ValueKind == JsonValueKind.String).ToImmutableDictionary(
-            text => text.Name, text => text.Value.GetString()!)
-        : ImmutableDictionary<string, string>.Empty;
 }
 
 /// <param name="Version">Tells two states of it apart.</param>

@@ -8,7 +8,7 @@ namespace DemoApp.Kubernetes;
 
 internal static class ClusterServices
 {
-    /// <summary>Adds a watcher for each cluster of section <c>Clusters</c>.</summary>
+    /// <summary>Adds the clients and a watcher for each cluster of section <c>Clusters</c>.</summary>
     public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration)
     {
         var section = configuration.GetSection("Clusters");
@@ -16,8 +16,15 @@ internal static class ClusterServices
             .Configure(options => options.Clusters = [.. section.GetChildren().Select(ClusterConfig.From)])
             .Validate(options => section.GetChildren().Zip(options.Clusters, FindError).OfType<string>())
             .ValidateOnStart();
-        services.AddSingletonWithRunningClock<ClusterWatchers>(s => [s.GetRequiredService<IOptions<ClusterOptions>>().Value.Clusters]);
-        services.AddHostedService(s => s.GetRequiredService<ClusterWatchers>());
+        return services.AddClusters(provider => provider.GetRequiredService<IOptions<ClusterOptions>>().Value.Clusters);
+    }
+
+    public static IServiceCollection AddClusters(
+        this IServiceCollection services, Func<IServiceProvider, ImmutableArray<ClusterConfig>> getClusters)
+    {
+        services.AddSingletonWithRunningClock<ClusterApis>(provider => [getClusters(provider)]);
+        services.AddSingletonWithRunningClock<ClusterWatchers>().AddHostedService(provider => provider.GetRequiredService<ClusterWatchers>());
+        services.AddSingletonWithRunningClock<ClusterRecords>().AddHostedService(provider => provider.GetRequiredService<ClusterRecords>());
         return services;
     }
 

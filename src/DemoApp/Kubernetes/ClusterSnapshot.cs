@@ -9,7 +9,7 @@ namespace DemoApp.Kubernetes;
 /// <summary>What was last observed of one cluster. Immutable; every observation makes a new one.</summary>
 /// <param name="Kubectl">How kubectl reaches it: <c>kubectl --context demo-clustera -n redis</c>.</param>
 /// <param name="Connected">Whether its API server answered the last question.</param>
-/// <param name="ObservedAt">When it last answered; null: never yet.</param>
+/// <param name="ObservedAt">When all of its data was last known to be current; null before the first answer.</param>
 /// <param name="Error">Why it does not answer; null while it does.</param>
 /// <param name="Rec">Null: there is none.</param>
 /// <param name="Endpoints">Ready addresses of the testdb service, host:port.</param>
@@ -40,6 +40,11 @@ internal sealed record ClusterSnapshot(
 
     /// <summary>The name of its rec, whether or not that exists.</summary>
     public string RecName { get; init; } = Name;
+
+    /// <summary>The resources whose watches fail. It is empty while the API server is unreachable, which makes everything stale.</summary>
+    public ImmutableArray<StaleResource> Stale { get; init; } = [];
+
+    public bool IsCurrent => Connected && Stale.IsEmpty;
 
     /// <summary>The rights that its watches lack.</summary>
     public ImmutableArray<AccessAnswer> NotAllowed { get; init; } = [];
@@ -78,6 +83,10 @@ internal sealed record ClusterSnapshot(
 
     /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
     public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
+
+    public bool HasSameSyncState(ClusterSnapshot other) =>
+        (Connected, Error, IsListed) == (other.Connected, other.Error, other.IsListed)
+        && Stale.SequenceEqual(other.Stale) && NotAllowed.SequenceEqual(other.NotAllowed);
 
     public static ClusterSnapshot Unseen(ClusterConfig config) =>
         new(config.Name, config.Kubectl, false, null, null, null, TableSnapshot.Empty, [], [], null, null)

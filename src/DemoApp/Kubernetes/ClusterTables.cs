@@ -1,46 +1,40 @@
 using System.Collections.Immutable;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Kubernetes.Resources;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>The latest state of all watched resources of one cluster.</summary>
+/// <summary>The watched objects of one cluster. A table is replaced only if an object changes, so record equality detects a change.</summary>
 internal sealed record ClusterTables
 {
-    public KubernetesTable Recs { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<RecResource> Recs { get; init; } = ResourceTable<RecResource>.Empty;
 
-    public KubernetesTable Pods { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<V1Pod> Pods { get; init; } = ResourceTable<V1Pod>.Empty;
 
-    public KubernetesTable Slices { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<V1EndpointSlice> Slices { get; init; } = ResourceTable<V1EndpointSlice>.Empty;
 
-    public KubernetesTable Endpoints { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<V1Endpoints> Endpoints { get; init; } = ResourceTable<V1Endpoints>.Empty;
 
-    public KubernetesTable Routes { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<V1ConfigMap> Routes { get; init; } = ResourceTable<V1ConfigMap>.Empty;
 
-    /// <summary>The operator's database resources: REDBs, and REAADBs for databases that replicate between clusters.</summary>
-    public KubernetesTable Databases { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<DatabaseResource> Redbs { get; init; } = ResourceTable<DatabaseResource>.Empty;
 
-    /// <inheritdoc cref="Databases"/>
-    public KubernetesTable ActiveActive { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<DatabaseResource> Reaadbs { get; init; } = ResourceTable<DatabaseResource>.Empty;
+
+    public ResourceTable<ChaosResource> Chaos { get; init; } = ResourceTable<ChaosResource>.Empty;
 
     /// <summary>The Service testdb-federated, whoever created it.</summary>
-    public KubernetesTable Federated { get; init; } = KubernetesTable.Empty;
+    public ResourceTable<PartialObject> Federated { get; init; } = ResourceTable<PartialObject>.Empty;
 
-    /// <inheritdoc cref="FederationWatch.Imports"/>
-    public KubernetesTable Imports { get; init; } = KubernetesTable.Empty;
+    /// <summary>The Service that Linkerd would create for a database that is not called testdb.</summary>
+    public ResourceTable<PartialObject> Mirrors { get; init; } = ResourceTable<PartialObject>.Empty;
 
-    /// <inheritdoc cref="FederationWatch.Found"/>
+    /// <summary>The database's ServiceImport, where Multi-Cluster Services are installed.</summary>
+    public ResourceTable<PartialObject> Imports { get; init; } = ResourceTable<PartialObject>.Empty;
+
+    /// <summary>The installed federation products; null until discovery has succeeded.</summary>
     public ImmutableArray<FederationApi>? Federations { get; init; }
 
-    /// <summary>The NetworkChaos objects. The table has no version where Chaos Mesh is missing or may not be listed.</summary>
-    public KubernetesTable Chaos { get; init; } = KubernetesTable.Empty;
-
     public bool MayCreateChaos { get; init; }
-
-    /// <summary>Identifies the state for change detection. Only the rec's cells count; <see cref="RecSnapshot"/> covers the rest.</summary>
-    public string Fingerprint => string.Join(
-        '|',
-        new[] { Pods, Slices, Endpoints, Routes, Databases, ActiveActive, Federated, Imports }.Select(table => table.Fingerprint)
-            .Concat(Recs.Rows.Values.SelectMany(row => row.Cells))
-            .Append($"{Chaos.Fingerprint} {Chaos.Version.Length > 0} {MayCreateChaos}")
-            .Append(string.Join(',', Federations?.Select(api => api.Product) ?? [])));
 }

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
 
 namespace DemoApp.Kubernetes;
 
@@ -21,33 +21,30 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
     public bool IsPending { get; init; }
 
     /// <param name="rec">The name of the cluster whose databases are read.</param>
-    /// <param name="databases">The REDBs.</param>
-    /// <param name="activeActive">The REAADBs, which may exist without a matching REDB.</param>
-    public static ImmutableArray<DatabaseSnapshot> ReadAll(string rec, KubernetesTable databases, KubernetesTable activeActive)
+    /// <param name="reaadbs">The REAADBs, which may exist without a matching REDB.</param>
+    public static ImmutableArray<DatabaseSnapshot> ReadAll(
+        string rec, ResourceTable<DatabaseResource> redbs, ResourceTable<DatabaseResource> reaadbs)
     {
-        var own = databases.Rows.Values.Where(row => IsOf(rec, row)).ToDictionary(row => row.Name, row => row.Object, StringComparer.Ordinal);
-        var global = activeActive.Rows.Values.Where(row => IsOf(rec, row)).ToDictionary(row => row.Name, row => row.Object, StringComparer.Ordinal);
-        return [.. own.Keys.Union(global.Keys).Order(StringComparer.Ordinal).Take(PlainText.Most).Select(name =>
-        {
-            var (one, all) = (own.GetValueOrDefault(name), global.GetValueOrDefault(name));
-            // The operator disables persistence and replication by default.
-            var persistence = Setting("persistence") is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
-            return new DatabaseSnapshot(
-                PlainText.Of(name), persistence is not (null or "disabled"),
-                all.ValueKind == JsonValueKind.Object || KubernetesRow.Find(one, "spec", "activeActive") is { ValueKind: JsonValueKind.Object })
-            {
-                HasReplica = Setting("replication") is { ValueKind: JsonValueKind.True },
-                IsPending = KubernetesRow.Text(one, "status", "status") == "pending",
-                IsReplicationDown = KubernetesRow.Text(all, "status", "replicationStatus") == "down",
-                IsReplicating = KubernetesRow.Text(all, "status", "replicationStatus") == "up",
-            };
+        var (local, global) = (SelectByRec(rec, redbs), SelectByRec(rec, reaadbs));
+        var names = local.Keys.Union(global.Keys).Order(StringComparer.Ordinal).Take(PlainText.Most);
+        return [.. names.Select(name => From(name, local.GetValueOrDefault(name), global.GetValueOrDefault(name)))];
+    }
 
-            JsonElement? Setting(string field) =>
-                KubernetesRow.Find(one, "spec", field) ?? KubernetesRow.Find(all, "spec", "globalConfigurations", field);
-        })];
+    private static DatabaseSnapshot From(string name, DatabaseResource? redb, DatabaseResource? reaadb)
+    {
+        // The operator disables persistence and replication by default.
+        var persistence = redb?.Settings.Persistence ?? reaadb?.Settings.Persistence ?? "disabled";
+        return new(PlainText.Of(name), persistence != "disabled", reaadb is not null || redb?.Settings.ActiveActive is not null)
+        {
+            HasReplica = redb?.Settings.Replication ?? reaadb?.Settings.Replication ?? false,
+            IsPending = redb?.Status?.Status == "pending",
+            IsReplicationDown = reaadb?.Status?.ReplicationStatus == "down",
+            IsReplicating = reaadb?.Status?.ReplicationStatus == "up",
+        };
     }
 
     /// <summary>A resource that names no cluster belongs to the only one in the namespace.</summary>
-    private static bool IsOf(string rec, KubernetesRow row) =>
-        (KubernetesRow.Text(row.Object, "spec", "redisEnterpriseCluster", "name") ?? rec) == rec;
+    private static Dictionary<string, DatabaseResource> SelectByRec(string rec, ResourceTable<DatabaseResource> table) =>
+        table.Objects.Where(database => (database.Spec?.RedisEnterpriseCluster?.Name ?? rec) == rec)
+            .ToDictionary(database => database.Metadata.Name);
 }

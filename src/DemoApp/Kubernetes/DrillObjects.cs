@@ -68,7 +68,7 @@ internal sealed record DrillObjects
         {
             Uids = objects.Where(item => item.Metadata is { DeletionTimestamp: null })
                 .ToImmutableDictionary(item => item.Name, item => item.Metadata!.Uid),
-            MemorySize = KubernetesRow.Text(redb?.Spec ?? default, "memorySize"),
+            MemorySize = JsonFields.Text(redb?.Spec ?? default, "memorySize"),
             Selector = [.. service?.Spec.Selector?.Keys ?? []],
             HasFederationLabel = service?.GetLabel(DrillCommands.FederationLabel) is not null,
             IsCordoned = node is null ? null : node.Spec?.Unschedulable == true,

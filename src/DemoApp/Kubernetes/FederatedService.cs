@@ -1,5 +1,3 @@
-using System.Text.Json;
-using DemoApp.Kubernetes.Federation;
 using DemoApp.Platform.Files;
 using k8s;
 using k8s.Models;
@@ -23,8 +21,5 @@ internal static class FederatedService
     }
 
     /// <summary>Whether Calico is to write its endpoints.</summary>
-    public static bool IsCalicos(JsonElement service) => KubernetesRow.Text(service, "metadata", "annotations", Selector) is not null;
-
-    /// <summary>Whether DemoApp made it, or somebody with DemoApp's manifest.</summary>
-    public static bool IsOwn(JsonElement service) => ManagedByLabel.IsOn(service);
+    public static bool IsCalicos(V1ObjectMeta service) => service.Annotations?.ContainsKey(Selector) == true;
 }

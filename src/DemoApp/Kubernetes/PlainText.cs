@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
@@ -19,7 +20,9 @@ internal static class PlainText
     private static readonly SearchValues<char> Usual = SearchValues.Create(
         " !\"#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`abcdefghijklmnopqrstuvwxyz{|}~");
 
-    public static string Of(string text) => text.Length <= Longest && !text.AsSpan().ContainsAnyExcept(Usual) ? text : Made(text);
+    [return: NotNullIfNotNull(nameof(text))]
+    public static string? Of(string? text) =>
+        text is null || (text.Length <= Longest && !text.AsSpan().ContainsAnyExcept(Usual)) ? text : Made(text);
 
     private static string Made(string text)
     {

@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
 
 namespace DemoApp.Kubernetes;
 
@@ -9,22 +8,9 @@ namespace DemoApp.Kubernetes;
 internal sealed record RedbCredentials(int Port, string? Password, bool RequiresTls)
 {
     /// <summary>Returns the port that a REDB or REAADB names for its Service, or null if it names none.</summary>
-    public static int? FindPort(JsonElement database)
-    {
-        var port = FindSetting(database, "databaseServicePort") ?? FindSetting(database, "databasePort");
-        // The spec has no port if the operator chose it. Only a REDB's status shows it then.
-        if (port is null && KubernetesRow.Find(database, "status", "internalEndpoints") is { ValueKind: JsonValueKind.Array } endpoints
-            && endpoints.GetArrayLength() > 0)
-        {
-            port = KubernetesRow.Find(endpoints[0], "port")?.ToString();
-        }
-        return int.TryParse(port, CultureInfo.InvariantCulture, out var number) ? number : null;
-    }
-
-    /// <summary>Returns a field of a REDB's spec, or the same field of a REAADB's <c>globalConfigurations</c>.</summary>
-    public static string? FindSetting(JsonElement database, string name) =>
-        (KubernetesRow.Find(database, "spec", name) ?? KubernetesRow.Find(database, "spec", "globalConfigurations", name))?.ToString()
-            is { Length: > 0 } value ? value : null;
+    /// <remarks>The spec has no port if the operator chose it. Only a REDB's status shows it then.</remarks>
+    public static int? FindPort(DatabaseResource database) =>
+        database.Settings.DatabaseServicePort ?? database.Settings.DatabasePort ?? database.Status?.InternalEndpoints?.FirstOrDefault()?.Port;
 
     /// <summary>Leaves out the password.</summary>
     public override string ToString() => $"port {Port}, TLS {RequiresTls}";

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
 using k8s;
 using k8s.Autorest;
 
@@ -19,31 +19,29 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
         $"database {name}",
         async timeout =>
         {
-            var redb = await FindAsync("redisenterprisedatabases", name, timeout);
-            var database = redb ?? await FindAsync("redisenterpriseactiveactivedatabases", name, timeout)
+            var redb = await FindAsync(ResourceQuery.Redbs, name, timeout);
+            var database = redb ?? await FindAsync(ResourceQuery.Reaadbs, name, timeout)
                 ?? throw new ApiAnswerException($"namespace {space} in {cluster} has no REDB or REAADB named {name}");
             var port = RedbCredentials.FindPort(database)
                 ?? (redb is null ? await FindServicePortAsync(calls.Config.Service, timeout) : null)
                 ?? throw new ApiAnswerException($"database {name} in {cluster} has no port yet");
             // The operator creates a Secret for a REDB, but not for a REAADB.
-            var secret = RedbCredentials.FindSetting(database, "databaseSecretName") ?? (redb is null ? null : $"redb-{name}");
+            var defaultSecret = redb is null ? null : $"redb-{name}";
+            var secret = database.Settings.DatabaseSecretName is { Length: > 0 } named ? named : defaultSecret;
             var password = !withPassword ? null : secret is null ? "" : await ReadPasswordAsync(secret, timeout);
-            return new RedbCredentials(port, password, RedbCredentials.FindSetting(database, "tlsMode") == "enabled");
+            return new RedbCredentials(port, password, database.Settings.TlsMode == "enabled");
         },
         ct);
 
-    private async Task<JsonElement?> FindAsync(string resource, string name, CancellationToken ct)
+    private async Task<DatabaseResource?> FindAsync(ResourceQuery query, string name, CancellationToken ct)
     {
         try
         {
-            var found = await api.ListAsync(
-                $"{ClusterWatcher.DatabasePath}/namespaces/{space}/{resource}?includeObject=Object&fieldSelector=metadata.name%3D{name}",
-                ct);
-            return found?.Rows.GetValueOrDefault(name)?.Object;
+            return ResourceTable<DatabaseResource>.From(await api.ListAsync(query.Named(name), ct)).Find(name);
         }
         catch (ApiAnswerException e) when (e.Forbidden)
         {
-            throw NotAllowed(new("list", "app.redislabs.com", resource));
+            throw NotAllowed(new("list", query.Group, query.Resource));
         }
     }
 

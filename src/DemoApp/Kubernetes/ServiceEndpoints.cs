@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using System.Text.Json;
+using DemoApp.Kubernetes.Resources;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
@@ -9,45 +10,40 @@ internal static class ServiceEndpoints
     private const string ServiceLabel = "kubernetes.io/service-name";
 
     /// <returns>Null if the service has neither.</returns>
-    public static ImmutableArray<EndpointSnapshot>? Of(string service, KubernetesTable slices, KubernetesTable endpoints)
+    public static ImmutableArray<EndpointSnapshot>? Find(
+        string service, ResourceTable<V1EndpointSlice> slices, ResourceTable<V1Endpoints> endpoints)
     {
-        return Labelled(ServiceLabel, service, slices).Any() ? OfSlices(ServiceLabel, service, slices)
-            : endpoints.Rows.TryGetValue(service, out var row) ? [.. OfEndpoints(row.Object).Take(PlainText.Most)] : null;
+        if (slices.Objects.Any(slice => slice.GetLabel(ServiceLabel) == service))
+        {
+            return FromSlices(ServiceLabel, service, slices);
+        }
+
+        return endpoints.Find(service) is { } found ? [.. FromEndpoints(found).Take(PlainText.Most)] : null;
     }
 
     /// <summary>Returns the addresses in the slices whose label names the service.</summary>
-    public static ImmutableArray<EndpointSnapshot> OfSlices(string label, string service, KubernetesTable slices) =>
-        [.. Labelled(label, service, slices).SelectMany(slice => OfSlice(slice.Object)).Distinct().Take(PlainText.Most)];
+    public static ImmutableArray<EndpointSnapshot> FromSlices(string label, string service, ResourceTable<V1EndpointSlice> slices) =>
+        [.. slices.Objects.Where(slice => slice.GetLabel(label) == service).SelectMany(FromSlice).Distinct().Take(PlainText.Most)];
 
-    private static IEnumerable<KubernetesRow> Labelled(string label, string service, KubernetesTable slices) =>
-        slices.Rows.Values.Where(slice => KubernetesRow.Text(slice.Object, "metadata", "labels", label) == service);
+    /// <summary>An endpoint without a ready condition counts as ready.</summary>
+    private static IEnumerable<EndpointSnapshot> FromSlice(V1EndpointSlice slice) =>
+        from endpoint in Items(slice.Endpoints)
+        from address in Items(endpoint.Addresses)
+        from port in Items(slice.Ports).Select(port => port.Port).OfType<int>()
+        select Create(address, port, endpoint.TargetRef, endpoint.Conditions?.Ready ?? true);
 
-    private static IEnumerable<EndpointSnapshot> OfSlice(JsonElement slice) =>
-        from endpoint in Items(slice, "endpoints")
-        // An endpoint without a ready condition counts as ready.
-        let ready = KubernetesRow.Find(endpoint, "conditions", "ready") is not { ValueKind: JsonValueKind.False }
-        from address in Items(endpoint, "addresses")
-        from port in Ports(slice)
-        select Snapshot(address.GetString(), port, endpoint, ready);
+    private static IEnumerable<EndpointSnapshot> FromEndpoints(V1Endpoints endpoints) =>
+        from subset in Items(endpoints.Subsets)
+        from list in new[] { (subset.Addresses, Ready: true), (Addresses: subset.NotReadyAddresses, Ready: false) }
+        from address in Items(list.Addresses)
+        from port in Items(subset.Ports)
+        select Create(address.Ip, port.Port, address.TargetRef, list.Ready);
 
-    private static IEnumerable<EndpointSnapshot> OfEndpoints(JsonElement endpoints) =>
-        from subset in Items(endpoints, "subsets")
-        from list in new[] { (Name: "addresses", Ready: true), (Name: "notReadyAddresses", Ready: false) }
-        from address in Items(subset, list.Name)
-        from port in Ports(subset)
-        select Snapshot(KubernetesRow.Text(address, "ip"), port, address, list.Ready);
-
-    private static EndpointSnapshot Snapshot(string? address, int port, JsonElement of, bool ready)
+    private static EndpointSnapshot Create(string? address, int port, V1ObjectReference? target, bool ready)
     {
         var host = address?.Contains(':', StringComparison.Ordinal) == true ? $"[{address}]" : address;
-        var target = KubernetesRow.Text(of, "targetRef", "name");
-        return new(PlainText.Of($"{host}:{port}"), target is null ? null : PlainText.Of(target), ready);
+        return new(PlainText.Of($"{host}:{port}"), PlainText.Of(target?.Name), ready);
     }
 
-    private static IEnumerable<int> Ports(JsonElement of) =>
-        Items(of, "ports").Select(port => KubernetesRow.Find(port, "port")).Where(port => port is { ValueKind: JsonValueKind.Number })
-            .Select(port => port!.Value.GetInt32());
-
-    private static IEnumerable<JsonElement> Items(JsonElement of, string name) =>
-        KubernetesRow.Find(of, name) is { ValueKind: JsonValueKind.Array } items ? items.EnumerateArray() : [];
+    private static IEnumerable<T> Items<T>(IList<T>? list) => list?.Where(item => item is not null) ?? [];
 }

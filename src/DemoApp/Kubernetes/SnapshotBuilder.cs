@@ -1,108 +1,113 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Net;
-using System.Text.Json;
 using DemoApp.Kubernetes.Chaos;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Kubernetes.Resources;
+using DemoApp.Kubernetes.Watches;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>Tables of an API server → what is shown. Pure.</summary>
+/// <summary>Builds a cluster's snapshot from the reports of its watches. It is a pure function.</summary>
 internal static class SnapshotBuilder
 {
-    private const string NodeRole = "node";
-
-    public static ClusterSnapshot Build(ClusterSnapshot before, ClusterConfig config, ClusterTables seen) => before with
+    public static ClusterSnapshot Build(ClusterSnapshot before, ClusterConfig config, ClusterReports reports)
     {
-        Rec = seen.Recs.Rows.GetValueOrDefault(config.Rec) is { } row ? Rec(row) : null,
-        RecTable = Table(seen.Recs),
-        Pods = [.. seen.Pods.Rows.Values.OrderBy(p => IsNode(p) ? 0 : 1).ThenBy(p => p.Name, StringComparer.Ordinal).Take(PlainText.Most).Select(
-            p => Pod(seen.Pods, p))],
-        Endpoints = [.. (ServiceEndpoints.Of(config.Service, seen.Slices, seen.Endpoints) ?? []).Where(endpoint => endpoint.Ready).Select(
-            endpoint => endpoint.Address)],
-        Federated = FederatedStatus.EndpointsOf(config, seen),
-        IsFederatedByOthers = FederatedStatus.IsOfOthers(seen),
-        OwnsFederatedService = FederatedStatus.IsOwn(seen),
-        FederatedUid = seen.Federated.Rows.Values.Select(service => KubernetesRow.Text(service.Object, "metadata", "uid")).FirstOrDefault(),
-        IsMeshed = FederatedStatus.IsMeshed(config, seen),
-        Federations = seen.Federations,
-        Chaos = ChaosSnapshot.From(config, seen),
-        ReplicationAddress = config.ReplicationAddress,
-        Route = seen.Routes.Version.Length == 0 ? before.Route : Route(seen.Routes) ?? ClusterConfig.Own,
-        Databases = DatabaseSnapshot.ReadAll(config.Rec, seen.Databases, seen.ActiveActive),
-    };
+        var tables = reports.Tables;
+        var endpoints = ServiceEndpoints.Find(config.Service, tables.Slices, tables.Endpoints) ?? [];
 
-    public static TableSnapshot Table(KubernetesTable table)
-    {
-        var shown = table.Columns.Select((c, i) => (c, i)).Where(c => c.c.Priority == 0).Take(PlainText.Most).ToImmutableArray();
-        return new(
-            [.. shown.Select(c => PlainText.Of(c.c.Name.ToUpperInvariant()))],
-            [.. table.Rows.Values.Take(PlainText.Most).Select(
-                r => shown.Select(c => c.i < r.Cells.Length ? PlainText.Of(r.Cells[c.i]) : "").ToImmutableArray())]);
-    }
-
-    private static RecSnapshot Rec(KubernetesRow row) => new(
-        row.Name,
-        Plain(KubernetesRow.Text(row.Object, "status", "state")),
-        Plain(KubernetesRow.Text(row.Object, "status", "specStatus")),
-        KubernetesRow.Find(row.Object, "spec", "clusterRecovery") is { ValueKind: JsonValueKind.True })
-    {
-        CreatedAt = CreatedAt(row),
-        Generation = Number(row.Object, "metadata", "generation"),
-        Nodes = (int?)Number(row.Object, "spec", "nodes"),
-        IsPersistent = KubernetesRow.Find(row.Object, "spec", "persistentSpec", "enabled") is not { ValueKind: JsonValueKind.False },
-        License = Plain(KubernetesRow.Text(row.Object, "status", "licenseStatus", "licenseState")),
-    };
-
-    private static long? Number(JsonElement obj, params ReadOnlySpan<string> path) =>
-        KubernetesRow.Find(obj, path) is { ValueKind: JsonValueKind.Number } number && number.TryGetInt64(out var value) ? value : null;
-
-    private static PodSnapshot Pod(KubernetesTable table, KubernetesRow row) => new(
-        row.Name, Cell(table, row, "Ready"), Cell(table, row, "Status"), Cell(table, row, "Restarts"), Cell(table, row, "Age"),
-        CreatedAt(row))
-    {
-        Uid = KubernetesRow.Text(row.Object, "metadata", "uid"),
-        IsNode = IsNode(row),
-        IsDeleting = KubernetesRow.Text(row.Object, "metadata", "deletionTimestamp") is not null,
-        Finalizers =
-        [
-            .. KubernetesRow.Items(row.Object, "metadata", "finalizers").Take(PlainText.Most)
-                .Select(finalizer => PlainText.Of(KubernetesRow.Text(finalizer) ?? "")),
-        ],
-        UnreadySince = UnreadySince(row),
-        Addresses =
-        [
-            .. KubernetesRow.Items(row.Object, "status", "podIPs").Select(entry => KubernetesRow.Text(entry, "ip"))
-                .Append(KubernetesRow.Text(row.Object, "status", "podIP"))
-                .Select(text => IPAddress.TryParse(text, out var address) ? address : null).OfType<IPAddress>(),
-        ],
-    };
-
-    /// <summary>A pod that was never scheduled has no Ready condition, and has been unready since its creation.</summary>
-    private static DateTimeOffset? UnreadySince(KubernetesRow pod)
-    {
-        var ready = KubernetesRow.Find(pod.Object, "status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-            ? conditions.EnumerateArray().FirstOrDefault(condition => KubernetesRow.Text(condition, "type") == "Ready") : default;
-        return KubernetesRow.Text(ready, "status") switch
+        // Changes come from the watch alone. The probe's table only keeps the rec's age current.
+        var recs = reports.Probe.Recs.HasSameObjects(tables.Recs) ? reports.Probe.Recs : tables.Recs;
+        return WithSyncState(before, config, reports) with
         {
-            null => KubernetesRow.Text(pod.Object, "status", "phase") == "Pending" ? CreatedAt(pod) : null,
-            "True" => null,
-            _ => Time(ready, "lastTransitionTime"),
+            Rec = tables.Recs.Find(config.Rec) is { } rec ? BuildRec(rec) : null,
+            RecTable = BuildTable(recs),
+            Pods = BuildPods(tables.Pods),
+            Endpoints = [.. endpoints.Where(endpoint => endpoint.Ready).Select(endpoint => endpoint.Address)],
+            Federated = FederatedStatus.EndpointsOf(config, tables),
+            IsFederatedByOthers = FederatedStatus.IsOfOthers(tables),
+            OwnsFederatedService = FederatedStatus.IsOwn(tables),
+            FederatedUid = FederatedStatus.FindService(tables)?.Uid,
+            IsMeshed = FederatedStatus.IsMeshed(config, tables),
+            Federations = tables.Federations,
+            Chaos = ChaosSnapshot.From(config, tables),
+            ReplicationAddress = config.ReplicationAddress,
+            Route = tables.Routes.IsServed ? ReadRoute(tables.Routes) : before.Route,
+            Databases = DatabaseSnapshot.ReadAll(config.Rec, tables.Redbs, tables.Reaadbs),
         };
     }
 
-    private static DateTimeOffset? CreatedAt(KubernetesRow row) => Time(row.Object, "metadata", "creationTimestamp");
+    private static ClusterSnapshot WithSyncState(ClusterSnapshot before, ClusterConfig config, ClusterReports reports)
+    {
+        var probe = reports.Probe;
+        var stale = reports.Stale.ToImmutableArray();
 
-    private static DateTimeOffset? Time(JsonElement obj, params ReadOnlySpan<string> path) =>
-        DateTimeOffset.TryParse(KubernetesRow.Text(obj, path), CultureInfo.InvariantCulture, out var time) ? time : null;
+        // After an outage, the watches have until the next probe to list again. Until then their errors are part of that outage.
+        var isCatchingUp = !before.Connected && probe.PreviousError is not null && !stale.IsEmpty;
+        var isConnected = probe.IsReachable && !isCatchingUp;
+        return before with
+        {
+            Connected = isConnected,
+            Error = isCatchingUp ? probe.PreviousError : probe.Error,
+            ObservedAt = isConnected ? reports.ObservedAt : before.ObservedAt,
+            Stale = isConnected ? stale : [],
+            IsListed = before.IsListed || reports.IsListed,
+            NotAllowed = [.. reports.MissingPermissions.Select(need => new AccessAnswer(need, config.Name, config.Namespace, false, null))],
+        };
+    }
 
-    private static string? Route(KubernetesTable routes) => routes.Rows.GetValueOrDefault(ClusterConfig.RouteMap) is { } row
-        ? Plain(KubernetesRow.Text(row.Object, "data", ClusterConfig.RouteKey))
-        : null;
+    private static TableSnapshot BuildTable(ResourceTable<RecResource> table)
+    {
+        var columns = table.Columns.Where(column => column.Priority == 0).Take(PlainText.Most).Select(column => column.Name).ToArray();
+        var rows = table.Rows.Values.Take(PlainText.Most)
+            .Select(row => columns.Select(column => PlainText.Of(table.GetCell(row, column))).ToImmutableArray());
+        return new([.. columns.Select(column => PlainText.Of(column.ToUpperInvariant()))], [.. rows]);
+    }
 
-    private static string Cell(KubernetesTable table, KubernetesRow row, string column) => PlainText.Of(row.Of(table, column));
+    private static RecSnapshot BuildRec(RecResource rec) =>
+        new(rec.Metadata.Name, PlainText.Of(rec.Status?.State), PlainText.Of(rec.Status?.SpecStatus), rec.Spec?.ClusterRecovery == true)
+        {
+            CreatedAt = rec.Metadata.CreationTimestamp?.ToUniversalTime(),
+            Generation = rec.Metadata.Generation,
+            Nodes = rec.Spec?.Nodes,
+            IsPersistent = rec.Spec?.PersistentSpec?.Enabled ?? true,
+            License = PlainText.Of(rec.Status?.LicenseStatus?.LicenseState),
+        };
 
-    private static string? Plain(string? text) => text is null ? null : PlainText.Of(text);
+    /// <summary>The database's pods come first, so that the limit never cuts them off.</summary>
+    private static ImmutableArray<PodSnapshot> BuildPods(ResourceTable<V1Pod> table) =>
+        [.. table.Rows.Values.OrderByDescending(row => IsNode(row.Object)).Take(PlainText.Most).Select(row => BuildPod(table, row))];
 
-    private static bool IsNode(KubernetesRow row) => KubernetesRow.Text(row.Object, "metadata", "labels", "redis.io/role") == NodeRole;
+    private static PodSnapshot BuildPod(ResourceTable<V1Pod> table, ResourceRow<V1Pod> row)
+    {
+        var pod = row.Object;
+        var addresses = (pod.Status?.PodIPs ?? []).Select(address => address?.Ip).Append(pod.Status?.PodIP);
+        return new(row.Name, Cell("Ready"), Cell("Status"), Cell("Restarts"), Cell("Age"), pod.CreationTimestamp()?.ToUniversalTime())
+        {
+            Uid = pod.Uid(),
+            IsNode = IsNode(pod),
+            IsDeleting = pod.DeletionTimestamp() is not null,
+            Finalizers = [.. (pod.Finalizers() ?? []).Take(PlainText.Most).Select(finalizer => PlainText.Of(finalizer))],
+            UnreadySince = UnreadySince(pod)?.ToUniversalTime(),
+            Addresses = [.. addresses.Select(text => IPAddress.TryParse(text, out var address) ? address : null).OfType<IPAddress>()],
+        };
+
+        string Cell(string column) => PlainText.Of(table.GetCell(row, column));
+    }
+
+    private static DateTime? UnreadySince(V1Pod pod)
+    {
+        if (pod.Status?.Conditions?.FirstOrDefault(condition => condition?.Type == "Ready") is { } ready)
+        {
+            return ready.Status == "True" ? null : ready.LastTransitionTime;
+        }
+
+        // A pod that was never scheduled has no Ready condition, and has been unready since its creation.
+        return pod.Status?.Phase == "Pending" ? pod.CreationTimestamp() : null;
+    }
+
+    private static string ReadRoute(ResourceTable<V1ConfigMap> routes) =>
+        PlainText.Of(routes.Find(ClusterConfig.RouteMap)?.Data?.AsReadOnly().GetValueOrDefault(ClusterConfig.RouteKey)) ?? ClusterConfig.Own;
+
+    private static bool IsNode(V1Pod pod) => pod.GetLabel("redis.io/role") == "node";
 }

@@ -110,6 +110,42 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
         await cluster.UntilAsync(snapshot => snapshot is { Connected: true, Error: null } && PodNames(snapshot) == "first second");
     }
 
+    [Theory]
+    [InlineData("pods")]
+    [InlineData("endpointslices")]
+    [InlineData("configmaps")]
+    public async Task FailingWatch_IsStaleWithItsCause_AndIsLoggedOnce(string resource)
+    {
+        await cluster.UntilAsync(_ => cluster.IsStreaming(resource));
+        cluster.Requests.Clear();
+        cluster.Fail($"/{resource}?", HttpStatusCode.InternalServerError);
+        await cluster.UntilAsync(_ => cluster.Requests.Count(path => path.Contains($"/{resource}?")) >= 3);
+
+        var snapshot = await cluster.UntilAsync(_ => !cluster.Changes.Last().Stale.IsEmpty);
+        var stale = Assert.Single(snapshot.Stale);
+        Assert.Equal((resource, "the API server returned 500: etcd timed out"), (stale.Resource, stale.Error));
+        Assert.Equal((true, false, "first"), (snapshot.Connected, snapshot.IsCurrent, PodNames(snapshot)));
+        Assert.True(snapshot.ObservedAt <= stale.SyncedAt);
+
+        cluster.Heal();
+        await cluster.UntilAsync(_ => cluster.Changes.Last().IsCurrent);
+        Assert.Equal(
+            [$"a: cannot list {resource}, retrying: {stale.Error}", $"a: the watch of {resource} has recovered"], cluster.Warnings);
+    }
+
+    [Fact]
+    public async Task MalformedObject_IsLoggedOnce_AndTheWatchGoesOn()
+    {
+        await cluster.PatchRecAsync("""{"spec":{"nodes":"three"}}""");
+        var malformed = await cluster.UntilAsync(snapshot => snapshot.Rec is { State: null });
+        await cluster.PatchRecAsync("""{"spec":{"nodes":"four"}}""");
+        await cluster.PatchRecAsync("""{"spec":{"nodes":5}}""");
+
+        await cluster.UntilAsync(snapshot => snapshot.Rec is { State: "Running", Nodes: 5 });
+        Assert.Equal("a", malformed.RecTable.Rows.Single()[0]);
+        Assert.StartsWith("a: redisenterpriseclusters/a is malformed", Assert.Single(cluster.Warnings));
+    }
+
     [Fact]
     public async Task Rediscovery_IsInTheSnapshotWhenItReturns()
     {

@@ -1,6 +1,6 @@
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Resources;
 using Xunit;
-using static DemoApp.Tests.Kubernetes.ServiceEndpointsTests;
 
 namespace DemoApp.Tests.Kubernetes;
 
@@ -9,7 +9,7 @@ public sealed class DatabaseSnapshotTests
     [Fact]
     public void Databases_OfARec_SayWhetherTheyKeepTheirDataAndReplicate()
     {
-        var databases = Table(
+        var databases = Tables.Create<DatabaseResource>(
             """{"metadata":{"name":"orders"},"spec":{}}""",
             """{"metadata":{"name":"sessions"},"spec":{"persistence":"disabled"}}""",
             """{"metadata":{"name":"testdb"},"spec":{"persistence":"aofEverySecond","activeActive":{"name":"testdb"}}}""",
@@ -17,14 +17,14 @@ public sealed class DatabaseSnapshotTests
 
         Assert.Equal(
             [new("orders", false, false), new("sessions", false, false), new("testdb", true, true)],
-            DatabaseSnapshot.ReadAll("a", databases, KubernetesTable.Empty));
+            DatabaseSnapshot.ReadAll("a", databases, Tables.Create<DatabaseResource>()));
     }
 
     [Fact]
     public void Database_OfAReaadbAlone_HasItsGlobalConfiguration()
     {
-        var activeActive = Table("""{"metadata":{"name":"testdb"},"spec":{"globalConfigurations":{"persistence":"aofAlways"}}}""");
-        Assert.Equal([new("testdb", true, true)], DatabaseSnapshot.ReadAll("a", KubernetesTable.Empty, activeActive));
+        var activeActive = Tables.Create<DatabaseResource>("""{"metadata":{"name":"testdb"},"spec":{"globalConfigurations":{"persistence":"aofAlways"}}}""");
+        Assert.Equal([new("testdb", true, true)], DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), activeActive));
     }
 
     [Theory]
@@ -33,8 +33,8 @@ public sealed class DatabaseSnapshotTests
     [InlineData("{}", false)]
     public void Database_OfAReaadb_ReplicatesOnlyIfItsStatusSaysUp(string status, bool isReplicating)
     {
-        var reaadb = Table($$$"""{"metadata":{"name":"shopdb"},"status":{{{status}}},"spec":{"globalConfigurations":{"replication":true} } }""");
-        var database = Assert.Single(DatabaseSnapshot.ReadAll("a", KubernetesTable.Empty, reaadb));
+        var reaadb = Tables.Create<DatabaseResource>($$$"""{"metadata":{"name":"shopdb"},"status":{{{status}}},"spec":{"globalConfigurations":{"replication":true} } }""");
+        var database = Assert.Single(DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), reaadb));
 
         Assert.Equal((isReplicating, true), (database.IsReplicating, database.HasReplica));
     }

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Resources;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -24,8 +24,7 @@ public sealed class RecOfClusterTests
 
     private static RecSnapshot Rec(string spec, string status)
     {
-        var table = KubernetesTable.Read(JsonElement.Parse(
-            $$$"""{"columnDefinitions":[],"rows":[{"cells":[],"object":{"metadata":{"name":"a"},"spec":{{{spec}}},"status":{{{status}}}}}]}"""));
-        return SnapshotBuilder.Build(ClusterSnapshot.Unseen(Config), Config, new ClusterTables { Recs = table }).Rec!;
+        var table = Tables.Create<RecResource>($$"""{"metadata":{"name":"a"},"spec":{{spec}},"status":{{status}} }""");
+        return SnapshotBuilder.Build(ClusterSnapshot.Unseen(Config), Config, new() { Tables = new() { Recs = table } }).Rec!;
     }
 }

@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.Json;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Resources;
 using DemoApp.Tests.Running;
 using k8s;
 using k8s.Models;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -18,12 +18,12 @@ public sealed class RedbCredentialsReaderTests(RunningApplication program) : ICl
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    private ClusterWatchers Clusters => program.Services.GetRequiredService<ClusterWatchers>();
+    private ClusterApis Clusters => program.Services.GetRequiredService<ClusterApis>();
 
     [Fact]
     public async Task Database_WithASecret_SaysPortAndPassword()
     {
-        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Clusters.Home.Kubeconfig, Cluster));
+        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Clusters.Home.Config.Kubeconfig, Cluster));
         await client.CoreV1.CreateNamespacedSecretAsync(
             new V1Secret { Metadata = new() { Name = "shop-password" }, Data = new Dictionary<string, byte[]> { ["password"] = Encoding.UTF8.GetBytes("pässword") } },
             "redis", cancellationToken: Ct);
@@ -37,13 +37,13 @@ public sealed class RedbCredentialsReaderTests(RunningApplication program) : ICl
         await client.CustomObjects.CreateNamespacedCustomObjectAsync(
             redb.RootElement, "app.redislabs.com", "v1alpha1", "redis", "redisenterprisedatabases", cancellationToken: Ct);
 
-        Assert.Equal(new(12000, "pässword", RequiresTls: false), await Clusters.Accounts(Cluster).ReadAsync("shop", withPassword: true, Ct));
+        Assert.Equal(new(12000, "pässword", RequiresTls: false), await Clusters.Home.Credentials.ReadAsync("shop", withPassword: true, Ct));
     }
 
     [Fact]
     public async Task ActiveActiveDatabase_WithoutARedb_TakesThePortFromItsServiceAndThePasswordFromItsSecret()
     {
-        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Clusters.Home.Kubeconfig, Cluster));
+        using var client = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Clusters.Home.Config.Kubeconfig, Cluster));
         await client.CoreV1.CreateNamespacedSecretAsync(
             new V1Secret { Metadata = new() { Name = "global" }, StringData = new Dictionary<string, string> { ["password"] = "shared" } },
             "redis", cancellationToken: Ct);
@@ -63,9 +63,9 @@ public sealed class RedbCredentialsReaderTests(RunningApplication program) : ICl
         await client.CustomObjects.CreateNamespacedCustomObjectAsync(
             reaadb.RootElement, "app.redislabs.com", "v1alpha1", "redis", "redisenterpriseactiveactivedatabases", cancellationToken: Ct);
 
-        using var geo = new ClusterWatchers(
-            [Clusters.Home with { Service = "geo" }], TimeProvider.System, NullLogger<ClusterWatcher>.Instance);
-        Assert.Equal(new(13000, "shared", RequiresTls: true), await geo.Accounts(Cluster).ReadAsync("geo", withPassword: true, Ct));
+        using var geo = new ClusterApis(
+            [Clusters.Home.Config with { Service = "geo" }], TimeProvider.System);
+        Assert.Equal(new(13000, "shared", RequiresTls: true), await geo.Home.Credentials.ReadAsync("geo", withPassword: true, Ct));
     }
 
     [Theory]
@@ -76,27 +76,27 @@ public sealed class RedbCredentialsReaderTests(RunningApplication program) : ICl
     public void Database_NamesThePortOfItsService(string database, int? port)
     {
         using var document = JsonDocument.Parse(database);
-        Assert.Equal(port, RedbCredentials.FindPort(document.RootElement));
+        Assert.Equal(port, RedbCredentials.FindPort(ResourceJson.Read<DatabaseResource>(document.RootElement).Model));
     }
 
     [Fact]
     public async Task Database_WithoutASecret_AsksForNoPassword() =>
-        Assert.Equal(new(11069, "", RequiresTls: false), await Clusters.Accounts(Cluster).ReadAsync("testdb", withPassword: true, Ct));
+        Assert.Equal(new(11069, "", RequiresTls: false), await Clusters.Home.Credentials.ReadAsync("testdb", withPassword: true, Ct));
 
     [Fact]
     public async Task Database_ThatIsNotThere_IsSaid()
     {
-        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => Clusters.Accounts(Cluster).ReadAsync("nothing", withPassword: true, Ct));
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => Clusters.Home.Credentials.ReadAsync("nothing", withPassword: true, Ct));
         Assert.Equal("namespace redis in demo-clustera has no REDB or REAADB named nothing", error.Message);
     }
 
     [Fact]
     public async Task Secret_ThatMayNotBeRead_NamesTheRightAndIsNotNeededWithoutIt()
     {
-        var config = Clusters.Home with { Context = $"{Cluster}-view" };
-        using var viewer = new ClusterWatchers([config], TimeProvider.System, NullLogger<ClusterWatcher>.Instance);
-        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => viewer.Accounts(Cluster).ReadAsync("testdb", withPassword: true, Ct));
+        var config = Clusters.Home.Config with { Context = $"{Cluster}-view" };
+        using var viewer = new ClusterApis([config], TimeProvider.System);
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => viewer.Home.Credentials.ReadAsync("testdb", withPassword: true, Ct));
         Assert.Equal("not allowed: get secrets/redb-testdb in namespace redis of demo-clustera (verb missing: get)", error.Message);
-        Assert.Equal(new(11069, null, RequiresTls: false), await viewer.Accounts(Cluster).ReadAsync("testdb", withPassword: false, Ct));
+        Assert.Equal(new(11069, null, RequiresTls: false), await viewer.Home.Credentials.ReadAsync("testdb", withPassword: false, Ct));
     }
 }

@@ -1,5 +1,6 @@
-using System.Text.Json;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Resources;
+using k8s.Models;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -15,19 +16,17 @@ public sealed class RouteOfClusterTests
     [InlineData("""{"other":"x"}""", "testdb")]
     [InlineData("null", "testdb")]
     public void Route_OfTheConfigMap_IsItsServiceVerbatim(string data, string expected) =>
-        Assert.Equal(expected, RouteOf($$$"""[{"cells":["demoapp-route"],"object":{"metadata":{"name":"demoapp-route","resourceVersion":"7"},"data":{{{data}}} }}]"""));
+        Assert.Equal(expected, RouteOf($$"""{"metadata":{"name":"demoapp-route"},"data":{{data}} }"""));
 
     [Fact]
-    public void Route_WithoutAConfigMap_IsTestdb() => Assert.Equal("testdb", RouteOf("[]"));
+    public void Route_WithoutAConfigMap_IsTestdb() => Assert.Equal("testdb", RouteOf());
 
     [Fact]
     public void Route_NotListedYet_StaysWhatItWas() =>
-        Assert.Equal("testdb-federated", Build(ClusterSnapshot.Unseen(Config) with { Route = "testdb-federated" }, KubernetesTable.Empty).Route);
+        Assert.Equal("testdb-federated", Build(ClusterSnapshot.Unseen(Config) with { Route = "testdb-federated" }, ResourceTable<V1ConfigMap>.Empty).Route);
 
-    private static string? RouteOf(string rows) => Build(
-        ClusterSnapshot.Unseen(Config),
-        KubernetesTable.Read(JsonElement.Parse($$"""{"metadata":{"resourceVersion":"9"},"columnDefinitions":[{"name":"Name"}],"rows":{{rows}}}"""))).Route;
+    private static string? RouteOf(params string[] maps) => Build(ClusterSnapshot.Unseen(Config), Tables.Create<V1ConfigMap>(maps)).Route;
 
-    private static ClusterSnapshot Build(ClusterSnapshot before, KubernetesTable routes) =>
-        SnapshotBuilder.Build(before, Config, new ClusterTables { Routes = routes });
+    private static ClusterSnapshot Build(ClusterSnapshot before, ResourceTable<V1ConfigMap> routes) =>
+        SnapshotBuilder.Build(before, Config, new() { Tables = new() { Routes = routes } });
 }

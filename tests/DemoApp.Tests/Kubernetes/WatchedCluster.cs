@@ -24,6 +24,7 @@ internal sealed class WatchedCluster : IAsyncDisposable, ILogger<ClusterWatcher>
     private readonly string kubeconfig = Path.GetTempFileName();
     private readonly ConcurrentQueue<(string Path, CancellationTokenSource Cut)> streams = new();
     private volatile Fault? fault;
+    private ClusterApis apis = null!;
     private KubeApiServer server = null!;
 
     public k8s.Kubernetes Client { get; private set; } = null!;
@@ -53,10 +54,11 @@ internal sealed class WatchedCluster : IAsyncDisposable, ILogger<ClusterWatcher>
         await cluster.CreatePodAsync("first");
 
         var config = new ClusterConfig("a", cluster.kubeconfig, "a", Namespace, "a", "testdb") { CreateHandler = () => new Handler(cluster) };
-        cluster.Watchers = new([config], TimeProvider.System, cluster);
+        cluster.apis = new([config], TimeProvider.System);
+        cluster.Watchers = new(cluster.apis, TimeProvider.System, cluster);
         cluster.Watchers.Changed += cluster.Changes.Enqueue;
         await cluster.Watchers.StartAsync(Ct);
-        await cluster.UntilAsync(snapshot => snapshot.IsListed && cluster.streams.Any(stream => stream.Path.Contains("/pods?")));
+        await cluster.UntilAsync(snapshot => snapshot.IsListed && cluster.IsStreaming("pods"));
         return cluster;
     }
 
@@ -66,6 +68,8 @@ internal sealed class WatchedCluster : IAsyncDisposable, ILogger<ClusterWatcher>
         fault = new(text, status);
         Cut(text);
     }
+
+    public bool IsStreaming(string resource) => streams.Any(stream => stream.Path.Contains($"/{resource}?"));
 
     public void Heal() => fault = null;
 
@@ -88,20 +92,27 @@ internal sealed class WatchedCluster : IAsyncDisposable, ILogger<ClusterWatcher>
         new V1Patch(patch, V1Patch.PatchType.MergePatch), "app.redislabs.com", "v1", Namespace, "redisenterpriseclusters", "a",
         cancellationToken: Ct);
 
-    /// <summary>Installs a custom resource definition that accepts any content.</summary>
-    public Task DefineAsync(string group, string plural, string kind) => Client.CustomObjects.CreateClusterCustomObjectAsync(
-        JsonElement.Parse($$$"""
+    /// <summary>Installs a custom resource definition that accepts any content, and waits until it is served.</summary>
+    public async Task DefineAsync(string group, string plural, string kind)
+    {
+        var definition = JsonElement.Parse($$$"""
             {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"{{{plural}}}.{{{group}}}"},
              "spec":{"group":"{{{group}}}","scope":"Namespaced","names":{"plural":"{{{plural}}}","kind":"{{{kind}}}"},
                "versions":[{"name":"v1","served":true,"storage":true,
                  "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}} }]}}
-            """),
-        "apiextensions.k8s.io", "v1", "customresourcedefinitions", cancellationToken: Ct);
+            """);
+        await Client.CustomObjects.CreateClusterCustomObjectAsync(
+            definition, "apiextensions.k8s.io", "v1", "customresourcedefinitions", cancellationToken: Ct);
+        await Until.SeenAsync(plural, () => ApiCalls.FoundAsync(ListAsync), isServed => isServed);
+
+        Task ListAsync() => Client.CustomObjects.ListNamespacedCustomObjectAsync(group, "v1", Namespace, plural, cancellationToken: Ct);
+    }
 
     public async ValueTask DisposeAsync()
     {
         await Watchers.StopAsync(Ct);
         Watchers.Dispose();
+        apis.Dispose();
         Client.Dispose();
         await server.DisposeAsync();
         File.Delete(kubeconfig);

@@ -15,6 +15,7 @@ internal sealed class HealthReport(
         var checks = new Dictionary<string, IReadOnlyList<HealthCheck>>
         {
             ["kubernetes:connected"] = [.. clusters.Current.Select(Api)],
+            ["kubernetes:watches"] = [.. clusters.Current.Select(Watches)],
             ["rec:state"] = [.. clusters.Current.Select(Rec)],
             ["testdb:status"] = [.. sites.All.SelectMany(Services).Select(Testdb)],
             ["operations:running"] = [Operations(hideCause)],
@@ -32,6 +33,17 @@ internal sealed class HealthReport(
     private static HealthCheck Api(ClusterSnapshot cluster) => new(
         cluster.Name, "component", cluster.Connected ? HealthDocument.Pass : HealthDocument.Fail,
         cluster.Connected ? "connected" : "not connected", cluster.ObservedAt, cluster.Error);
+
+    private static HealthCheck Watches(ClusterSnapshot cluster)
+    {
+        if (cluster.IsCurrent)
+        {
+            return new(cluster.Name, "component", HealthDocument.Pass, "current", cluster.ObservedAt, null);
+        }
+
+        var cause = cluster.Connected ? StaleResource.Describe(cluster.Stale) : cluster.Error;
+        return new(cluster.Name, "component", HealthDocument.Warn, "stale", cluster.ObservedAt, cause);
+    }
 
     private static HealthCheck Rec(ClusterSnapshot cluster)
     {

@@ -53,7 +53,7 @@ internal static class DamageRules
         {
             string[] names = loss.Keys.Length <= MaxNamedKeys
                 ? [.. loss.Keys] : [.. loss.Keys.Take(MaxNamedKeys - 1), $"{loss.Keys.Length - MaxNamedKeys + 1} other keys"];
-            yield return $"The data in {Wording.List(names.Select(PlainText.Of))} is gone.";
+            yield return $"The data in {Wording.List(names.Select(name => PlainText.Of(name)))} is gone.";
         }
         if (loss.DeletedWrites > 0)
         {

@@ -42,6 +42,7 @@ internal sealed class ClusterViews(
         {
             Health = ClusterHealth.From(cluster, health.Status).Health,
             Lesson = ClusterHealth.From(cluster, health.Status).Lesson,
+            Stale = cluster.Stale,
             NeedsRepair = cluster.Rec is { IsUp: true, ClusterRecovery: false } && health.Status == TestdbStatus.Silent
                 && FaultAdvice.Blocking(cluster) is null,
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],

@@ -17,6 +17,9 @@ internal sealed record ClusterView(
 
     public Lesson? Lesson { get; init; }
 
+    /// <summary>The resources that cannot be read although the API server answers. Their objects are shown as they were last seen.</summary>
+    public ImmutableArray<StaleResource> Stale { get; init; } = [];
+
     /// <summary>Whether the operator is done, and the database waits for a person. It is false while the cause is hidden.</summary>
     public bool NeedsRepair { get; init; }
 

@@ -39,9 +39,9 @@ internal sealed record ClusterHealth(string Name, Health Health, Symptom? Sympto
     public bool IsImpaired => Symptom is not null;
 
     public static ClusterHealth From(ClusterSnapshot cluster, TestdbStatus testdb) =>
-        From(cluster.Name, cluster.Connected, cluster.Rec, cluster.Pods, testdb);
+        From(cluster.Name, cluster.IsCurrent, cluster.Rec, cluster.Pods, testdb);
 
-    public static ClusterHealth From(string name, bool connected, RecSnapshot? rec, IEnumerable<PodSnapshot> pods, TestdbStatus testdb)
+    public static ClusterHealth From(string name, bool isCurrent, RecSnapshot? rec, IEnumerable<PodSnapshot> pods, TestdbStatus testdb)
     {
         (Symptom? Symptom, string? Why) sign = rec switch
         {
@@ -54,9 +54,9 @@ internal sealed record ClusterHealth(string Name, Health Health, Symptom? Sympto
             _ => (null, null),
         };
         var serves = testdb == TestdbStatus.Serving;
-        var health = connected && rec is { IsUp: true, ClusterRecovery: false } && serves
+        var health = isCurrent && rec is { IsUp: true, ClusterRecovery: false } && serves
             ? sign.Symptom is null ? Health.Healthy : Health.Degraded
             : sign.Symptom is null ? Health.Unknown : Health.Broken;
-        return new(name, health, sign.Symptom, sign.Why, serves) { Lesson = connected ? Lessons.Find(rec, pods, testdb) : null };
+        return new(name, health, sign.Symptom, sign.Why, serves) { Lesson = isCurrent ? Lessons.Find(rec, pods, testdb) : null };
     }
 }

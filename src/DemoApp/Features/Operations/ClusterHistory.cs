@@ -20,7 +20,7 @@ internal sealed record ClusterHistory(DateTimeOffset? QuorumLostAt, bool WasRepl
     /// <param name="isLinkFaulty">Whether a fault affects its replication. The operator may not have noticed that yet.</param>
     public ClusterHistory Next(ClusterSnapshot cluster, bool serves, bool isLinkFaulty = false)
     {
-        if (!cluster.Connected)
+        if (!cluster.IsCurrent)
         {
             // The quorum may return and the link may fail unobserved.
             return new(null, IsInOutage && !serves && WasReplicating, IsInOutage);

@@ -13,7 +13,7 @@ namespace DemoApp.Features.Operations;
 /// at once, and is written when it can be.
 /// </summary>
 internal sealed partial class EmergencyStop(
-    OperationLog log, OperationRunner runner, ClusterWatchers clusters, TimeProvider time, ILogger<EmergencyStop> logger)
+    OperationLog log, OperationRunner runner, ClusterRecords records, TimeProvider time, ILogger<EmergencyStop> logger)
     : BackgroundService
 {
     public const int LongestReason = 200;
@@ -46,11 +46,11 @@ internal sealed partial class EmergencyStop(
         await one.WaitAsync(ct);
         try
         {
-            await clusters.Records.DeleteAsync(Name, ct);
+            await records.DeleteAsync(Name, ct);
             (lifted, seen) = (log.Stop?.Since, false);
             log.Say(null);
         }
-        catch (ApiAnswerException) when (log.Stop is { Kept: false } && clusters.Records.Find(Name) is null)
+        catch (ApiAnswerException) when (log.Stop is { Kept: false } && records.Find(Name) is null)
         {
             // Nobody else knows of it.
             log.Say(null);
@@ -69,7 +69,7 @@ internal sealed partial class EmergencyStop(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        clusters.Records.Changed += OnRecords;
+        records.Changed += OnRecords;
         log.StopChanged += OnStop;
 
         // The watch starts earlier, and may have delivered its first list already.
@@ -79,7 +79,7 @@ internal sealed partial class EmergencyStop(
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        clusters.Records.Changed -= OnRecords;
+        records.Changed -= OnRecords;
         log.StopChanged -= OnStop;
         await base.StopAsync(cancellationToken);
     }
@@ -110,7 +110,7 @@ internal sealed partial class EmergencyStop(
             {
                 var kept = stop with { Kept = true };
                 var data = ImmutableDictionary<string, string>.Empty.Add(Key, JsonSerializer.Serialize(kept));
-                if (await clusters.Records.PutAsync(Name, Key, data, ct) && log.Stop == stop)
+                if (await records.PutAsync(Name, Key, data, ct) && log.Stop == stop)
                 {
                     log.Say(kept);
                 }
@@ -136,7 +136,7 @@ internal sealed partial class EmergencyStop(
 
     private void FollowRecords()
     {
-        if (clusters.Records.Find(Name) is { } record)
+        if (records.Find(Name) is { } record)
         {
             // What the watch tells late of a stop that was lifted is no new one.
             if (Read(record) is var stop && stop.Since != lifted && !IsOutdated(stop))

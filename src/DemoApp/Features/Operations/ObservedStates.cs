@@ -7,8 +7,8 @@ namespace DemoApp.Features.Operations;
 
 /// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
-    ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication, ClusterHistories histories,
-    OperationOptions options, TestdbOptions probes, IServiceProvider services, bool isLab, double pace = 1)
+    ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
+    ClusterHistories histories, OperationOptions options, TestdbOptions probes, IServiceProvider services, bool isLab, double pace = 1)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => isLab;
@@ -31,9 +31,9 @@ internal sealed class ObservedStates(
     /// <summary>
     /// Completes once every cluster and database has been probed. Before that, a request would be checked against no data.
     /// </summary>
-    public Task Looked { get; } = Task.WhenAll(clusters.Looked, testdb.Looked);
+    public Task Looked { get; } = Task.WhenAll(clusters.FirstSync, testdb.Looked);
 
-    public ClusterCommands Commands(string cluster) => clusters.Commands(cluster);
+    public ClusterCommands Commands(string cluster) => apis[cluster].Commands;
 
     /// <summary>Returns what a step in the cluster acts with. It has the current state, because a lane's queue may lag behind.</summary>
     public StepContext CreateContext(string cluster) => new(Current, Commands(cluster), services);

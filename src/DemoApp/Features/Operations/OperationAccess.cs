@@ -7,7 +7,7 @@ namespace DemoApp.Features.Operations;
 /// Whether this program may do what a draft would do, and whoever wants it, where that is somebody the clusters know. Of the program, what
 /// nobody can say forbids nothing.
 /// </summary>
-internal sealed class OperationAccess(ClusterWatchers clusters)
+internal sealed class OperationAccess(ClusterApis clusters)
 {
     /// <param name="fresh">Ask, also what was asked a moment ago.</param>
     public async Task<AccessReview> ReviewAsync(OperationDraft draft, OperationCaller caller, bool fresh, CancellationToken ct)
@@ -28,11 +28,11 @@ internal sealed class OperationAccess(ClusterWatchers clusters)
 
     private async Task<AccessAnswer> AskAsync(string cluster, AccessNeed need, OperationCaller caller, bool fresh, CancellationToken ct)
     {
-        if (caller.Token is { } token && await clusters.Users(cluster).AskAsync(token, need, ct) is { Allowed: not true } refused)
+        if (caller.Token is { } token && await clusters[cluster].Users.AskAsync(token, need, ct) is { Allowed: not true } refused)
         {
             return refused;
         }
-        return await clusters.Access(cluster).AskAsync(need, fresh, ct);
+        return await clusters[cluster].Access.AskAsync(need, fresh, ct);
     }
 
     private static AccessAnswer? Worst(IEnumerable<AccessAnswer> answers) =>

@@ -7,7 +7,8 @@ namespace DemoApp.Features.Operations;
 /// <summary>
 /// Who did what, when: a line of the log, and an Event on the rec of each cluster, at the begin and at the end of every operation.
 /// </summary>
-internal sealed partial class OperationAudit(OperationLog operations, ClusterWatchers clusters, ILogger<OperationAudit> logger)
+internal sealed partial class OperationAudit(
+    OperationLog operations, ClusterWatchers clusters, ClusterApis apis, ILogger<OperationAudit> logger)
     : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
@@ -46,7 +47,7 @@ internal sealed partial class OperationAudit(OperationLog operations, ClusterWat
         try
         {
             await Task.Yield();
-            await clusters.Commands(cluster).TellAsync(reason, message, CancellationToken.None);
+            await apis[cluster].Commands.TellAsync(reason, message, CancellationToken.None);
         }
         catch (Exception e) when (e is ApiAnswerException or ObjectDisposedException)
         {

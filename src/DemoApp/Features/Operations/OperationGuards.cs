@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations;
 
@@ -29,6 +30,12 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
         }
 
         var causesFailure = kind.Cause is not null || kind.Subject is OperationSubject.Story or OperationSubject.Drill;
+        var stale = world.Clusters.FirstOrDefault(cluster => !cluster.Stale.IsEmpty && draft.Clusters.Contains(cluster.Name));
+        if (causesFailure && stale is not null)
+        {
+            return draft with { Refusal = StaleData(stale) };
+        }
+
         return causesFailure && !isSynced ? AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name) : draft;
     }
 
@@ -49,6 +56,11 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
             $"Stopped at {since} by {stop.By}{why}. Only {Healing} can start. Lift the stop on the console, or "
                 + "with DELETE /api/v1/operations/stop.");
     }
+
+    private static OperationRefusal StaleData(ClusterSnapshot cluster) => OperationRefusal.Conflict(
+        "Stale data",
+        $"What DemoApp knows of {cluster.Name} is out of date ({StaleResource.Describe(cluster.Stale)}), so it cannot tell whether a "
+            + "failure is safe. Try again once the cluster can be read.");
 
     /// <summary>Adds the risk to a confirmation that the kind asks for anyway, because a request carries only one.</summary>
     private static OperationDraft AskWhileStopIsUnknown(OperationDraft draft, OperationRequest request, string home)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using DemoApp.Kubernetes.Resources;
 using k8s;
 
 namespace DemoApp.Kubernetes.Chaos;
@@ -55,10 +56,13 @@ internal sealed class ChaosCommands(ApiCalls calls)
         $"to list {resource}",
         async timeout =>
         {
-            JsonElement list = default;
-            await ApiCalls.FoundAsync(async () => list = (JsonElement)await calls.Client.CustomObjects.ListNamespacedCustomObjectAsync(
+            var list = new ChaosList([]);
+            await ApiCalls.FoundAsync(async () => list = await calls.Client.CustomObjects.ListNamespacedCustomObjectAsync<ChaosList>(
                 NetworkChaos.Group, NetworkChaos.Version, calls.Config.Namespace, resource, cancellationToken: timeout));
-            return KubernetesRow.Items(list, "items").Select(item => Experiment.From(resource, item, calls.Config.Rec)).ToArray();
+            return list.Items.Select(ResourceJson.Read<ChaosResource>)
+                .Select(chaos => Experiment.From(resource, chaos.Model, calls.Config.Rec)).ToArray();
         },
         ct);
+
+    private sealed record ChaosList(JsonElement[] Items);
 }

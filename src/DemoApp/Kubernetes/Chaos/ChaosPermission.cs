@@ -1,26 +1,22 @@
 namespace DemoApp.Kubernetes.Chaos;
 
 /// <summary>Polls whether the role allows creating faults, so that they are offered only where they can start.</summary>
-internal sealed class ChaosPermission(ClusterAccess access, TimeProvider time, Action changed)
+internal sealed class ChaosPermission(ClusterApi api, TimeProvider time, Action<bool> report)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
-
-    private volatile bool mayCreate;
-
-    public bool MayCreate => mayCreate;
 
     public async Task RunAsync(CancellationToken ct)
     {
         while (!ct.IsCancellationRequested)
         {
-            var allowed = await ReviewAsync(ct);
-            if (allowed is { } known && known != mayCreate)
+            using var attempt = api.Client.CancelOnReconnect(ct);
+            var allowed = await ReviewAsync(attempt.Token);
+            if (allowed is { } known)
             {
-                mayCreate = known;
-                changed();
+                report(known);
             }
-            await Task.Delay(allowed is null ? RetryInterval : PollInterval, time, ct)
+            await Task.Delay(allowed is null ? RetryInterval : PollInterval, time, attempt.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -29,7 +25,7 @@ internal sealed class ChaosPermission(ClusterAccess access, TimeProvider time, A
     {
         try
         {
-            return (await access.AskAsync(ChaosCommands.Create, fresh: true, ct)).Allowed;
+            return (await api.Access.AskAsync(ChaosCommands.Create, fresh: true, ct)).Allowed;
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

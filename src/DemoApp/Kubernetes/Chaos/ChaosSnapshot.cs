@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes.Chaos;
 
@@ -11,11 +12,11 @@ internal sealed record ChaosSnapshot(bool IsServed, bool MayCreate, bool HasClie
     public static readonly ChaosSnapshot None = new(false, false, false, []);
 
     public static ChaosSnapshot From(ClusterConfig config, ClusterTables tables) => new(
-        tables.Chaos.Version.Length > 0,
+        tables.Chaos.IsServed,
         tables.MayCreateChaos,
-        tables.Pods.Rows.Values.Any(pod => KubernetesRow.Text(pod.Object, "status", "phase") == "Running"
-            && KubernetesRow.Text(pod.Object, "metadata", "labels", ClusterConfig.StoredLabel) == ClusterConfig.StoredLabelValue),
-        [.. tables.Chaos.Rows.Values.Take(PlainText.Most).Select(row => NetworkChaos.From(row, config.Rec))]);
+        tables.Pods.Objects.Any(
+            pod => pod.Status?.Phase == "Running" && pod.GetLabel(ClusterConfig.StoredLabel) == ClusterConfig.StoredLabelValue),
+        [.. tables.Chaos.Objects.Take(PlainText.Most).Select(chaos => NetworkChaos.From(chaos, config.Rec))]);
 
     public NetworkChaos? Find(string name) => Faults.FirstOrDefault(fault => fault.Name == name);
 }

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Kubernetes.Resources;
 
 namespace DemoApp.Kubernetes.Chaos;
 
@@ -17,23 +17,20 @@ internal record Experiment(string Resource, string Name, bool IsInjected)
     public ExperimentName Id => new(Resource, Name);
 
     /// <param name="rec">The name of the rec. Its database pods are named after it.</param>
-    public static Experiment From(string resource, JsonElement chaos, string rec) => new(
-        resource, KubernetesRow.Text(chaos, "metadata", "name") ?? "",
-
-        // A kill is over at once, although its record stays Injected. While undoing fails, a record's phase is Injected/Wait.
-        KubernetesRow.Text(chaos, "spec", "action") is not ("pod-kill" or "container-kill")
-            && Records(chaos).Any(record => KubernetesRow.Text(record, "phase")?.Split('/')[0] == "Injected"))
+    public static Experiment From(string resource, ChaosResource chaos, string rec)
     {
-        IsOwn = ManagedByLabel.IsOn(chaos),
-        TouchesDatabase = Records(chaos).Any(record => IsDatabasePod(record, rec)),
-    };
+        // A kill is over at once, although its record stays Injected. While undoing fails, a record's phase is Injected/Wait.
+        var isInjected = chaos.Spec?.Action is not ("pod-kill" or "container-kill")
+            && chaos.Records.Any(record => record.Phase?.Split('/')[0] == "Injected");
+        return new(resource, chaos.Metadata.Name, isInjected)
+        {
+            IsOwn = ManagedByLabel.IsOn(chaos.Metadata),
+            TouchesDatabase = chaos.Records.Any(record => IsDatabasePod(record, rec)),
+        };
+    }
 
-    protected static IEnumerable<JsonElement> Records(JsonElement chaos) =>
-        KubernetesRow.Items(chaos, "status", "experiment", "containerRecords");
-
-    /// <summary>A record's id is namespace/pod, or namespace/pod/container.</summary>
-    protected static bool IsDatabasePod(JsonElement record, string rec) =>
-        KubernetesRow.Text(record, "id")?.Split('/') is [_, var pod, ..] && pod.StartsWith($"{rec}-", StringComparison.Ordinal)
+    protected static bool IsDatabasePod(ChaosRecord record, string rec) =>
+        record.Id?.Split('/') is [_, var pod, ..] && pod.StartsWith($"{rec}-", StringComparison.Ordinal)
         && pod[(rec.Length + 1)..].All(char.IsAsciiDigit);
 }
 

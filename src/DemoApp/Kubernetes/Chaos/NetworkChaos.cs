@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
+using DemoApp.Kubernetes.Resources;
 
 namespace DemoApp.Kubernetes.Chaos;
 
@@ -47,33 +47,26 @@ internal sealed partial record NetworkChaos(string Name, string Action, bool IsI
     public static ExperimentName Named(string name) => new(Plural, name);
 
     /// <param name="rec">The name of the rec. Its database pods are named after it.</param>
-    public static NetworkChaos From(KubernetesRow row, string rec)
+    public static NetworkChaos From(ChaosResource chaos, string rec)
     {
-        var action = KubernetesRow.Text(row.Object, "spec", "action") ?? "";
-        var experiment = From(Plural, row.Object, rec);
-
-        // selectorKey says whether spec.selector or spec.target chose the pod.
-        var ends = Records(row.Object).Where(record => IsDatabasePod(record, rec))
-            .Select(record => KubernetesRow.Text(record, "selectorKey")).Distinct().Count();
-        var created = KubernetesRow.Text(row.Object, "metadata", "creationTimestamp");
-        return new(PlainText.Of(row.Name), PlainText.Of(action), experiment.IsInjected)
+        var spec = chaos.Spec;
+        var experiment = From(Plural, chaos, rec);
+        var endsAtDatabase = chaos.Records.Where(record => IsDatabasePod(record, rec)).DistinctBy(record => record.SelectorKey).Count();
+        var dropped = chaos.Status?.Conditions?.FirstOrDefault(condition => condition?.Type == "PacketsDropped");
+        return new(PlainText.Of(experiment.Name), PlainText.Of(spec?.Action ?? ""), experiment.IsInjected)
         {
             IsOwn = experiment.IsOwn,
             TouchesDatabase = experiment.TouchesDatabase,
-            HasTarget = KubernetesRow.Find(row.Object, "spec", "target") is { ValueKind: JsonValueKind.Object },
-            IsDeleted = KubernetesRow.Text(row.Object, "metadata", "deletionTimestamp") is not null,
-            HasEnded = !experiment.IsInjected && Records(row.Object).Any()
-                && KubernetesRow.Text(row.Object, "status", "experiment", "desiredPhase") == "Stop",
-            Direction = KubernetesRow.Text(row.Object, "spec", "direction") is ("from" or "both") and var direction ? direction : "to",
-            ExternalTargets =
-                [.. KubernetesRow.Items(row.Object, "spec", "externalTargets").Select(item => KubernetesRow.Text(item)).OfType<string>()],
-            IsAtDatabase = ends == 1,
-            DropsAll = action == "partition" || ParseNumber(KubernetesRow.Text(row.Object, "spec", "loss", "loss")) >= 100,
-            PacketsDropped = KubernetesRow.Items(row.Object, "status", "conditions")
-                .Where(condition => KubernetesRow.Text(condition, "type") == "PacketsDropped")
-                .Select(condition => (bool?)(KubernetesRow.Text(condition, "status") == "True")).FirstOrDefault(),
-            LatencyMs = ParseMilliseconds(KubernetesRow.Text(row.Object, "spec", "delay", "latency") ?? ""),
-            CreatedAt = DateTimeOffset.TryParse(created, CultureInfo.InvariantCulture, out var time) ? time : null,
+            HasTarget = spec?.Target is not null,
+            IsDeleted = chaos.Metadata.DeletionTimestamp is not null,
+            HasEnded = !experiment.IsInjected && chaos.Records.Any() && chaos.Status?.Experiment?.DesiredPhase == "Stop",
+            Direction = spec?.Direction is "from" or "both" ? spec.Direction : "to",
+            ExternalTargets = [.. spec?.ExternalTargets?.OfType<string>() ?? []],
+            IsAtDatabase = endsAtDatabase == 1,
+            DropsAll = spec?.Action == "partition" || ParseNumber(spec?.Loss?.Loss) >= 100,
+            PacketsDropped = dropped is null ? null : dropped.Status == "True",
+            LatencyMs = ParseMilliseconds(spec?.Delay?.Latency ?? ""),
+            CreatedAt = chaos.Metadata.CreationTimestamp?.ToUniversalTime(),
         };
     }
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Text.Json;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes.Federation;
 
@@ -15,30 +15,30 @@ internal static class FederatedStatus
     /// <returns>Null if testdb is not federated here. The list is also empty if the product does not publish its endpoints.</returns>
     public static ImmutableArray<EndpointSnapshot>? EndpointsOf(ClusterConfig config, ClusterTables tables)
     {
-        if (ServiceEndpoints.Of(ClusterConfig.Federated, tables.Slices, tables.Endpoints) is { } listed)
+        if (ServiceEndpoints.Find(ClusterConfig.Federated, tables.Slices, tables.Endpoints) is { } listed)
         {
             return listed;
         }
         if (tables.Imports.Rows.ContainsKey(config.Service))
         {
-            return ServiceEndpoints.OfSlices(ImportLabel, config.Service, tables.Slices);
+            return ServiceEndpoints.FromSlices(ImportLabel, config.Service, tables.Slices);
         }
         // A Calico Service counts as federated only after Calico has written its endpoints.
-        return ServiceOf(tables) is { } service && !FederatedService.IsCalicos(service) ? [] : null;
+        return FindService(tables) is { } service && !FederatedService.IsCalicos(service) ? [] : null;
     }
 
-    public static bool IsOwn(ClusterTables tables) => ServiceOf(tables) is { } service && FederatedService.IsOwn(service);
+    public static bool IsOwn(ClusterTables tables) => FindService(tables) is { } service && ManagedByLabel.IsOn(service);
 
     /// <summary>Returns whether the Service was created by someone other than DemoApp or a product acting for it.</summary>
     public static bool IsOfOthers(ClusterTables tables) =>
-        ServiceOf(tables) is { } service && !FederatedService.IsOwn(service) && !ManagedByLabel.IsMirrored(service);
+        FindService(tables) is { } service && !ManagedByLabel.IsOn(service) && !ManagedByLabel.IsMirrored(service);
 
     /// <summary>Returns whether the service has remote endpoints that only the product knows and Kubernetes does not list.</summary>
     public static bool IsMeshed(ClusterConfig config, ClusterTables tables) =>
-        ServiceOf(tables) is { } service
-            ? ManagedByLabel.IsMirrored(service) || KubernetesRow.Text(service, "metadata", "annotations", Global) == "true"
+        FindService(tables) is { } service
+            ? ManagedByLabel.IsMirrored(service) || service.Annotations?.Contains(new(Global, "true")) == true
             : tables.Imports.Rows.ContainsKey(config.Service)
-                && ServiceEndpoints.OfSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
+                && ServiceEndpoints.FromSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
 
     /// <summary>
     /// Adds the endpoints that a mesh does not list to each federated service, taking them from testdb in the meshed clusters.
@@ -59,5 +59,8 @@ internal static class FederatedStatus
         })];
     }
 
-    private static JsonElement? ServiceOf(ClusterTables tables) => tables.Federated.Rows.Values.FirstOrDefault()?.Object;
+    /// <summary>Returns the Service testdb-federated, or else the Service that Linkerd has created under the database's name.</summary>
+    public static V1ObjectMeta? FindService(ClusterTables tables) =>
+        tables.Federated.Objects.FirstOrDefault()?.Metadata
+        ?? tables.Mirrors.Objects.Select(service => service.Metadata).FirstOrDefault(ManagedByLabel.IsMirrored);
 }

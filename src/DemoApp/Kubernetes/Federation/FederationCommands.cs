@@ -124,17 +124,17 @@ internal sealed class FederationCommands(ApiCalls calls)
         async limit =>
         {
             var custom = calls.Client.CustomObjects;
-            JsonElement export = default;
-            if (!await ApiCalls.FoundAsync(async () => export = (JsonElement)await custom.GetNamespacedCustomObjectAsync(
+            ServiceExport export = new();
+            if (!await ApiCalls.FoundAsync(async () => export = await custom.GetNamespacedCustomObjectAsync<ServiceExport>(
                 api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, limit)))
             {
                 return Removal.NotThere;
             }
-            if (!ManagedByLabel.IsOn(export))
+            if (!ManagedByLabel.IsOn(export.Metadata))
             {
                 return Removal.NotOurs;
             }
-            var options = new V1DeleteOptions { Preconditions = new() { Uid = KubernetesRow.Text(export, "metadata", "uid") } };
+            var options = new V1DeleteOptions { Preconditions = new() { Uid = export.Uid() } };
             return dryRun || await ApiCalls.FoundAsync(() => custom.DeleteNamespacedCustomObjectAsync(
                 api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, body: options, cancellationToken: limit))
                 ? Removal.Done : Removal.NotThere;
@@ -160,8 +160,7 @@ internal sealed class FederationCommands(ApiCalls calls)
         },
         ct);
 
-    private static bool IsOwn(V1Service service) =>
-        FederatedService.IsOwn(JsonSerializer.Deserialize<JsonElement>(KubernetesJson.Serialize(service)));
+    private static bool IsOwn(V1Service service) => ManagedByLabel.IsOn(service.Metadata);
 
     private static V1DeleteOptions OnlyThis(V1Service service) => new() { Preconditions = new() { Uid = service.Metadata.Uid } };
 

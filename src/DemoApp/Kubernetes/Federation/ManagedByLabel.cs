@@ -1,4 +1,4 @@
-using System.Text.Json;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes.Federation;
 
@@ -11,7 +11,7 @@ internal static class ManagedByLabel
     private const string Mirrored = "mirror.linkerd.io/mirrored-service";
 
     /// <summary>Returns whether Linkerd created the Service. Linkerd copies the labels of the source Service, including this one.</summary>
-    public static bool IsMirrored(JsonElement service) => KubernetesRow.Text(service, "metadata", "labels", Mirrored) is not null;
+    public static bool IsMirrored(V1ObjectMeta service) => service.Labels?.ContainsKey(Mirrored) == true;
 
-    public static bool IsOn(JsonElement obj) => !IsMirrored(obj) && KubernetesRow.Text(obj, "metadata", "labels", Key) == Value;
+    public static bool IsOn(V1ObjectMeta metadata) => !IsMirrored(metadata) && metadata.Labels?.Contains(new(Key, Value)) == true;
 }

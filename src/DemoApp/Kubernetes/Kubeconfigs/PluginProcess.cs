@@ -109,8 +109,8 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         try
         {
             using var json = JsonDocument.Parse(output);
-            var expiry = KubernetesRow.Text(json.RootElement, "status", "expirationTimestamp");
-            return KubernetesRow.Text(json.RootElement, "status", "token") is { Length: > 0 } token
+            var expiry = JsonFields.Text(json.RootElement, "status", "expirationTimestamp");
+            return JsonFields.Text(json.RootElement, "status", "token") is { Length: > 0 } token
                 ? (token, expiry is null ? null : DateTimeOffset.Parse(expiry, CultureInfo.InvariantCulture))
                 : throw Failed("returned no status.token");
         }

@@ -77,14 +77,14 @@ public sealed class OperationRunTests
         // None of these services is started, so they connect to nothing.
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, Kubeconfig, TestContext.Current.CancellationToken);
-        using var clusters = new ClusterWatchers(
-            [.. steps.Select(step => new ClusterConfig(step.Lane, kubeconfig, null, "redis", "rec", "testdb")).Distinct()],
-            time, NullLogger<ClusterWatcher>.Instance);
+        using var apis = new ClusterApis(
+            [.. steps.Select(step => new ClusterConfig(step.Lane, kubeconfig, null, "redis", "rec", "testdb")).Distinct()], time);
+        using var clusters = new ClusterWatchers(apis, time, NullLogger<ClusterWatcher>.Instance);
         File.Delete(kubeconfig);
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
         var states = new ObservedStates(
-            clusters, monitor, sites, replication, new(clusters, monitor), new(), options, services: null!, isLab: true);
+            clusters, apis, monitor, sites, replication, new(clusters, monitor), new(), options, services: null!, isLab: true);
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,

@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
+using DemoApp.Kubernetes.Resources;
+using k8s.Models;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes.Chaos;
@@ -45,9 +47,8 @@ public sealed class NetworkChaosTests
     [InlineData("Pending", false)]
     public void DemoAppPod_IsAClient_OnlyWhileItRuns(string phase, bool expected)
     {
-        var pod =
-            JsonElement.Parse($$$"""{"metadata":{"labels":{"app.kubernetes.io/name":"demoapp"} },"status":{"phase":"{{{phase}}}"} }""");
-        var pods = KubernetesTable.Empty with { Rows = KubernetesTable.Empty.Rows.Add("demoapp", new("demoapp", "1", [], pod)) };
+        var pods = Tables.Create<V1Pod>(
+            $$"""{"metadata":{"name":"demoapp","labels":{"app.kubernetes.io/name":"demoapp"} },"status":{"phase":"{{phase}}"} }""");
 
         Assert.Equal(expected, ChaosSnapshot.From(new("a", null, null, "redis", "rec", "testdb"), new() { Pods = pods }).HasClientPod);
     }
@@ -56,7 +57,8 @@ public sealed class NetworkChaosTests
     {
         var records = new[] { (Pod: (string?)selected, Key: "."), (Pod: target, Key: ".Target") }.Where(end => end.Pod is not null)
             .Select(end => new { id = $"redis/{end.Pod}", selectorKey = end.Key, phase });
-        var chaos = new { spec = JsonNode.Parse(spec), status = new { experiment = new { containerRecords = records } } };
-        return NetworkChaos.From(new("fault", "1", [], JsonSerializer.SerializeToElement(chaos)), "rec");
+        var metadata = new { name = "fault" };
+        var chaos = new { metadata, spec = JsonNode.Parse(spec), status = new { experiment = new { containerRecords = records } } };
+        return NetworkChaos.From(ResourceJson.Read<ChaosResource>(JsonSerializer.SerializeToElement(chaos)).Model, "rec");
     }
 }

@@ -1,6 +1,7 @@
-using System.Text.Json;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Federation;
 using k8s;
+using k8s.Models;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes.Federation;
@@ -10,7 +11,7 @@ public sealed class FederatedServiceTests
 {
     [Fact]
     public void Manifest_IsDemoAppsOwn() =>
-        Assert.True(FederatedService.IsOwn(JsonElement.Parse(KubernetesJson.Serialize(FederatedService.Read()))));
+        Assert.True(ManagedByLabel.IsOn(FederatedService.Read().Metadata));
 
     [Theory]
     [InlineData("""{"metadata":{"annotations":{"federation.tigera.io/serviceSelector":"federation == \"yes\""}},"spec":{}}""", false)]
@@ -20,5 +21,5 @@ public sealed class FederatedServiceTests
     [InlineData("""{"metadata":{"labels":{"app.kubernetes.io/managed-by":"demoapp","mirror.linkerd.io/mirrored-service":"true"}},"spec":{}}""", false)]
     [InlineData("""{"metadata":{},"spec":{"selector":{"app":"testdb"}}}""", false)]
     public void Service_OfEachMaker_IsToldByWhatItsMakerWrote(string service, bool isOwn) =>
-        Assert.Equal(isOwn, FederatedService.IsOwn(JsonElement.Parse(service)));
+        Assert.Equal(isOwn, ManagedByLabel.IsOn(KubernetesJson.Deserialize<V1Service>(service).Metadata));
 }

@@ -1,7 +1,8 @@
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Kubernetes.Resources;
+using k8s.Models;
 using Xunit;
-using static DemoApp.Tests.Kubernetes.ServiceEndpointsTests;
 using static DemoApp.Tests.Features.Operations.Worlds;
 
 namespace DemoApp.Tests.Kubernetes.Federation;
@@ -17,28 +18,28 @@ public sealed class FederatedStatusTests
 
     [Fact]
     public void CalicosService_WithoutEndpoints_IsNotFederatedYet() =>
-        Assert.Null(FederatedStatus.EndpointsOf(Config, new() { Federated = Table(Calicos) }));
+        Assert.Null(FederatedStatus.EndpointsOf(Config, new() { Federated = Tables.Create<PartialObject>(Calicos) }));
 
     [Fact]
     public void Import_WithSlices_HasTheirEndpoints()
     {
         var seen = new ClusterTables
         {
-            Imports = Table("""{"metadata":{"name":"testdb"}}"""),
-            Slices = Table(
+            Imports = Tables.Create<PartialObject>("""{"metadata":{"name":"testdb"}}"""),
+            Slices = Tables.Create<V1EndpointSlice>(
                 """{"metadata":{"name":"x","labels":{"multicluster.kubernetes.io/service-name":"testdb"}},"ports":[{"port":11069}],"endpoints":[{"addresses":["10.0.0.1"]}]}"""),
         };
 
         Assert.Equal([new("10.0.0.1:11069", null, true)], FederatedStatus.EndpointsOf(Config, seen)!.Value);
         Assert.False(FederatedStatus.IsMeshed(Config, seen));
-        Assert.True(FederatedStatus.IsMeshed(Config, seen with { Slices = KubernetesTable.Empty }));
+        Assert.True(FederatedStatus.IsMeshed(Config, seen with { Slices = Tables.Create<V1EndpointSlice>() }));
     }
 
     /// <summary>Linkerd keeps the addresses to itself: the program knows them from testdb of the clusters that take part.</summary>
     [Fact]
     public void MeshedClusters_HaveTheDatabasesOfEachOther_AndNobodyElses()
     {
-        var seen = new ClusterTables { Federated = Table(Mirrored) };
+        var seen = new ClusterTables { Federated = Tables.Create<PartialObject>(Mirrored) };
         Assert.Empty(FederatedStatus.EndpointsOf(Config, seen)!.Value);
         Assert.True(FederatedStatus.IsMeshed(Config, seen));
         Assert.False(FederatedStatus.IsOfOthers(seen));

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Mcp.Tools;
@@ -18,6 +19,9 @@ internal sealed record ClusterResponse(
     /// <summary>The active network faults, each with its remedy; null if there are none or the cause is hidden.</summary>
     public ImmutableArray<string>? Faults { get; init; }
 
+    /// <summary>Says which data has not been updated since <see cref="ObservedAt"/>, and why; null if all of it is current.</summary>
+    public string? Stale { get; init; }
+
     public static ClusterResponse From(ClusterView view) => new(
         view.Name, DescribeDatabase(view.Database.Status, view.Database.Detail), view.Database.Since,
         $"{DescribePage(view.Route.Status)} through the service {view.Route.Service}",
@@ -26,6 +30,7 @@ internal sealed record ClusterResponse(
             ? [.. endpoints.Select(e => $"{e.Target ?? e.Address}: {DescribeDatabase(e.Status, e.Detail)}")] : null,
         view.ObservedAt, view.Error, view.Kubectl)
     {
+        Stale = view.Stale.IsEmpty ? null : StaleResource.Describe(view.Stale),
         Faults = view.Faults.IsEmpty ? null : [.. view.Faults.Select(DescribeFault)],
     };
 

@@ -27,7 +27,7 @@ internal static class NodeLoss
     /// <returns>Null if the cluster has its quorum, or if its operator is already working on it.</returns>
     public static TimeSpan? MissingFor(ClusterSnapshot cluster, ObservedState world)
     {
-        if (cluster is not { Connected: true, Rec: { ClusterRecovery: false } rec } || !(rec.IsUp || IsInError(cluster))
+        if (cluster is not { IsCurrent: true, Rec: { ClusterRecovery: false } rec } || !(rec.IsUp || IsInError(cluster))
             || !Quorum.IsMissing(cluster))
         {
             return null;

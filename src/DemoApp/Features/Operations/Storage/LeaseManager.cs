@@ -10,7 +10,7 @@ namespace DemoApp.Features.Operations.Storage;
 /// excludes only this replica's other operations.
 /// </summary>
 internal sealed partial class LeaseManager(
-    ClusterWatchers clusters, OperationOptions options, TimeProvider time, ILogger<LeaseManager> logger)
+    ClusterWatchers clusters, ClusterApis apis, OperationOptions options, TimeProvider time, ILogger<LeaseManager> logger)
 {
     /// <summary>Is held while a break is admitted, so that two replicas cannot each break the cluster that the other counts on.</summary>
     public const string BreakLease = "demoapp-break";
@@ -86,7 +86,7 @@ internal sealed partial class LeaseManager(
         try
         {
             // Every Lease is looked at, so that those of a dead replica all expire together.
-            var leases = await Task.WhenAll(claim.Holds.Select(hold => clusters.Leases.ReadAsync(hold.Name)));
+            var leases = await Task.WhenAll(claim.Holds.Select(hold => apis.Home.Leases.ReadAsync(hold.Name)));
             if (leases.Where(IsHeldElsewhere).ToArray() is [var first, ..])
             {
                 return first!.Operation;
@@ -131,7 +131,7 @@ internal sealed partial class LeaseManager(
             }
 
             // A rival may have taken the Lease and released it again since the last renewal.
-            var lease = await clusters.Leases.ReadAsync(hold.Name);
+            var lease = await apis.Home.Leases.ReadAsync(hold.Name);
             if (IsHeldElsewhere(lease) || (hold.WasHeld && lease is not null && lease.Operation != hold.Operation))
             {
                 return lease!.Operation;
@@ -151,7 +151,7 @@ internal sealed partial class LeaseManager(
     private async Task<bool> WriteAsync(LeaseHold hold, LeaseState? read)
     {
         hold.MayBeHeld = true;
-        var isWritten = await clusters.Leases.HoldAsync(hold.Name, holder, hold.Operation, options.Lease, read);
+        var isWritten = await apis.Home.Leases.HoldAsync(hold.Name, holder, hold.Operation, options.Lease, read);
         hold.WasHeld |= isWritten;
         return isWritten;
     }
@@ -197,8 +197,8 @@ internal sealed partial class LeaseManager(
                 return false;
             }
 
-            var lease = await clusters.Leases.ReadAsync(hold.Name);
-            return lease?.Holder != holder || lease.Operation != hold.Operation || await clusters.Leases.ReleaseAsync(lease);
+            var lease = await apis.Home.Leases.ReadAsync(hold.Name);
+            return lease?.Holder != holder || lease.Operation != hold.Operation || await apis.Home.Leases.ReleaseAsync(lease);
         }
         catch (ApiAnswerException e)
         {

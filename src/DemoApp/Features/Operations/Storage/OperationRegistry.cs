@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Watches;
 using Microsoft.Extensions.Hosting;
 
 namespace DemoApp.Features.Operations.Storage;
@@ -9,7 +10,8 @@ namespace DemoApp.Features.Operations.Storage;
 /// into the log.
 /// </summary>
 internal sealed partial class OperationRegistry(
-    OperationLog log, ClusterWatchers clusters, TimeProvider time, ILogger<OperationRegistry> logger) : IHostedService
+    OperationLog log, ClusterWatchers clusters, ClusterRecords records, TimeProvider time, ILogger<OperationRegistry> logger)
+    : IHostedService
 {
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
@@ -29,10 +31,8 @@ internal sealed partial class OperationRegistry(
     public Task FirstSync { get; private set; } = Task.CompletedTask;
 
     /// <summary>Refuses a question that only the stored records can answer, until they were read. Otherwise it is null.</summary>
-    public OperationRefusal? NotSynced => Records.Listed.IsCompleted ? null : OperationRefusal.Unreachable(
-        $"The stored operations and the emergency stop could not be read from {clusters.Home.Name} yet. Try again in a few seconds.");
-
-    private ClusterRecords Records => clusters.Records;
+    public OperationRefusal? NotSynced => records.Listed.IsCompleted ? null : OperationRefusal.Unreachable(
+        $"The stored operations and the emergency stop could not be read from {clusters.Current[0].Name} yet. Try again in a few seconds.");
 
     /// <summary>Turns "no such operation" into "try again" while the operation may be stored but was not read yet.</summary>
     public OperationRefusal Qualify(OperationRefusal refusal) =>
@@ -42,7 +42,7 @@ internal sealed partial class OperationRegistry(
 
     /// <summary>Returns whether somebody has damaged or deleted the operation's record.</summary>
     public bool IsRecordLost(string id) =>
-        OperationRecord.NameOf(id) is var name && (unreadable.ContainsKey(name) || Records.Find(name) is null);
+        OperationRecord.NameOf(id) is var name && (unreadable.ContainsKey(name) || records.Find(name) is null);
 
     public bool IsMine(string id) => owned.ContainsKey(id);
 
@@ -65,7 +65,7 @@ internal sealed partial class OperationRegistry(
     {
         try
         {
-            var record = await Records.ReadAsync(OperationRecord.NameOf(id), ct) is { } found ? Read(found) : null;
+            var record = await records.ReadAsync(OperationRecord.NameOf(id), ct) is { } found ? Read(found) : null;
             if (record is not null)
             {
                 Learn(record);
@@ -84,7 +84,7 @@ internal sealed partial class OperationRegistry(
     {
         try
         {
-            foreach (var record in (await Records.ListAsync(CancellationToken.None)).Where(record => OperationRecord.Is(record.Name)))
+            foreach (var record in (await records.ListAsync(CancellationToken.None)).Where(record => OperationRecord.Is(record.Name)))
             {
                 if (Read(record) is { } operation && log.Find(operation.View.Id) is null)
                 {
@@ -101,7 +101,7 @@ internal sealed partial class OperationRegistry(
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        Records.Changed += OnRecords;
+        records.Changed += OnRecords;
 
         // The watch starts earlier, and may have delivered its first list already.
         OnRecords();
@@ -111,16 +111,16 @@ internal sealed partial class OperationRegistry(
 
     public Task StopAsync(CancellationToken cancellationToken)
     {
-        Records.Changed -= OnRecords;
+        records.Changed -= OnRecords;
         return Task.CompletedTask;
     }
 
     private async Task WaitForFirstSyncAsync()
     {
-        await clusters.Looked;
+        await clusters.FirstSync;
         if (clusters.Current is [{ Connected: true }, ..])
         {
-            await Records.Listed.WaitAsync(ClusterWatcher.FirstLimit, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await records.Listed.WaitAsync(ApiServerProbe.FirstTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -128,7 +128,7 @@ internal sealed partial class OperationRegistry(
     {
         lock (versions)
         {
-            var stored = Records.Current.Where(record => OperationRecord.Is(record.Name)).ToDictionary(
+            var stored = records.Current.Where(record => OperationRecord.Is(record.Name)).ToDictionary(
                 record => record.Name, StringComparer.Ordinal);
             foreach (var deleted in versions.Keys.Except(stored.Keys).ToArray())
             {

@@ -10,7 +10,8 @@ namespace DemoApp.Features.Operations.Storage;
 /// write is retried until it succeeds.
 /// </summary>
 internal sealed partial class OperationStore(
-    OperationLog log, OperationRegistry registry, ClusterWatchers clusters, TimeProvider time, ILogger<OperationStore> logger)
+    OperationLog log, OperationRegistry registry, ClusterWatchers clusters, ClusterRecords records, TimeProvider time,
+    ILogger<OperationStore> logger)
     : BackgroundService
 {
     public const int MaxRecords = 50;
@@ -25,8 +26,6 @@ internal sealed partial class OperationStore(
     /// <summary>Keeps an older state of an operation from overtaking a newer one.</summary>
     private readonly SemaphoreSlim writeLock = new(1);
 
-    private ClusterRecords Records => clusters.Records;
-
     /// <returns>False if another replica has created an operation with the same id.</returns>
     /// <exception cref="ApiAnswerException">It is not known whether the record exists.</exception>
     public async Task<bool> CreateAsync(OperationView view, OperationOrigin origin)
@@ -34,8 +33,8 @@ internal sealed partial class OperationStore(
         var (name, data) = (OperationRecord.NameOf(view.Id), OperationRecord.Of(view).AddRange(OperationRecord.Of(origin)));
 
         // A retry after a lost reply collides with this very record.
-        return await Records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None)
-            || (await Records.ReadAsync(name, CancellationToken.None) is { } stored
+        return await records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None)
+            || (await records.ReadAsync(name, CancellationToken.None) is { } stored
                 && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt);
     }
 
@@ -70,21 +69,21 @@ internal sealed partial class OperationStore(
     /// <summary>Asks the replica that runs an operation, or takes it over, to cancel it.</summary>
     /// <exception cref="ApiAnswerException">The request could not be stored.</exception>
     public Task RequestCancellationAsync(string id, string by, CancellationToken ct) =>
-        Records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
+        records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
 
     /// <summary>Deletes the oldest records that nothing depends on any more.</summary>
     public async Task PruneAsync(CancellationToken ct)
     {
         try
         {
-            var old = Records.Current
+            var old = records.Current
                 .Where(record => OperationRecord.Is(record.Name))
                 .Select(record => OperationRecord.Read(record, out _)?.View).OfType<OperationView>()
                 .OrderByDescending(view => view.Order).Skip(MaxRecords)
                 .Where(view => view is { IsActive: false, TimeLimit: null or { IsOpen: false } });
             foreach (var view in old)
             {
-                await Records.DeleteAsync(OperationRecord.NameOf(view.Id), ct);
+                await records.DeleteAsync(OperationRecord.NameOf(view.Id), ct);
             }
 
             registry.Forget();
@@ -188,8 +187,8 @@ internal sealed partial class OperationStore(
 
     /// <summary>Fails at once if the home cluster is known to be down, so that nothing waits for a timeout.</summary>
     private Task<bool> PatchAsync(string id, ImmutableDictionary<string, string> data) => clusters.IsHomeConnected
-        ? Records.PatchAsync(OperationRecord.NameOf(id), data, CancellationToken.None)
-        : throw new ApiAnswerException($"the API server of {clusters.Home.Name} is unreachable");
+        ? records.PatchAsync(OperationRecord.NameOf(id), data, CancellationToken.None)
+        : throw new ApiAnswerException($"the API server of {clusters.Current[0].Name} is unreachable");
 
     private static partial class Log
     {

@@ -8,7 +8,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// Delivers presenters' commands and the stage page's reports to a story. For a story that another replica runs, they travel in two keys
 /// of its record.
 /// </summary>
-internal sealed class StoryMailbox(OperationLog log, OperationRegistry registry, ClusterWatchers clusters, TimeProvider time)
+internal sealed class StoryMailbox(OperationLog log, OperationRegistry registry, ClusterRecords records, TimeProvider time)
 {
     private const string CommandKey = "ask";
     private const string StageKey = "stage";
@@ -34,7 +34,7 @@ internal sealed class StoryMailbox(OperationLog log, OperationRegistry registry,
     /// <summary>Applies what was sent through other replicas, or while no replica ran the story.</summary>
     public void Receive(string id)
     {
-        if (clusters.Records.Find(OperationRecord.NameOf(id)) is { Data: var data })
+        if (records.Find(OperationRecord.NameOf(id)) is { Data: var data })
         {
             var stage = ParseStage(data.GetValueOrDefault(StageKey));
             log.Change(id, view => StoryCommands.Hear(view, data.GetValueOrDefault(CommandKey), stage, time.GetUtcNow()));
@@ -58,7 +58,7 @@ internal sealed class StoryMailbox(OperationLog log, OperationRegistry registry,
 
         try
         {
-            await clusters.Records.PatchAsync(OperationRecord.NameOf(id), new Dictionary<string, string> { [key] = value }, ct);
+            await records.PatchAsync(OperationRecord.NameOf(id), new Dictionary<string, string> { [key] = value }, ct);
             return view;
         }
         catch (ApiAnswerException e)

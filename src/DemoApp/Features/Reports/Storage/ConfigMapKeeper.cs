@@ -6,7 +6,7 @@ using DemoApp.Platform.Files;
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>A ConfigMap a run, in the home cluster: every replica finds it, and <c>kubectl get configmap -l demoapp=report</c>.</summary>
-internal sealed class ConfigMapKeeper(ClusterWatchers clusters, ReportOptions options, ILogger<ConfigMapKeeper> logger) : IReportKeeper
+internal sealed class ConfigMapKeeper(ClusterApis clusters, ReportOptions options, ILogger<ConfigMapKeeper> logger) : IReportKeeper
 {
     /// <summary>An object of Kubernetes may have 1 MiB, with all that is around the data.</summary>
     public const int Largest = 900_000;
@@ -16,7 +16,7 @@ internal sealed class ConfigMapKeeper(ClusterWatchers clusters, ReportOptions op
 
     private readonly SummaryCache summaries = new(logger, shared: true);
 
-    private ClusterMaps Maps => clusters.Maps(clusters.Current[0].Name);
+    private ClusterMaps Maps => clusters.Home.Maps;
 
     public async Task KeepAsync(Report report, CancellationToken cancellationToken)
     {

@@ -38,6 +38,32 @@ public sealed class EngineTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Replica_ThatCannotReadThePods_StartsNoFailureThere_AndStillRoutes()
+    {
+        var isFailing = false;
+        var replica = await lab.AddReplicaAsync((cluster, request, _, send) =>
+        {
+            // The watch is refused from the start, so that no open stream outlasts the failure.
+            var isPods = cluster == A && request.RequestUri!.AbsolutePath.EndsWith("/pods", StringComparison.Ordinal);
+            var isWatch = request.RequestUri!.Query.Contains("watch=true", StringComparison.Ordinal);
+            return isPods && (isFailing || isWatch) ? Respond(HttpStatusCode.InternalServerError) : send();
+        });
+        await lab.UntilHealthyAsync();
+        isFailing = true;
+        await lab.UntilAsync("stale pods", () => !replica.State.Cluster(A).Stale.IsEmpty);
+
+        OperationRequest[] failures = [new BreakRequest([A], Confirm: A), new KillPodsRequest(A, 1), new FaultRequest([A], "slow")];
+        foreach (var failure in failures)
+        {
+            var refusal = await RefusalAsync(replica, failure);
+            Assert.Contains("cannot read pods: the API server returned 500: etcd is unavailable", refusal.Detail, StringComparison.Ordinal);
+        }
+
+        Assert.Equal("Last healthy cluster", (await RefusalAsync(replica, new BreakRequest([B]))).Title);
+        await lab.RunAsync(new RouteRequest("group", A));
+    }
+
+    [Fact]
     public async Task Stop_OverAConfigMapWithoutTheLabel_HoldsAfterARestart()
     {
         var unlabelled = new V1ConfigMap { Metadata = new() { Name = "demoapp-stop" } };

@@ -48,8 +48,7 @@ internal sealed class TestReplica : IAsyncDisposable
                 .Select(cluster => cluster with { CreateHandler = () => new Handler(this, cluster.Name) }),
         ];
         services.AddSingleton(clock).AddSingleton(_ => new RunningClock(TimeProvider.System));
-        services.AddSingletonWithRunningClock<ClusterWatchers>(_ => [clusters])
-            .AddHostedService(s => s.GetRequiredService<ClusterWatchers>());
+        services.AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings, "lab");
         host = builder.Build();

@@ -56,9 +56,9 @@ public sealed partial class DatabaseNameTests
     public void Route_WithoutAConfigMap_IsStillCalledTestdb()
     {
         var config = new ClusterConfig("a", null, null, "shop", "a", "shopdb");
-        var tables = new ClusterTables { Routes = KubernetesTable.Empty with { Version = "1" } };
+        var tables = new ClusterTables { Routes = Kubernetes.Tables.Create<k8s.Models.V1ConfigMap>() };
 
-        Assert.Equal("testdb", SnapshotBuilder.Build(ClusterSnapshot.Unseen(config), config, tables).Route);
+        Assert.Equal("testdb", SnapshotBuilder.Build(ClusterSnapshot.Unseen(config), config, new() { Tables = tables }).Route);
     }
 
     private static IEnumerable<string> Texts(OperationRequest request, ObservedState world)

@@ -34,14 +34,14 @@ public sealed class LinkerdServiceNameTests
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, Kubeconfig(server.Address), Ct);
         using var api = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(kubeconfig));
-        using var clusters = new ClusterWatchers(
-            [new("a", kubeconfig, "a", Namespace, "a", "shopdb")], TimeProvider.System, NullLogger<ClusterWatcher>.Instance);
+        using var apis = new ClusterApis([new("a", kubeconfig, "a", Namespace, "a", "shopdb")], TimeProvider.System);
+        using var clusters = new ClusterWatchers(apis, TimeProvider.System, NullLogger<ClusterWatcher>.Instance);
         await InstallAsync(api);
         await clusters.StartAsync(Ct);
         try
         {
             await UntilAsync(() => clusters.Current[0] is { Federations: [{ Product: FederationProduct.Linkerd }], Endpoints: [_] });
-            await FederateAndUnfederateAsync(api, clusters);
+            await FederateAndUnfederateAsync(api, clusters, apis.Home.Commands);
         }
         finally
         {
@@ -50,7 +50,7 @@ public sealed class LinkerdServiceNameTests
         }
     }
 
-    private static async Task FederateAndUnfederateAsync(k8s.Kubernetes api, ClusterWatchers clusters)
+    private static async Task FederateAndUnfederateAsync(k8s.Kubernetes api, ClusterWatchers clusters, ClusterCommands commands)
     {
         var linkerd = new LinkerdProvider();
         var steps = linkerd.Steps(clusters.Current[0]).ToArray();
@@ -74,7 +74,7 @@ public sealed class LinkerdServiceNameTests
         ObservedState World() => Worlds.Of(clusters.Current);
 
         Task<StepProgress> ActAsync(OperationStep step) =>
-            step.Act!(new(World(), clusters.Commands("a"), Services: null!), Ct);
+            step.Act!(new(World(), commands, Services: null!), Ct);
 
         async Task<bool> IsMemberAsync() =>
             (await api.CoreV1.ReadNamespacedServiceAsync("shopdb", Namespace, cancellationToken: Ct)).GetLabel(Member) == "member";

@@ -1,12 +1,15 @@
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Resources;
+using DemoApp.Kubernetes.Watches;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
 
-public sealed class TableWatchTests
+public sealed class ResourceWatchTests
 {
     /// <summary>A proxy in front of an API server may serve lists but end every stream.</summary>
     [Theory]
@@ -25,18 +28,19 @@ public sealed class TableWatchTests
             kubeconfig,
             $"contexts: [{{name: a, context: {{cluster: c}}}}]\nclusters: [{{name: c, cluster: {{server: '{server.Urls.Single()}'}}}}]",
             TestContext.Current.CancellationToken);
-        using var client = new ClusterClient(new("a", kubeconfig, "a", "redis", "a", "testdb"));
+        using var api = new ClusterApi(new("a", kubeconfig, "a", "redis", "a", "testdb"), TimeProvider.System);
         File.Delete(kubeconfig);
         var clock = new RecordingClock(TimeSpan.FromSeconds(2));
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        var watch = new TableWatch(new(client), "api/v1/pods?includeObject=Object", clock, new Lock(), () => { });
+        var status = new WatchStatus();
+        var watch = new ResourceWatch<PartialObject>(api, ResourceQuery.Pods, clock, NullLogger.Instance, (_, next) => status = next);
 
         var running = watch.RunAsync(stop.Token);
         var delays = await clock.NextDelaysAsync(7, stop.Token);
         await stop.CancelAsync();
         await running;
 
-        Assert.True(watch.IsListed);
+        Assert.NotNull(status.SyncedAt);
         Assert.Equal([100, 200, 400, 800, 1600, 2000, 2000], delays);
     }
 }
