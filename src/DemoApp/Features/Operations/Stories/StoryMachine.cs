@@ -11,6 +11,9 @@ internal static class StoryMachine
     /// <summary>A second press within this time is ignored, because the buttons of presentation remotes bounce.</summary>
     private static readonly TimeSpan Bounce = TimeSpan.FromSeconds(1);
 
+    /// <summary>During a story the phones refresh every two seconds, so they have shown an outcome after this time.</summary>
+    private static readonly TimeSpan Hold = TimeSpan.FromSeconds(3);
+
     /// <summary>An unattended story retries a failed reset after this delay.</summary>
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
 
@@ -47,7 +50,7 @@ internal static class StoryMachine
         var (story, paused) = (view.Story!, view.Status == OperationStatus.Paused);
         if (story.BegunAt is null)
         {
-            if (paused || story.NextAt is not { } due || now < due)
+            if (paused || story.NextAt is not { } due || now < due || now < story.HoldUntil)
             {
                 return (paused || story.WaitsFor is null ? view : view with { Story = story with { WaitsFor = null } }, null);
             }
@@ -79,24 +82,67 @@ internal static class StoryMachine
             : (SetStep(view, StepStatus.Running, context.Detail, null), context.Request);
     }
 
-    private static OperationView CompleteAct(OperationView view, StoryContext context, DateTimeOffset now)
+    /// <summary>Returns the key of the current act's operation. It is stable across restarts, so no operation starts twice.</summary>
+    public static string IdempotencyKey(OperationView view)
     {
-        var (story, act) = (view.Story!, view.Story!.Next!);
-        var seconds = Math.Round((now - story.BegunAt!.Value).TotalSeconds, 1);
-        view = SetStep(view, context.HasOutcome ? StepStatus.Succeeded : StepStatus.Skipped, context.Detail, null);
-        story = story with
-        {
-            Act = context.HasOutcome ? act : story.Act,
-            Took = context.HasOutcome ? [.. story.Took.Where(time => time.Act != act), new(act, seconds)] : story.Took,
-        };
-        // No pause follows a break, whose effects unfold by themselves, or a skipped act.
-        var goesOn = act == StoryActs.Break || !context.HasOutcome;
-        return StoryActs.After(act) is { } next ? MoveToAct(view, story, next, goesOn, now)
-            : !story.Repeat ? End(view, story, OperationStatus.Succeeded, now)
-            : MoveToAct(
-                view with { Steps = Begun([.. view.Steps.Select(step => step with { Status = StepStatus.Pending, Detail = null })]) },
-                story with { Round = story.Round + 1 }, StoryActs.Healthy, goesOn, now);
+        var story = view.Story!;
+        var key = $"{view.Id}: round {story.Round}, {story.Next}, attempt {story.Attempt}";
+        return story.Rewinds == 0 ? key : $"{key}, rewind {story.Rewinds}";
     }
+
+    /// <summary>Makes an earlier act the next one. A queued press is dropped, because it was meant for another act.</summary>
+    public static OperationView Rewind(OperationView view, string act, DateTimeOffset now)
+    {
+        var index = StoryActs.All.IndexOf(act);
+        var story = view.Story! with
+        {
+            Act = StoryActs.All[index - 1],
+            BrokenAt = act == StoryActs.Break ? null : view.Story.BrokenAt,
+            HoldUntil = null,
+            Hurry = false,
+            IsTentative = view.Story.IsTentative && act != StoryActs.Break,
+            Rewinds = view.Story.Rewinds + 1,
+        };
+        return MoveToAct(ClearSteps(view, from: index), story, act, goesOn: act == StoryActs.Watch, now);
+    }
+
+    /// <summary>Records how the next act ended, and moves on. The act has not begun if somebody else caused its outcome.</summary>
+    public static OperationView CompleteAct(OperationView view, StoryContext context, DateTimeOffset now)
+    {
+        var act = view.Story!.Next!;
+        var story = context.HasOutcome ? RecordOutcome(view.Story, act, now) : view.Story;
+        view = SetStep(view, context.HasOutcome ? StepStatus.Succeeded : StepStatus.Skipped, context.Detail, null);
+        if (StoryActs.After(act) is { } next)
+        {
+            // No pause follows a break, whose effects unfold by themselves. A press that met a skipped act counts for the next one.
+            var wasDue = act != StoryActs.Watch && (story.BegunAt is not null || story.NextAt <= now);
+            return MoveToAct(view, story, next, goesOn: act == StoryActs.Break || (wasDue && !context.HasOutcome), now);
+        }
+        return story.Repeat
+            ? MoveToAct(ClearSteps(view, from: 0), story with { Round = story.Round + 1 }, StoryActs.Healthy, goesOn: false, now)
+            : End(view, story, OperationStatus.Succeeded, now);
+    }
+
+    private static StoryView RecordOutcome(StoryView story, string act, DateTimeOffset now)
+    {
+        if (story.BegunAt is { } begun)
+        {
+            var seconds = Math.Round((now - begun).TotalSeconds, 1);
+            story = story with { Took = [.. story.Took.Where(time => time.Act != act), new(act, seconds)] };
+        }
+        return act switch
+        {
+            StoryActs.Healthy => story with { Act = act, BrokenAt = null },
+            StoryActs.Break => story with { Act = act, BrokenAt = now },
+            StoryActs.Reset => story with { Act = act },
+            _ => story with { Act = act, HoldUntil = story.Pause is null ? now + Hold : null },
+        };
+    }
+
+    private static OperationView ClearSteps(OperationView view, int from) => view with
+    {
+        Steps = Begun([.. view.Steps.Select((step, n) => n < from ? step : step with { Status = StepStatus.Pending, Detail = null })]),
+    };
 
     /// <summary>Marks the first step as running. A view without a begun step would be announced as a new operation again.</summary>
     private static ImmutableArray<OperationStepView> Begun(ImmutableArray<OperationStepView> steps) =>

@@ -42,11 +42,8 @@ internal sealed partial class StoryRunner(
         OperationRequest? start = null;
         log.Change(id, view =>
         {
-            var (story, now) = (view.Story!, time.GetUtcNow());
-            var started = story.Operation is { } operation ? log.Find(operation) : null;
-            var settings = StorySettings.From((StoryRequest)registry.OriginOf(id)!.Request, world);
-            var context = StoryScript.Look(story.Next!, settings, world, started, now);
-            (var next, start) = StoryMachine.Step(view, context, started, Refusal(context.Request, world), options.Deadline, now);
+            var (request, now) = ((StoryRequest)registry.OriginOf(id)!.Request, time.GetUtcNow());
+            (var next, start) = StoryPosition.Step(view, request, world, wanted => Refusal(wanted, world), options.Deadline, now);
             return next is { IsRunning: false, Story.Rehearsal: true }
                 ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now) } } : next;
         });
@@ -54,14 +51,13 @@ internal sealed partial class StoryRunner(
     }
 
     /// <summary>Prefers a refusal based on the cluster's state, which is more helpful than a conflict with another operation.</summary>
-    private string? Refusal(OperationRequest? request, ObservedState world) =>
-        request is null ? null : (request.Draft(world).Refusal ?? guards.Draft(request, world).Refusal)?.Detail;
+    private string? Refusal(OperationRequest request, ObservedState world) =>
+        (request.Draft(world).Refusal ?? guards.Draft(request, world).Refusal)?.Detail;
 
     private async Task<bool> TryStartAsync(string id, OperationRequest request, CancellationToken ct)
     {
         var (view, story) = (log.Find(id)!, log.Find(id)!.Story!);
-        // The idempotency key is stable across restarts, so an operation that was already started is found again.
-        var key = $"{id}: round {story.Round}, {story.Next}, attempt {story.Attempt}";
+        var key = StoryMachine.IdempotencyKey(view);
         try
         {
             var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Parent = id, IsAutomatic = true }, key, ct);

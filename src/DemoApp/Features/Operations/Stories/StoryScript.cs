@@ -27,6 +27,8 @@ internal static class StoryScript
                 : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
         };
 
+    public static bool IsInRecovery(string cluster, ObservedState world) => world.Cluster(cluster).Rec is { ClusterRecovery: true };
+
     /// <summary>An outcome is often observed before its operation ends. Moving on then would let the reset cancel that operation.</summary>
     private static StoryContext WaitForOperation(StoryContext context, OperationView? started) =>
         context.HasOutcome && started is { IsRunning: true } ? StoryContext.Waits(context.Detail) : context;
@@ -34,17 +36,27 @@ internal static class StoryScript
     private static StoryContext Healthy(ObservedState world) => StateDrift.Obstacles(world) is [var first, ..]
         ? StoryContext.Wants(ResetKind.Request, first) : StoryContext.Seen("Every shop uses its local database.");
 
-    private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) =>
-        world.Testdb.FirstOrDefault(health => health.Site == story.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
-            && (started is not null || now - health.Since >= MinOutage)
-            ? StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.")
+    private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now)
+    {
+        if (world.Health(story.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
+            && (started is not null || now - health.Since >= MinOutage))
+        {
+            return StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.");
+        }
+        return started is null && IsInRecovery(story.Cluster, world)
+            ? StoryContext.Seen($"{story.Cluster} was already in recovery.")
             : StoryContext.Wants(story.Break, $"Waiting for the database in {story.Cluster} to go down.");
+    }
 
     private static StoryContext Watch(string cluster, ObservedState world) => world.Health(cluster)?.Status switch
     {
+        TestdbStatus.Serving when IsInRecovery(cluster, world) => StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
         TestdbStatus.Serving => StoryContext.Needless($"The database in {cluster} is back."),
         { } testdb when ClusterHealth.From(world.Cluster(cluster), testdb).Lesson == Lesson.PodsBack =>
             StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),
+        _ when world.Route(cluster) is { Service: not ClusterConfig.Own, Answers: true } =>
+            StoryContext.Needless($"The shop in {cluster} has failed over already."),
+        _ when NodeLoss.IsLost(world.Cluster(cluster), world) => StoryContext.Needless($"The pods in {cluster} will not come back."),
         _ when Quorum.Of(world.Cluster(cluster)) is { Size: > 0 } nodes && nodes.Ready == nodes.Size =>
             StoryContext.Waits($"Waiting for the operator to finish in {cluster}."),
         _ => StoryContext.Waits($"Waiting for the pods in {cluster} to come back."),

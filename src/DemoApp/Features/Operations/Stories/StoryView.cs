@@ -10,6 +10,24 @@ namespace DemoApp.Features.Operations.Stories;
 /// <param name="Pause">The seconds between acts; null if each act waits for the presenter.</param>
 internal sealed record StoryView(string Act, string? Next, int Round, double? Pause, bool Repeat, bool Rehearsal)
 {
+    /// <summary>The act that the room sees. Every screen takes its heading and its lines from this. Null until the first observation.</summary>
+    public string? Position { get; init; }
+
+    /// <summary>The cluster whose outage the story follows. Null until the first observation.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>When this round's break was observed; null before that.</summary>
+    public DateTimeOffset? BrokenAt { get; init; }
+
+    /// <summary>In a talk, the next act does not begin before this time, so that the phones can show the last outcome.</summary>
+    public DateTimeOffset? HoldUntil { get; init; }
+
+    /// <summary>Whether the outage may be just a stall, because no cluster recovery was seen. If it ends, the break is still to come.</summary>
+    public bool IsTentative { get; init; }
+
+    /// <summary>Counts the returns to an earlier act, so that a repeated act starts a new operation.</summary>
+    public int Rewinds { get; init; }
+
     /// <summary>When the next act begins; null if it is running or waits for the presenter.</summary>
     public DateTimeOffset? NextAt { get; init; }
 
@@ -43,6 +61,7 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
     /// <summary>Whether the view is valid. It is read from a ConfigMap that others can edit.</summary>
     [JsonIgnore]
     public bool IsSound => StoryActs.All.Contains(Act) && (Next is null || StoryActs.All.Contains(Next))
+        && (Position is null || StoryActs.All.Contains(Position))
         && !Took.IsDefault && Took.All(time => time is { Act: not null })
         && !Verdict.IsDefault && Verdict.All(check => check is { Name: not null, Detail: not null })
         && !Left.IsDefault && Left.All(line => line is not null);

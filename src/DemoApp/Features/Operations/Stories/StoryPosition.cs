@@ -1,0 +1,96 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Operations.Stories;
+
+/// <summary>
+/// Keeps a story at the act that the clusters show, whoever changed them: a presenter may use kubectl or a button instead of the clicker.
+/// It is pure, starts no operation, and also moves a paused story.
+/// </summary>
+internal static class StoryPosition
+{
+    /// <summary>Follows the clusters, and lets <see cref="StoryMachine"/> take one step in the act that this leads to.</summary>
+    /// <param name="refusal">Returns why an operation cannot start now, or null if it can.</param>
+    public static (OperationView View, OperationRequest? Start) Step(
+        OperationView view, StoryRequest request, ObservedState world, Func<OperationRequest, string?> refusal, TimeSpan timeout,
+        DateTimeOffset now)
+    {
+        var settings = StorySettings.From(request with { Cluster = ChooseCluster(view, world) }, world);
+        view = Follow(view with { Story = view.Story! with { Cluster = settings.Cluster } }, settings, world, now);
+
+        var started = world.AllOperations.FirstOrDefault(operation => operation.Id == view.Story!.Operation);
+        var context = StoryScript.Look(view.Story!.Next!, settings, world, started, now);
+        (view, var start) = StoryMachine.Step(view, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);
+
+        view = Follow(view, settings, world, now);
+        return (view with { Story = view.Story! with { Position = Locate(view.Story, settings.Cluster, world) } }, start);
+    }
+
+    /// <summary>If the presenter of a talk breaks another cluster than the planned one, the talk is about that cluster.</summary>
+    private static string ChooseCluster(OperationView view, ObservedState world)
+    {
+        var planned = view.Clusters[0];
+        if (view.Story is { Pause: null, Next: StoryActs.Break, BegunAt: null })
+        {
+            return world.Names.Prepend(planned).FirstOrDefault(name => StoryScript.IsInRecovery(name, world)) ?? planned;
+        }
+        return world.Names.FirstOrDefault(name => name == view.Story!.Cluster) ?? planned;
+    }
+
+    private static OperationView Follow(OperationView view, StorySettings settings, ObservedState world, DateTimeOffset now)
+    {
+        if (view.Story!.Operation is not null || StoryScript.IsInRecovery(settings.Cluster, world))
+        {
+            view = view with { Story = view.Story with { IsTentative = false } };
+        }
+        if (FindUndoneAct(view.Story, settings, world, now) is { } undone)
+        {
+            view = StoryMachine.Rewind(view, undone, now);
+        }
+        while (view.Story is { BegunAt: null, Next: { } act and not (StoryActs.Healthy or StoryActs.Reset) }
+            && StoryScript.Look(act, settings, world, null, now) is { IsOver: true } context)
+        {
+            if (act == StoryActs.Break)
+            {
+                view = view with { Story = view.Story with { IsTentative = !StoryScript.IsInRecovery(settings.Cluster, world) } };
+            }
+            view = StoryMachine.CompleteAct(view, context, now);
+        }
+        return view;
+    }
+
+    /// <summary>Returns the act to go back to because an earlier outcome no longer holds, or null.</summary>
+    private static string? FindUndoneAct(StoryView story, StorySettings settings, ObservedState world, DateTimeOffset now)
+    {
+        if (story.Operation is not null || story.Next is null)
+        {
+            return null;
+        }
+        if (story.IsTentative && world.Serves(settings.Cluster))
+        {
+            return StoryActs.Break;
+        }
+
+        var isRecoveringAgain = StoryScript.IsInRecovery(settings.Cluster, world) && !IsOver(StoryActs.Watch);
+        var isUndone = story.Next switch
+        {
+            StoryActs.Federate => isRecoveringAgain,
+            StoryActs.Repair =>
+                isRecoveringAgain || (world.Route(settings.Cluster).Service == ClusterConfig.Own && !IsOver(StoryActs.Federate)),
+            StoryActs.Reset => story is { Act: StoryActs.Repair, BegunAt: null } && IsOver(StoryActs.Break),
+            _ => false,
+        };
+        // From Watch, the story skips forward over whatever still holds.
+        return isUndone ? StoryActs.Watch : null;
+
+        bool IsOver(string act) => StoryScript.Look(act, settings, world, null, now).IsOver;
+    }
+
+    /// <summary>The room is in the last act whose outcome was observed. Only Watch shows before that, as soon as 500 turns into 504.</summary>
+    private static string Locate(StoryView story, string cluster, ObservedState world)
+    {
+        var timesOut = world.Health(cluster)?.Status == TestdbStatus.Silent && Quorum.Of(world.Cluster(cluster)).Ready > 0;
+        return story.Next == StoryActs.Watch && timesOut ? StoryActs.Watch : story.Act;
+    }
+}

@@ -1,0 +1,129 @@
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Operations.Stories;
+
+internal enum OutagePhase
+{
+    Serving,
+    Patched,
+    NoPods,
+    PodsReturning,
+    PodsBack,
+}
+
+/// <summary>Runs the pure story machine against a model of one cluster's outage, in which a tick is a second.</summary>
+/// <param name="cluster">The cluster that fails. The talk is always planned for a.</param>
+internal sealed class SimulatedTalk(string cluster = "a")
+{
+    private static readonly StoryRequest Request = new(Pause: "next");
+    private readonly Dictionary<string, OperationView> operations = [];
+    private DateTimeOffset phaseSince = DateTimeOffset.UnixEpoch;
+
+    public OperationView View { get; private set; } =
+        Request.Draft(Of(Seen("a"), Seen("b"))).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+
+    public StoryView Story => View.Story!;
+
+    public DateTimeOffset Now { get; private set; } = DateTimeOffset.UnixEpoch;
+
+    public OutagePhase Phase { get; private set; }
+
+    public bool IsFailedOver { get; set; }
+
+    /// <summary>The operations that the story has started.</summary>
+    public List<OperationRequest> Started { get; } = [];
+
+    public void Enter(OutagePhase phase) => (Phase, phaseSince) = (phase, Now);
+
+    public void Send(StoryCommand command) => View = StoryCommands.Obey(View, command, Now);
+
+    /// <summary>Keeps only what is stored.</summary>
+    public void Restart()
+    {
+        var data = OperationRecord.Of(View).AddRange(OperationRecord.Of(new OperationOrigin(Request, [], [])));
+        View = OperationRecord.Read(new(OperationRecord.NameOf(View.Id), "1", data), out _)!.View;
+    }
+
+    /// <summary>Lets a second pass without the story, as while DemoApp is down.</summary>
+    public void RunOperator()
+    {
+        Now = Now.AddSeconds(1);
+        if (Phase is not (OutagePhase.Serving or OutagePhase.PodsBack) && Now - phaseSince >= TimeSpan.FromSeconds(3))
+        {
+            Enter(Phase + 1);
+        }
+    }
+
+    public void Tick(int seconds = 1)
+    {
+        for (var second = 0; second < seconds && View.IsRunning; second++)
+        {
+            RunOperator();
+            if (Step() is { } request)
+            {
+                Start(request);
+                Step();
+            }
+        }
+    }
+
+    private OperationRequest? Step()
+    {
+        (View, var start) = StoryPosition.Step(View, Request, Observe(), Refusal, TimeSpan.FromMinutes(10), Now);
+        return start;
+    }
+
+    private string? Refusal(OperationRequest request) => request is RepairRequest && Phase != OutagePhase.PodsBack ? "Too early." : null;
+
+    private void Start(OperationRequest request)
+    {
+        var key = StoryMachine.IdempotencyKey(View);
+        View = View with { Story = Story with { Operation = key } };
+        if (!operations.TryAdd(key, new(key, request.Kind, OperationStatus.Succeeded, [cluster], Now, Now, "story", [], "")))
+        {
+            return;
+        }
+
+        Started.Add(request);
+        if (request is FederateRequest or ResetRequest)
+        {
+            IsFailedOver = request is FederateRequest;
+        }
+        if (request is not FederateRequest)
+        {
+            Enter(request is BreakRequest ? OutagePhase.Patched : OutagePhase.Serving);
+        }
+    }
+
+    private ObservedState Observe()
+    {
+        var (state, recovery, status) = Phase switch
+        {
+            OutagePhase.Serving => ("Running", false, TestdbStatus.Serving),
+            OutagePhase.Patched => ("Running", true, TestdbStatus.Serving),
+            OutagePhase.NoPods => ("RecoveringFirstPod", true, TestdbStatus.Refused),
+            OutagePhase.PodsReturning => ("Initializing", true, TestdbStatus.Silent),
+            _ => ("Running", false, TestdbStatus.Silent),
+        };
+        var pods = Enumerable.Range(0, Phase == OutagePhase.NoPods ? 0 : 3)
+            .Select(n => new PodSnapshot($"{cluster}-{n}", "2/2", "Running", "0", "1m", null) { IsNode = true });
+        var world = Of(Seen(cluster) with { Rec = new(cluster, state, "Valid", recovery), Pods = [.. pods] }, Seen(cluster == "a" ? "b" : "a"));
+        var route = world.Routes[0] with
+        {
+            Service = IsFailedOver ? ClusterConfig.Federated : ClusterConfig.Own,
+            Answers = IsFailedOver || status == TestdbStatus.Serving,
+        };
+        return world with
+        {
+            Testdb = world.Testdb.SetItem(0, Health(cluster, status)),
+            Routes = world.Routes.SetItem(0, route),
+            AllOperations = [.. operations.Values],
+        };
+    }
+}
