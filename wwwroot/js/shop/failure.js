@@ -63,7 +63,8 @@ async function refresh() {
 
 function show() {
   const cluster = shownFeed?.clusters?.find(({ name }) => name === site);
-  if (!cluster) return;
+  // leave() removes #cause, perhaps before failure-pods.js has loaded and looked for it.
+  if (!cluster || leaving) return;
   showCluster?.(cluster, shownFeed);
   const status = cluster.route?.status;
   if (status !== 'Serving') wasDown = true;
