@@ -33,6 +33,11 @@ internal sealed record Claim(string Site, long Issued, ImmutableArray<NumberRang
         {
             return this;
         }
+        // Nearly every write directly follows the one before.
+        if (Acknowledged is [.., var last] && last.Last + 1 == added.First)
+        {
+            return new(Site, Math.Max(Issued, added.Last), Acknowledged.SetItem(Acknowledged.Length - 1, last with { Last = added.Last }));
+        }
         var before = Acknowledged.Where(range => range.Last + 1 < added.First).ToArray();
         var after = Acknowledged.Where(range => range.First - 1 > added.Last).ToArray();
         foreach (var touching in Acknowledged.AsSpan()[before.Length..^after.Length])

@@ -23,6 +23,9 @@ public sealed class ShopPageModel
     /// <summary>How often the page refreshes itself; 0 turns that off.</summary>
     internal int RefreshSeconds { get; init; }
 
+    /// <summary>The HTML of ProductGrid.cshtml, in UTF-8.</summary>
+    internal ReadOnlyMemory<byte> ProductGrid { get; init; }
+
     internal string? Notice { get; init; }
 
     /// <summary>The idempotency key of the page's forms. They can share one, because submitting a form leaves the page.</summary>
@@ -58,11 +61,23 @@ public sealed class ShopPageModel
     internal bool HasShop(string site) => site == Site || (sites.Any(config => config.Name == site) && !DownSites.Contains(site));
 
     /// <summary>Lists the configured sites first, including those without a visit, then any other site that testdb has counted.</summary>
-    internal SiteVisits[] Visits() =>
-    [
-        .. sites.Select(site => site.Name).Union(State.Visits.Select(visits => visits.Site))
-            .Select(name => new SiteVisits(name, State.Visits.FirstOrDefault(visits => visits.Site == name).Count)),
-    ];
+    internal List<SiteVisits> Visits()
+    {
+        List<SiteVisits> all = [.. sites.Select(site => new SiteVisits(site.Name, 0))];
+        foreach (var counted in State.Visits)
+        {
+            var index = all.FindIndex(visits => visits.Site == counted.Site);
+            if (index < 0)
+            {
+                all.Add(counted);
+            }
+            else
+            {
+                all[index] = counted;
+            }
+        }
+        return all;
+    }
 
     /// <summary>Returns the address of a site's shop, which another deployment may serve.</summary>
     internal string ShopUrl(string site, string root) =>

@@ -1,7 +1,9 @@
+using System.Text;
 using DemoApp.Features.Audience;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.Html;
 using DemoApp.Redis;
+using RazorSlices;
 
 namespace DemoApp.Features.Shop.Pages;
 
@@ -9,18 +11,24 @@ namespace DemoApp.Features.Shop.Pages;
 internal sealed class ShopPageWriter(
     TestdbOptions options, TestdbSites sites, TestdbMonitor monitor, RefreshRate refresh, RoomNotice notice)
 {
-    public Task WriteAsync(HttpContext context, string site, ShopState state)
+    /// <summary>The products are most of the page, and never change.</summary>
+    private readonly Task<byte[]> productGrid = RenderProductGridAsync();
+
+    public async Task WriteAsync(HttpContext context, string site, ShopState state)
     {
         context.Response.Headers.CacheControl = "no-store";
         var model = new ShopPageModel(site, options.Sites, state)
         {
+            ProductGrid = await productGrid,
             RefreshSeconds = refresh.Seconds,
             DataFrom = FindOtherCluster(state.Route),
             Notice = notice.Text,
             DownSites = [.. sites.All.Where(one => one.IsDown).Select(one => one.Config.Name)],
         };
-        return new HtmlResult(ShopPage.Create(model)).ExecuteAsync(context);
+        await new HtmlResult(ShopPage.Create(model)).ExecuteAsync(context);
     }
+
+    private static async Task<byte[]> RenderProductGridAsync() => Encoding.UTF8.GetBytes(await ProductGrid.Create().RenderAsync());
 
     /// <summary>The federated service does not say which database answered, so that is known only from which ones are down.</summary>
     /// <returns>Null unless another cluster's database is known to have answered.</returns>
