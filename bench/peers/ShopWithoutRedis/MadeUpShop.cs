@@ -34,7 +34,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
             writes.Acknowledge(write);
         }
         var report = write is null
-            ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.LatestCount)]);
+            ? WriteReport.None : writes.Report(write, site.Route, [.. write.Claims.Select(claim => claim.LatestCount)], cartSince: 0);
         await page.WriteAsync(context, site.Config.Name, state with { Cart = write is null ? Cart.Empty : Filled, Writes = report });
     }
 

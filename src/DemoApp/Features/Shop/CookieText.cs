@@ -25,7 +25,7 @@ internal static class CookieText
         return [];
     }
 
-    /// <param name="value">Of letters, digits and <c>- . : ~</c> only: it goes as it is.</param>
+    /// <param name="value">Of letters, digits and <c>- . : ~ !</c> only: it goes as it is.</param>
     public static void Give(HttpContext context, string name, string value, TimeSpan life)
     {
         var seconds = (long)life.TotalSeconds;

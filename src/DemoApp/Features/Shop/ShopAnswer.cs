@@ -10,7 +10,7 @@ namespace DemoApp.Features.Shop;
 /// <summary>The page as JSON.</summary>
 internal sealed record ShopAnswer(
     string Site, VisitsAnswer Visits, CartAnswer Cart, ImmutableArray<Order> Orders, WritesAnswer Writes, ServedBy ServedBy, string Route,
-    double TestdbMs)
+    double TestdbMs, ImmutableArray<string> CancelledOrders)
 {
     public ImmutableArray<ProductAnswer> Products { get; } =
         [.. Catalogue.Products.Select(product => new ProductAnswer(product.Id, product.Name, product.Price))];
@@ -23,7 +23,8 @@ internal sealed record ShopAnswer(
         WritesAnswer.From(state.Writes),
         new(state.Route.Cluster, state.Route.Service, state.Route.Endpoint),
         state.Route.Service,
-        Math.Round(state.Elapsed.TotalMilliseconds, 2));
+        Math.Round(state.Elapsed.TotalMilliseconds, 2),
+        state.CancelledOrders);
 }
 
 internal sealed record ProductAnswer(string Id, string Name, int Price);

@@ -16,6 +16,9 @@ internal sealed record ShopState(ImmutableArray<SiteVisits> Visits, ImmutableArr
     /// <inheritdoc cref="CartLog.Version"/>
     public string CartVersion { get; init; } = "";
 
+    /// <summary>The numbers of the attendee's orders that were cancelled since their last order.</summary>
+    public ImmutableArray<string> CancelledOrders { get; init; } = [];
+
     public WriteReport Writes { get; init; } = WriteReport.None;
 
     /// <summary>The attendee's last change, if it was just now.</summary>

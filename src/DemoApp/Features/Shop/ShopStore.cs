@@ -35,12 +35,14 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
         {
             return state;
         }
+        write.History.AddView(write.Number);
         maintenance.AfterRead(site, write, log);
         return state with
         {
             Cart = log.Cart,
             CartVersion = log.Version,
-            Writes = writes.Report(write, page.Route, page.Marks),
+            Writes = writes.Report(write, page.Route, page.Marks, log.EarliestTime),
+            CancelledOrders = [.. log.Cancellations.Select(request => Order.NumberOf(write.Id, request))],
             News = RecentCartChange.Of(log, write.Id, time.GetUtcNow()),
         };
     }
@@ -53,8 +55,10 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
         TestdbSite site, AttendeeWrite write, CartChange change, string requestId, bool needsCart, CancellationToken cancellationToken)
     {
         maintenance.BeforeChange(site, write);
-        var field = CartEntry.ForChange(requestId, change, write.Session.NextTime(time.GetUtcNow()));
+        var at = write.Session.NextTime(time.GetUtcNow());
+        var field = CartEntry.ForChange(requestId, change, at);
         var fields = await site.CallAsync((database, _) => WriteChangeAsync(database, write, field, needsCart), cancellationToken);
+        write.History.AddChange(new(write.Number, at));
         if (!needsCart)
         {
             return null;

@@ -183,6 +183,40 @@ public sealed partial class RepeatedWritesTests
     }
 
     [Fact]
+    public async Task Cart_WhileOnlyAPageViewIsMissing_IsCompacted()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        var id = new string('a', 32);
+        host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", id, "/"));
+        await testdb.GetDatabase().HashSetAsync(ShopKeys.Cart(id), [.. Enumerable.Range(1, 700).Select(n => new HashEntry($"{n}@r{n}:s:mug:1", n))]);
+        await host.ShopAsync("site-b");
+
+        Assert.True(await testdb.GetDatabase().KeyDeleteAsync(ShopKeys.Writes(id, "site-b")));
+
+        await ResendUntilAsync(host, () => testdb.GetDatabase().HashLength(ShopKeys.Cart(id)) < 700);
+    }
+
+    [Fact]
+    public async Task Order_ThatWasCancelled_IsNamedUntilTheNextOrder()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "bell"));
+        await testdb.GetDatabase().HashSetAsync(
+            Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:cart:*")),
+            [new("1@r1:a:mug:1", 1), new("2@v1:o", "2|mug:1,after:0,sold-mug:0,site:a"), new("3@v2:o", "3|mug:1,after:0,sold-mug:0,site:b")]);
+
+        var number = Assert.Single((await host.ShopAsync()).GetProperty("cancelledOrders").EnumerateArray());
+        Assert.Contains($"Order <code>{number}</code> was cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+
+        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        Assert.DoesNotContain("cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Order_FromAPageWithAnOlderCart_OrdersNothing_AndSaysSo()
     {
         using var redis = new RedisServer();

@@ -1,12 +1,15 @@
+using System.Buffers;
 using System.Buffers.Text;
 using System.Runtime.InteropServices;
+using System.Text;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
-/// The changes of a cart that were compacted into one field: <c>base:{ms} = mug:2,orders:3,horizon:{ms},known:{base64}</c>. It remembers
-/// the latest of them, to tell a change that is resent from one that arrives late.
+/// The changes of a cart that were compacted into one field: <c>base:{ms} = mug:2,orders:3,…,since:{ms},horizon:{ms},known:{base64}</c>.
+/// It begins with the state of their <see cref="CartReplay"/>, and remembers the latest of them, to tell a change that is resent from a
+/// change that arrives late.
 /// </summary>
 internal sealed class CartBase
 {
@@ -27,11 +30,13 @@ internal sealed class CartBase
         }
         (At, Lines) = (entry.At, entry.Lines);
         OrderCount = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "orders"u8)) ?? 0;
+        Since = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "since"u8)) ?? 0;
+        Cancellations = Encoding.UTF8.GetString(CartLines.Find(Lines.Span, "cancelled"u8)).Split('+', StringSplitOptions.RemoveEmptyEntries);
         var encoded = CartLines.Find(Lines.Span, "known"u8);
-        if (Base64.IsValid(encoded, out var length) && length > 0)
+        known = new long[Base64.GetMaxDecodedFromUtf8Length(encoded.Length) / sizeof(long)];
+        if (Base64.DecodeFromUtf8(encoded, MemoryMarshal.AsBytes(known.AsSpan()), out _, out _) != OperationStatus.Done)
         {
-            known = new long[length / sizeof(long)];
-            Base64.DecodeFromUtf8(encoded, MemoryMarshal.AsBytes(known.AsSpan()), out _, out _);
+            known = [];
         }
         // A base of an earlier release remembers nothing.
         horizon = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "horizon"u8)) ?? At + 1;
@@ -43,6 +48,12 @@ internal sealed class CartBase
 
     public long OrderCount { get; }
 
+    /// <summary>The time of the cart's first change. It is 0 in a base of an earlier release.</summary>
+    public long Since { get; } = long.MaxValue;
+
+    /// <inheritdoc cref="CartLog.Cancellations"/>
+    public string[] Cancellations { get; } = [];
+
     private ReadOnlySpan<long> Ids => known.AsSpan(0, known.Length / 2);
 
     private ReadOnlySpan<long> Times => known.AsSpan(Ids.Length, Ids.Length);
@@ -52,7 +63,7 @@ internal sealed class CartBase
     public bool Covers(CartEntry entry) => entry.At < horizon || Remembers(entry.Id);
 
     /// <summary>Returns the field that replaces this base and the given changes.</summary>
-    public HashEntry Add(IReadOnlyList<CartEntry> changes, string lines, long orderCount)
+    public HashEntry Add(IReadOnlyList<CartEntry> changes, string state, long since)
     {
         long[] ids = [.. Ids, .. changes.Select(change => change.Id)];
         long[] times = [.. Times, .. changes.Select(change => change.At)];
@@ -64,6 +75,6 @@ internal sealed class CartBase
         // Of several bases the latest counts, so the new one must be later than this one.
         var at = Math.Max(At + 1, times.LastOrDefault());
         var encoded = Convert.ToBase64String(MemoryMarshal.AsBytes(kept.AsSpan()));
-        return new($"base:{at}", $"{lines},orders:{orderCount},horizon:{newHorizon},known:{encoded}");
+        return new($"base:{at}", $"{state},since:{since},horizon:{newHorizon},known:{encoded}");
     }
 }

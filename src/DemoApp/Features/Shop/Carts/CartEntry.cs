@@ -17,13 +17,13 @@ internal enum CartEntryKind
 /// <summary>
 /// One field of a cart's hash:
 /// <code>
-/// {ms}@{request}:a:mug:2 = ms                           add two mugs
-/// {ms}@{request}:s:mug:2 = ms                           set their number; 0 removes them
-/// {ms}@{request}:o       = ms|mug:2,after:3,site:NAME   an order, which knew of three earlier ones
-/// base:{ms}              = mug:2,…                      see CartBase
+/// {ms}@{request}:a:mug:2 = ms                                      add two mugs
+/// {ms}@{request}:s:mug:2 = ms                                      set their number; 0 removes them
+/// {ms}@{request}:o       = ms|mug:2,after:3,sold-mug:1,site:NAME   an order, which knew of three earlier orders and one sold mug
+/// base:{ms}              = mug:2,…                                 see CartBase
 /// </code>
 /// A request that is resent gets a field of its own, because Active-Active would overwrite the first time with the second. Earlier releases
-/// wrote no <c>{ms}@</c>, <c>after</c> or <c>site</c>.
+/// wrote no <c>{ms}@</c>, <c>after</c>, <c>sold-</c> or <c>site</c>.
 /// </summary>
 /// <param name="Product">The index in the catalogue; -1 for an order or a base.</param>
 internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, int Product, int Quantity, ReadOnlyMemory<byte> Lines)
@@ -40,7 +40,7 @@ internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, i
         new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product!.Id}:{change.Quantity}", at);
 
     public static CartEntry ForOrder(string request, CartLog cart, string site, long at) =>
-        Read(new($"{at}@{request}:o", $"{at}|{cart.Lines},after:{cart.OrderCount},site:{site}"))!;
+        Read(new($"{at}@{request}:o", $"{at}|{cart.ToOrderText()},site:{site}"))!;
 
     public static long IdOfOrder(string request) => IdOf(Encoding.UTF8.GetBytes($"{request}:o"));
 

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using DemoApp.Features.Shop.Catalog;
 
 namespace DemoApp.Features.Shop.Carts;
@@ -20,19 +21,21 @@ internal static class CartLines
             && quantity is >= 0 and <= CartChange.MostOfOne;
     }
 
-    /// <summary>Adds the lines to the quantities, or takes them away; never below none, never above what we sell to one.</summary>
-    public static void Apply(ReadOnlySpan<byte> lines, int sign, Span<int> quantities)
+    /// <summary>Returns the quantity of each product, by its index in the catalogue.</summary>
+    public static int[] Parse(ReadOnlySpan<byte> lines)
     {
-        while (!lines.IsEmpty)
+        var quantities = new int[Catalogue.Products.Length];
+        foreach (var range in lines.Split((byte)','))
         {
-            var comma = lines.IndexOf((byte)',');
-            if (TryRead(comma < 0 ? lines : lines[..comma], out var product, out var quantity))
+            if (TryRead(lines[range], out var product, out var quantity))
             {
-                quantities[product] = Math.Clamp(quantities[product] + (sign * quantity), 0, CartChange.MostOfOne);
+                quantities[product] = quantity;
             }
-            lines = comma < 0 ? [] : lines[(comma + 1)..];
         }
+        return quantities;
     }
+
+    public static long? FindNumber(ReadOnlySpan<byte> lines, string name) => CartEntry.ParseNumber(Find(lines, Encoding.UTF8.GetBytes(name)));
 
     /// <summary>Returns the value of the pair with that name, or nothing.</summary>
     public static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> lines, ReadOnlySpan<byte> name)
@@ -50,7 +53,7 @@ internal static class CartLines
 
     public static string Text(ReadOnlySpan<int> quantities)
     {
-        var text = new System.Text.StringBuilder();
+        var text = new StringBuilder();
         for (var i = 0; i < quantities.Length; i++)
         {
             if (quantities[i] > 0)

@@ -1,6 +1,5 @@
 using System.IO.Hashing;
 using System.Text;
-using DemoApp.Features.Shop.Catalog;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Carts;
@@ -16,6 +15,7 @@ internal sealed class CartLog
 
     private readonly HashEntry[] fields;
     private readonly CartBase start;
+    private readonly CartReplay replay;
 
     /// <summary>The entries that are not in the base, by time, with every copy of a resent request.</summary>
     private readonly List<CartEntry> entries;
@@ -26,34 +26,46 @@ internal sealed class CartLog
     private CartLog(HashEntry[] fields)
     {
         this.fields = fields;
-        entries = [.. fields.Select(CartEntry.Read).OfType<CartEntry>()];
+        entries = new(fields.Length);
+        foreach (var field in fields)
+        {
+            if (CartEntry.Read(field) is { } entry)
+            {
+                entries.Add(entry);
+            }
+        }
         entries.Sort(ByTime);
         start = new(entries.FindLast(entry => entry.Kind == CartEntryKind.Base));
         entries.RemoveAll(entry => entry.Kind == CartEntryKind.Base || start.Covers(entry));
-        changes = [.. entries.DistinctBy(entry => entry.Id)];
+        var ids = new HashSet<long>(entries.Count);
+        changes = entries.FindAll(entry => ids.Add(entry.Id));
 
-        var replay = Replay(changes);
-        (Cart, Lines) = (CartLines.Cart(replay.Quantities), CartLines.Text(replay.Quantities));
-        (OrderCount, PlacedOrders) = (replay.OrderCount, replay.Placed);
+        replay = new(start, changes);
         CancelledOrders = entries.FindAll(entry => entry.Kind == CartEntryKind.Order && !PlacedOrders.Contains(entry));
     }
 
-    public Cart Cart { get; }
+    public Cart Cart => CartLines.Cart(replay.Quantities);
 
     /// <summary>The cart as text, such as <c>mug:2,bell:1</c>.</summary>
-    public string Lines { get; }
+    public string Lines => CartLines.Text(replay.Quantities);
 
     /// <summary>All orders so far, including the cancelled and the compacted ones.</summary>
-    public long OrderCount { get; }
+    public long OrderCount => replay.OrderCount;
 
     /// <summary>Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same one.</summary>
     public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}")):x16}";
 
     /// <summary>The orders since the base that count.</summary>
-    public IReadOnlyList<CartEntry> PlacedOrders { get; }
+    public IReadOnlyList<CartEntry> PlacedOrders => replay.PlacedOrders;
 
     /// <summary>The orders since the base that lost to a concurrent one, and the later copies of any order.</summary>
     public IReadOnlyList<CartEntry> CancelledOrders { get; }
+
+    /// <summary>The request ids of the cancelled orders that the page names. They stay until the attendee orders again.</summary>
+    public IReadOnlyList<string> Cancellations => replay.Cancellations;
+
+    /// <summary>The time of the cart's first change, or <see cref="long.MaxValue"/> if the database has no such cart.</summary>
+    public long EarliestTime => Math.Min(start.Since, changes.FirstOrDefault()?.At ?? long.MaxValue);
 
     /// <summary>Null for a cart without a change since its base.</summary>
     public CartEntry? Newest => changes.LastOrDefault();
@@ -65,6 +77,9 @@ internal sealed class CartLog
 
     public static CartLog Read(HashEntry[] fields) => new(fields);
 
+    /// <inheritdoc cref="CartReplay.ToOrderText"/>
+    public string ToOrderText() => replay.ToOrderText();
+
     public bool Contains(long id) => start.Remembers(id) || changes.Exists(change => change.Id == id);
 
     /// <summary>Merges the changes before the given time into a new base. The newest stays, because the page confirms it.</summary>
@@ -74,8 +89,7 @@ internal sealed class CartLog
         List<CartEntry> merged = [.. changes.SkipLast(1).TakeWhile(change => change.At < before)];
         var keptIds = changes.Skip(merged.Count).Select(change => change.Id).ToHashSet();
         var kept = entries.Where(entry => keptIds.Contains(entry.Id)).Select(entry => entry.Field.Name);
-        var replay = Replay(merged);
-        var newBase = start.Add(merged, CartLines.Text(replay.Quantities), replay.OrderCount);
+        var newBase = start.Add(merged, new CartReplay(start, merged).ToBaseText(), EarliestTime);
         RedisValue[] obsolete = [.. fields.Select(field => field.Name).Except(kept.Append(newBase.Name))];
         return obsolete.Length > 1 ? new(newBase, obsolete) : null;
     }
@@ -84,34 +98,6 @@ internal sealed class CartLog
     {
         var order = a.At.CompareTo(b.At);
         return order != 0 ? order : string.CompareOrdinal(a.Field.Name, b.Field.Name);
-    }
-
-    private (int[] Quantities, long OrderCount, List<CartEntry> Placed) Replay(List<CartEntry> replayed)
-    {
-        var (quantities, orderCount, placed) = (new int[Catalogue.Products.Length], start.OrderCount, new List<CartEntry>());
-        CartLines.Apply(start.Lines.Span, 1, quantities);
-        foreach (var change in replayed)
-        {
-            switch (change.Kind)
-            {
-                case CartEntryKind.Add:
-                    quantities[change.Product] = Math.Min(quantities[change.Product] + change.Quantity, CartChange.MostOfOne);
-                    break;
-                case CartEntryKind.Set:
-                    quantities[change.Product] = change.Quantity;
-                    break;
-                case CartEntryKind.Order when change.OrdersBefore < orderCount:
-                    // It did not know of an earlier order, which may have sold the same items. So it sells nothing.
-                    orderCount++;
-                    break;
-                default:
-                    CartLines.Apply(change.Lines.Span, -1, quantities);
-                    placed.Add(change);
-                    orderCount++;
-                    break;
-            }
-        }
-        return (quantities, orderCount, placed);
     }
 }
 

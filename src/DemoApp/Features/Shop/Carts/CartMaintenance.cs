@@ -75,24 +75,17 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
     /// <returns>Whether the cart was compacted.</returns>
     private static async Task<bool> MaintainAsync(IDatabase database, AttendeeWrite write, Claim[] claims, long settled)
     {
-        var batch = database.CreateBatch();
-        var trimmed = WriteMarks.TrimAsync(batch, write.Id, claims);
-        var marks = WriteMarks.CountAsync(batch, write.Id, claims);
-        var cart = batch.HashGetAllAsync(write.CartKey);
-        batch.Execute();
-        await Task.WhenAll(trimmed, marks, cart);
-
-        var log = CartLog.Read(await cart);
+        var (log, hasAllChanges) = await ReadAsync(database, write, claims);
         write.Session.Observe(log);
         if (HasUnlistedOrders(write, log))
         {
             await OrderList.RepairAsync(database, write.Id, log);
-            write.Session.ListedOrders = log.OrderCount;
+            // A change that arrives late can undo a cancellation, so such a cart is listed again.
+            write.Session.ListedOrders = log.CancelledOrders.Count == 0 ? log.OrderCount : 0;
         }
 
         // Of two bases only the later counts. So a base must have every acknowledged change, also those made behind a cut link.
-        var hasAllWrites = (await marks).SequenceEqual(claims.Select(claim => claim.LatestCount));
-        if (!hasAllWrites || log.Length <= CartLog.MaxShortLength || log.Compact(settled) is not { } compaction)
+        if (!hasAllChanges || log.Length <= CartLog.MaxShortLength || log.Compact(settled) is not { } compaction)
         {
             return false;
         }
@@ -101,6 +94,29 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
         await Task.WhenAll(
             database.KeyExpireAsync(write.CartKey, ShopKeys.Life), database.HashDeleteAsync(write.CartKey, compaction.Obsolete));
         return true;
+    }
+
+    /// <summary>Trims the marks, and reads the cart. The cart is read after the marks, so it has every change whose mark was found.</summary>
+    private static async Task<(CartLog Log, bool HasAllChanges)> ReadAsync(IDatabase database, AttendeeWrite write, Claim[] claims)
+    {
+        var batch = database.CreateBatch();
+        var trimmed = WriteMarks.TrimAsync(batch, write.Id, claims);
+        var marks = WriteMarks.CountAsync(batch, write.Id, claims);
+        var cart = batch.HashGetAllAsync(write.CartKey);
+        batch.Execute();
+        await Task.WhenAll(trimmed, marks, cart);
+        if ((await marks).SequenceEqual(claims.Select(claim => claim.LatestCount)))
+        {
+            return (CartLog.Read(await cart), true);
+        }
+
+        // Some writes are missing. It takes the marks themselves to tell whether those were only page views.
+        batch = database.CreateBatch();
+        var lacksChanges = Task.WhenAll(claims.Select(claim => WriteMarks.MayLackChangesAsync(batch, write, claim)));
+        cart = batch.HashGetAllAsync(write.CartKey);
+        batch.Execute();
+        await Task.WhenAll(lacksChanges, cart);
+        return (CartLog.Read(await cart), !(await lacksChanges).Contains(true));
     }
 
     private static partial class Log

@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Shop.Writes;
 
 namespace DemoApp.Features.Shop.Carts;
 
@@ -9,6 +11,7 @@ internal sealed class CartSession
     private static readonly ConditionalWeakTable<Attendee, CartSession> Sessions = [];
 
     private readonly Lock gate = new();
+    private readonly ConcurrentDictionary<string, WriteHistory> histories = new(concurrencyLevel: 1, capacity: 2);
     private long latestTime;
     private int changes;
     private int reads;
@@ -21,6 +24,8 @@ internal sealed class CartSession
     public long ListedOrders { get; set; }
 
     public static CartSession For(Attendee attendee) => Sessions.GetOrAdd(attendee, static _ => new());
+
+    public WriteHistory HistoryAt(string site) => histories.GetOrAdd(site, static _ => new());
 
     /// <summary>Dates a change after all that were made or read here, even if the clock was set back or another site's is ahead.</summary>
     public long NextTime(DateTimeOffset now)

@@ -32,6 +32,7 @@ internal sealed record RecentCartChange(CartEntryKind Kind, int Product, int Qua
         {
             return new(newest.Kind, newest.Product, newest.Quantity, null);
         }
-        return log.CancelledOrders.Contains(newest) ? NotOrdered : new(newest.Kind, -1, 0, Orders.Order.NumberOf(cartId, newest.Request));
+        // A cancelled order has a notice of its own.
+        return log.CancelledOrders.Contains(newest) ? null : new(newest.Kind, -1, 0, Orders.Order.NumberOf(cartId, newest.Request));
     }
 }

@@ -11,7 +11,7 @@ internal readonly record struct CheckoutResult(bool IsWritten, string? ChangedTo
 
 /// <summary>
 /// Orders the cart that the page showed, or nothing. It needs no lock: orders of the same cart are one order, and of two different ones
-/// that overlap in time, <see cref="CartLog"/> cancels the later.
+/// that sell the same item, <see cref="CartReplay"/> cancels the later.
 /// </summary>
 internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
 {
@@ -45,6 +45,7 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
 
         // The order is decided outside of the pipeline, so every attempt writes the same.
         fields = await site.CallAsync((database, _) => WriteAsync(database, write, order), isOrder: true, cancellationToken);
+        write.History.AddChange(new(write.Number, order.At));
         maintenance.AfterRead(site, write, CartLog.Read(fields));
         return new(IsWritten: true);
     }

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using DemoApp.Features.Shop.Carts;
-using DemoApp.Features.Shop.Catalog;
 using StackExchange.Redis;
 
 namespace DemoApp.Features.Shop.Orders;
@@ -23,9 +22,7 @@ internal sealed record Order(string Number, string Site, int Quantity, int Total
     public static Order? From(string cartId, CartEntry entry)
     {
         var site = Encoding.UTF8.GetString(CartLines.Find(entry.Lines.Span, "site"u8));
-        var quantities = new int[Catalogue.Products.Length];
-        CartLines.Apply(entry.Lines.Span, 1, quantities);
-        var sold = CartLines.Cart(quantities);
+        var sold = CartLines.Cart(CartLines.Parse(entry.Lines.Span));
         return site.Length == 0 ? null : new(NumberOf(cartId, entry.Request), site, sold.Quantity, sold.Total);
     }
 

@@ -17,6 +17,8 @@ internal sealed record AttendeeWrite(string Id, Attendee Attendee, Claim[] Claim
 
     public CartSession Session { get; } = CartSession.For(Attendee);
 
+    public WriteHistory History => Session.HistoryAt(Site);
+
     /// <summary>There may be marks that <see cref="LegacyMarks"/> has not moved yet.</summary>
     public bool HasOlderMarks { get; set; }
 
@@ -24,5 +26,5 @@ internal sealed record AttendeeWrite(string Id, Attendee Attendee, Claim[] Claim
     public bool MarksForOlder { get; init; }
 
     /// <summary>Includes the writes that were acknowledged since this one began.</summary>
-    public Claim[] CurrentClaims() => [.. Claims.Select(claim => Attendee.Acknowledged(claim.Site).Claim)];
+    public Claim[] CurrentClaims() => Array.ConvertAll(Claims, claim => Attendee.Acknowledged(claim.Site).Claim);
 }

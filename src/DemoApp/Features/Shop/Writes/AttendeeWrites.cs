@@ -40,7 +40,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     public void Acknowledge(AttendeeWrite write) => roster.Acknowledge(write.Attendee, write.Site, write.Number);
 
     /// <param name="marks">For each of the write's claims, how many marks the database has.</param>
-    public WriteReport Report(AttendeeWrite write, TestdbRoute route, long[] marks)
+    /// <param name="cartSince">The <see cref="CartLog.EarliestTime"/> of the cart in that database.</param>
+    public WriteReport Report(AttendeeWrite write, TestdbRoute route, long[] marks, long cartSince)
     {
         var seen = ImmutableArray.CreateBuilder<WriteRecord>(marks.Length);
         var isOwnDatabase = route.Endpoint == ownEndpoints[write.Here];
@@ -48,7 +49,10 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         {
             // This request's own write is in no claim yet, and went to this database.
             var current = index == write.Here ? 1 : 0;
-            var (writes, here) = (claim.LatestCount + current, marks[index] + current);
+            var writes = claim.LatestCount + current;
+            // Redis may evict a cart and keep its marks. The changes from before the cart's first change are then gone.
+            var evicted = write.Session.HistoryAt(claim.Site).CountChangesBefore(cartSince, claim);
+            var here = Math.Min(marks[index] + current, writes - evicted);
             if (writes > 0)
             {
                 seen.Add(roster.See(write.Attendee, new(claim.Site, route.Site, isOwnDatabase, writes, here) { Issued = claim.Issued }));
@@ -69,11 +73,25 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
 
     private AttendeeWrite Begin(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
     {
-        var fromCookie = ClaimCookie.Read(context.Request, id, testdb.Sites, out var isOlder);
-        var here = Array.FindIndex(fromCookie, claim => claim.Site == site.Config.Name);
-        Claim[] claims = [.. fromCookie.Select((claim, index) => attendee.Merge(claim, issuesNumber: index == here))];
+        var cookie = ClaimCookie.Read(context.Request, id);
+        var claims = new Claim[testdb.Sites.Length];
+        var here = 0;
+        for (var index = 0; index < claims.Length; index++)
+        {
+            var name = testdb.Sites[index].Name;
+            var isHere = name == site.Config.Name;
+            claims[index] = attendee.Merge(cookie.ClaimAt(name), issuesNumber: isHere);
+            if (isHere)
+            {
+                here = index;
+            }
+            if (cookie.OldestChangeAt(name) is { } change)
+            {
+                CartSession.For(attendee).HistoryAt(name).AddChange(change);
+            }
+        }
         var now = time.GetTimestamp();
-        if (isOlder)
+        if (cookie.IsOlder)
         {
             Volatile.Write(ref olderUntil, now + (long)(OlderFor.TotalSeconds * time.TimestampFrequency));
         }
@@ -85,7 +103,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
 
         var write = new AttendeeWrite(id, attendee, claims, here)
         {
-            HasOlderMarks = isOlder,
+            HasOlderMarks = cookie.IsOlder,
             MarksForOlder = now < Volatile.Read(ref olderUntil),
         };
         context.Response.OnStarting(() => FinishAsync(context, write));
@@ -95,7 +113,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     /// <summary>An error page sets the cookie too, so that no other replica issues the failed write's number again.</summary>
     private Task FinishAsync(HttpContext context, AttendeeWrite write)
     {
-        ClaimCookie.Give(context, write.Id, write.CurrentClaims(), write.HasOlderMarks);
+        ClaimCookie.Give(context, write);
         if (!context.RequestAborted.IsCancellationRequested)
         {
             write.Attendee.Answered(Outcomes.Of(context.Response.StatusCode), write.Site, time.GetUtcNow());

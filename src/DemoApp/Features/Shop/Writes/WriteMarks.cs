@@ -31,9 +31,24 @@ internal static class WriteMarks
         claims.Where(claim => claim.Issued > Kept)
             .Select(claim => batch.SortedSetRemoveRangeByRankAsync(ShopKeys.Writes(id, claim.Site), 0, -Kept - 1)));
 
-    private static async Task<long> CountAsync(IBatch batch, string id, Claim claim)
+    /// <summary>Returns whether the database lacks one of the claim's latest writes that is not known to be a page view.</summary>
+    public static async Task<bool> MayLackChangesAsync(IBatch batch, AttendeeWrite write, Claim claim)
     {
-        var counts = claim.Latest.Select(range => batch.SortedSetLengthAsync(ShopKeys.Writes(id, claim.Site), range.First, range.Last));
-        return (await Task.WhenAll(counts)).Sum();
+        var marks = await batch.SortedSetRangeByScoreAsync(ShopKeys.Writes(write.Id, claim.Site), claim.Latest.FirstOrDefault().First);
+        var expected = claim.Latest.SelectMany(range => Enumerable.Sequence(range.First, range.Last, 1));
+        var missing = expected.Except(marks.Select(mark => (long)mark));
+        return !missing.All(write.Session.HistoryAt(claim.Site).IsView);
     }
+
+    private static Task<long> CountAsync(IBatch batch, string id, Claim claim)
+    {
+        var key = ShopKeys.Writes(id, claim.Site);
+        if (claim.Latest is [var only])
+        {
+            return batch.SortedSetLengthAsync(key, only.First, only.Last);
+        }
+        return SumAsync(claim.Latest.Select(range => batch.SortedSetLengthAsync(key, range.First, range.Last)));
+    }
+
+    private static async Task<long> SumAsync(IEnumerable<Task<long>> counts) => (await Task.WhenAll(counts)).Sum();
 }

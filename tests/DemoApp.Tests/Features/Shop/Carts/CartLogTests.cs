@@ -50,7 +50,7 @@ public sealed class CartLogTests
         Assert.Equal("", Text([new("10@r1:a:mug:1", 10), new("20@r2:s:mug:0", 20), new("30@r1:a:mug:1", 30)]));
 
     [Fact]
-    public void Order_ThatDidNotKnowOfAnEarlierOne_IsCancelled_AndLeavesItsOtherItems()
+    public void Order_OfRelease13e716f4_ThatDidNotKnowOfAnEarlierOne_IsCancelled_AndLeavesItsOtherItems()
     {
         var log = CartLog.Read(
         [

@@ -58,6 +58,26 @@ public sealed class WriteProofTests
     }
 
     [Fact]
+    public async Task Changes_OfAnEvictedCart_AreMissing_AlsoInANewCartAndOnAnotherReplica()
+    {
+        using var redis = new RedisServer();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await using var other = await ShopHost.ServingAsync(redis.Port);
+        other.Cookies = host.Cookies;
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
+        await host.PostAsync("/sites/site-a/cart", ("product", "lamp"));
+
+        await testdb.GetDatabase().KeyDeleteAsync(Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:cart:*")));
+
+        Assert.Contains("1 of your 3 writes is here, 2 still missing.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        await host.PostAsync("/sites/site-a/cart", ("product", "bell"));
+        Assert.Contains("3 of your 5 writes are here, 2 still missing.", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        // The cookie names only the oldest change.
+        Assert.Contains("1 still missing.", (await other.GetAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Audience_DuringAnOutage_KnowsWhatItsAttendeesMet()
     {
         using var redis = new RedisServer();
