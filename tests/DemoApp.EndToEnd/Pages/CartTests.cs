@@ -59,6 +59,41 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
     }
 
     [Fact]
+    public async Task Quantities_TypedButNotSent_AreKept_AndUpdatedInsteadOfOrdered()
+    {
+        var page = await Lab.OpenAsync();
+        await Add(page, "Majority Mug").ClickAsync();
+        await Add(page, "Leader Lamp").ClickAsync();
+        await page.GetByLabel("Quantity of Leader Lamp").FillAsync("3");
+        await page.GetByLabel("Quantity of Majority Mug").FillAsync("2");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("3 items");
+        var order = page.Locator("#cart-bar").GetByText("Place order");
+
+        await order.ClickAsync();
+        await Expect(page.Locator(".trouble")).ToContainTextAsync("Not ordered yet");
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("5 items");
+
+        await order.PressAsync("Enter");
+        await Expect(page.Locator("#orders li", new() { HasText = "Your order" })).ToContainTextAsync("$172");
+    }
+
+    [Fact]
+    public async Task PlaceOrder_PressedWhileARefreshChangesTheTotal_OrdersNothing()
+    {
+        var page = await Lab.OpenAsync();
+        await Add(page, "Majority Mug").ClickAsync();
+        await page.Locator("#cart-bar").GetByText("Place order").HoverAsync();
+        await page.Mouse.DownAsync();
+
+        await page.APIRequest.PostAsync($"{Lab.Program.Address}api/v1/sites/demo-clustera/cart", new() { DataObject = new { product = "camera" } });
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("$103");
+        await page.Mouse.UpAsync();
+
+        await Expect(page.Locator(".trouble")).ToContainTextAsync("Your cart has just changed");
+    }
+
+    [Fact]
     public async Task PlaceOrder_WithTwelveGoodsOnALaptop_IsAlwaysInSight()
     {
         var page = await Lab.OpenAsync();

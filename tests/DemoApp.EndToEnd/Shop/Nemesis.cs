@@ -12,6 +12,8 @@ internal sealed class Nemesis(DemoProgram lab, Random random, History history)
 
     public static readonly string[] Sites = ["demo-clustera", "demo-clusterb"];
 
+    public static bool OnlyCutsLinks(int seed) => seed % Plays == 0;
+
     public async Task PlayAsync(int seed)
     {
         var (site, other) = random.Next(2) == 0 ? (Sites[0], Sites[1]) : (Sites[1], Sites[0]);

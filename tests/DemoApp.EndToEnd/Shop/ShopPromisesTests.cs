@@ -7,7 +7,7 @@ namespace DemoApp.EndToEnd.Shop;
 
 /// <summary>
 /// Checks the shop as Jepsen would: seeded attendees use both sites while a nemesis breaks the lab, and their history is checked against
-/// the five promises. SHOP_SEEDS names other seeds, such as "1-300". A seed fixes the choices, but not their timing.
+/// the promises. SHOP_SEEDS names other seeds, such as "1-300". A seed fixes the choices, but not their timing.
 /// </summary>
 [Long(Minutes = 2)]
 public sealed class ShopPromisesTests
@@ -18,11 +18,12 @@ public sealed class ShopPromisesTests
     public async Task Attendees_ThroughEveryFault_GetWhatTheShopPromises()
     {
         var range = (Environment.GetEnvironmentVariable("SHOP_SEEDS") ?? $"1-{Nemesis.Plays}").Split('-');
-        await using var lab = await DemoProgram.Launch("0.02").WhenHealthyAsync();
+        await using var lab = await DemoProgram.Launch("0.02", "--Audience:Refresh=1").WhenHealthyAsync();
+        await using var browsers = await Browsers.StartAsync();
         var failures = new List<History>();
         for (var seed = int.Parse(range[0], null); seed <= int.Parse(range[^1], null); seed++)
         {
-            var history = await RunAsync(lab, seed);
+            var history = await RunAsync(lab, browsers, seed);
             TestContext.Current.SendDiagnosticMessage($"seed {seed}: {history.Count} events, {(history.IsValid ? "valid" : "invalid")}");
             if (!history.IsValid)
             {
@@ -33,7 +34,7 @@ public sealed class ShopPromisesTests
         Assert.True(failures.Count == 0, $"{failures.Count} seeds failed; test-output/shop has them all. The first:\n{failures.FirstOrDefault()}");
     }
 
-    private static async Task<History> RunAsync(DemoProgram lab, int seed)
+    private static async Task<History> RunAsync(DemoProgram lab, Browsers browsers, int seed)
     {
         var (random, history) = (new Random(seed), new History(seed));
         var began = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
@@ -43,8 +44,10 @@ public sealed class ShopPromisesTests
             .. Enumerable.Range(1, 3).Select(n => new Editor($"editor {n}", lab.Address, new(random.Next()), history)),
         ];
         var nemesis = new Nemesis(lab, random, history);
+        var browser = Nemesis.OnlyCutsLinks(seed) ? await BrowserShopper.OpenAsync(browsers, lab.Address, new(seed), history) : null;
         using var stop = new CancellationTokenSource();
         var shopping = Task.WhenAll(shoppers.Select(shopper => shopper.RunAsync(stop.Token)));
+        var browsing = browser?.RunAsync(stop.Token) ?? Task.CompletedTask;
         try
         {
             await nemesis.PlayAsync(seed);
@@ -54,8 +57,12 @@ public sealed class ShopPromisesTests
         {
             await stop.CancelAsync();
         }
-        await shopping;
+        await Task.WhenAll(shopping, browsing);
 
+        if (browser is not null)
+        {
+            await browser.CheckEndAsync();
+        }
         await CheckEndAsync(lab, shoppers, began, history);
         Array.ForEach(shoppers, shopper => shopper.Dispose());
         return history;

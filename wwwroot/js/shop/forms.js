@@ -1,4 +1,6 @@
 // Submits the shop's forms without a page load. Without JavaScript the browser submits them, to the same effect.
+import { afterForm, guardClicks } from "./click-guard.js";
+import { isEdited } from "./morph.js";
 import { askForPage, exchange } from "./page-parts.js";
 
 const TROUBLE_MS = 10_000, MAX_RETRIES = 4;
@@ -8,15 +10,30 @@ let before = Promise.resolve(), quiet = 0;
 /** Calls onFailed() if DemoApp did not respond. */
 export function sendFormsInPlace({ onFailed }) {
   document.body.append(said);
+  guardClicks(() => say("Your cart has just changed. Check it, and press again.", true));
   document.addEventListener("submit", (event) => {
     event.preventDefault();
-    const { target: form, submitter: button } = event, fields = new URLSearchParams(new FormData(form));
-    if (button?.name) fields.set(button.name, button.value);
-    // Each click gets a new request id. A retry from the error page reuses it.
-    fields.set("request", newRequestId());
-    // Requests are sent in order, so that an older cart never replaces a newer one.
-    before = before.then(() => send(form, fields, onFailed));
+    const edited = Array.from(document.querySelectorAll("#cart .quantity")).filter(isEdited);
+    if (event.target.matches(".order") && edited.length > 0) void updateBeforeOrder(edited, onFailed);
+    else void enqueue(event.target, event.submitter, onFailed);
   });
+}
+
+/** The typed quantities and the total disagree, so an order would be wrong for one of them. The attendee gets the new total first. */
+async function updateBeforeOrder(edited, onFailed) {
+  if (!edited.every((field) => field.reportValidity())) return;
+  const results = await Promise.all(edited.map((field) => enqueue(field.form, null, onFailed)));
+  if (results.every(Boolean)) say("Not ordered yet: you changed a quantity. Check the new total, and press Place order again.", true);
+}
+
+/** Sends the forms in order, so that an older cart never replaces a newer one. Resolves to whether the shop accepted this form. */
+function enqueue(form, button, onFailed) {
+  const fields = new URLSearchParams(new FormData(form));
+  if (button?.name) fields.set(button.name, button.value);
+  // Each click gets a new request id. A retry from the error page reuses it.
+  fields.set("request", newRequestId());
+  before = before.then(() => send(form, fields, onFailed));
+  return before;
 }
 
 async function send(form, fields, onFailed) {
@@ -26,13 +43,17 @@ async function send(form, fields, onFailed) {
     say("Not sent: connection lost. Try again.", true);
     onFailed();
   } else if (answer.status === 200 && page) {
-    exchange(document, page, { sent: form });
-    say(page.querySelector(".news")?.textContent ?? "");
+    exchange(document, page);
+    afterForm();
+    // The next refresh takes the message out of the cart, and a refused order must be readable for longer.
+    say(page.querySelector(".news")?.textContent ?? "", new URL(answer.responseURL).searchParams.has("not-ordered"));
+    return true;
   } else if (answer.status < 500 || answer.status === 503) {
     say(page?.querySelector(".sentence")?.textContent ?? "Not accepted.", true);
   } else {
     sendByTheBrowser(action, fields);
   }
+  return false;
 }
 
 /**

@@ -1,4 +1,5 @@
 // Refreshes the open shop page in place, and loads the fail page when the shop is down.
+import { afterRefresh, cartVersion } from "./click-guard.js";
 import { askForPage, exchange, overlapsForm, PATIENCE_MS } from "./page-parts.js";
 
 let left = -Infinity;
@@ -17,7 +18,10 @@ export async function refresh(onFailed) {
   if (!answer.getResponseHeader("X-DemoApp")) return onFailed();
   if (answer.status === 200 && answer.responseXML) {
     // One that was asked for before a form was sent may not know of it.
-    if (asked > left && !overlapsForm(asked)) exchange(document, answer.responseXML);
+    if (asked <= left || overlapsForm(asked)) return;
+    const shownVersion = cartVersion();
+    exchange(document, answer.responseXML);
+    afterRefresh(shownVersion);
     return;
   }
   // Another page than the shop: the browser shows it whole. Who is only told to wait has a shop to look at.
