@@ -112,11 +112,14 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
 
         // Some writes are missing. It takes the marks themselves to tell whether those were only page views.
         batch = database.CreateBatch();
-        var lacksChanges = Task.WhenAll(claims.Select(claim => WriteMarks.MayLackChangesAsync(batch, write, claim)));
+        var stored = WriteMarks.ReadAsync(batch, write.Id, claims);
         cart = batch.HashGetAllAsync(write.CartKey);
         batch.Execute();
-        await Task.WhenAll(lacksChanges, cart);
-        return (CartLog.Read(await cart), !(await lacksChanges).Contains(true));
+        await Task.WhenAll(stored, cart);
+        return (CartLog.Read(await cart), claims.Zip(await stored).All(site => LacksOnlyViews(site.First, site.Second)));
+
+        bool LacksOnlyViews(Claim claim, RedisValue[] found) =>
+            WriteMarks.FindMissing(claim, found).All(write.Session.HistoryAt(claim.Site).IsView);
     }
 
     private static partial class Log

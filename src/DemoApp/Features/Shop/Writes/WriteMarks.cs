@@ -31,14 +31,13 @@ internal static class WriteMarks
         claims.Where(claim => claim.Issued > Kept)
             .Select(claim => batch.SortedSetRemoveRangeByRankAsync(ShopKeys.Writes(id, claim.Site), 0, -Kept - 1)));
 
-    /// <summary>Returns whether the database lacks one of the claim's latest writes that is not known to be a page view.</summary>
-    public static async Task<bool> MayLackChangesAsync(IBatch batch, AttendeeWrite write, Claim claim)
-    {
-        var marks = await batch.SortedSetRangeByScoreAsync(ShopKeys.Writes(write.Id, claim.Site), claim.Latest.FirstOrDefault().First);
-        var expected = claim.Latest.SelectMany(range => Enumerable.Sequence(range.First, range.Last, 1));
-        var missing = expected.Except(marks.Select(mark => (long)mark));
-        return !missing.All(write.Session.HistoryAt(claim.Site).IsView);
-    }
+    /// <summary>Returns the marks of each claim's site.</summary>
+    public static Task<RedisValue[][]> ReadAsync(IBatch batch, string id, Claim[] claims) =>
+        Task.WhenAll(claims.Select(claim => batch.SortedSetRangeByRankAsync(ShopKeys.Writes(id, claim.Site))));
+
+    /// <summary>Returns the numbers of the claim's latest writes that are not among the marks.</summary>
+    public static IEnumerable<long> FindMissing(Claim claim, RedisValue[] marks) =>
+        claim.Latest.SelectMany(range => Enumerable.Sequence(range.First, range.Last, 1)).Except(marks.Select(mark => (long)mark));
 
     private static Task<long> CountAsync(IBatch batch, string id, Claim claim)
     {
