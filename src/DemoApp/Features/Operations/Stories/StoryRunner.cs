@@ -43,7 +43,8 @@ internal sealed partial class StoryRunner(
         log.Change(id, view =>
         {
             var (request, now) = ((StoryRequest)registry.OriginOf(id)!.Request, time.GetUtcNow());
-            (var next, start) = StoryPosition.Step(view, request, world, wanted => Refusal(wanted, world), options.Deadline, now);
+            (var next, start) = StoryPosition.Step(
+                view, request, world with { AllOperations = log.Current }, wanted => Refusal(wanted, world), options.Deadline, now);
             return next is { IsRunning: false, Story.Rehearsal: true }
                 ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now) } } : next;
         });
