@@ -28,7 +28,6 @@ internal static class HostingServices
             o.ServicesStopConcurrently = true;
         });
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
-        services.AddProblemDetails();
         services.AddCompression();
         services.AddProbes();
         services.AddHostedService<ClusterFollower>();

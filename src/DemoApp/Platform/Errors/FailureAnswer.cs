@@ -1,7 +1,6 @@
-using System.Globalization;
-using System.Text.Json;
 using DemoApp.Platform.Errors.Pages;
 using DemoApp.Platform.Html;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
 namespace DemoApp.Platform.Errors;
@@ -9,8 +8,6 @@ namespace DemoApp.Platform.Errors;
 /// <summary>Writes a failure as the caller can read it: a page for browsers, an RFC 9457 problem for programs.</summary>
 internal static class FailureAnswer
 {
-    private static readonly JsonSerializerOptions Web = new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull };
-
     public static async Task WriteAsync(HttpContext context, Failure failure, IEnumerable<string> sites, string? notice, RoomStatus room)
     {
         var response = context.Response;
@@ -18,7 +15,7 @@ internal static class FailureAnswer
         response.Headers.CacheControl = "no-store";
         response.Headers.Vary = "Accept";
         response.Headers.XContentTypeOptions = "nosniff";
-        response.Headers["X-Trace-Id"] = failure.TraceId;
+        response.Headers[ProblemWriter.TraceHeader] = failure.TraceId;
         response.Headers.Remove(HeaderNames.ETag);
         response.Headers.Remove(HeaderNames.LastModified);
         if (failure.IsOutage || failure.Status == StatusCodes.Status429TooManyRequests)
@@ -30,10 +27,7 @@ internal static class FailureAnswer
             await new HtmlResult(FailurePage.Create(new(failure, sites, notice, room)), failure.Status).ExecuteAsync(context);
             return;
         }
-        var problem = JsonSerializer.SerializeToUtf8Bytes(Problem(failure, context.Request), Web);
-        response.ContentType = "application/problem+json";
-        response.ContentLength = problem.Length;
-        await response.Body.WriteAsync(problem, context.RequestAborted);
+        await TypedResults.Problem(ToProblem(failure)).ExecuteAsync(context);
     }
 
     /// <summary>
@@ -57,19 +51,20 @@ internal static class FailureAnswer
         };
     }
 
-    private static object Problem(Failure failure, HttpRequest request) => new
+    private static ProblemDetails ToProblem(Failure failure)
     {
-        Type = "about:blank",
-        Title = failure.IsOutage ? string.Create(CultureInfo.InvariantCulture, $"{failure.Status}: {failure.Title}") : failure.Title,
-        failure.Status,
-        Detail = failure.Sentence,
-        Instance = request.Path.Value,
-        failure.TraceId,
-        Kind = failure.Kind.ToString(),
-        Cluster = failure.Site,
-        failure.Service,
-        failure.Since,
-        RetryAfterSeconds = failure.IsOutage ? 1 : (int?)null,
-        Demo = failure.IsOutage ? "This is part of the demo. Your network is fine." : null,
-    };
+        var problem = new ProblemDetails { Type = "about:blank", Title = failure.Title, Status = failure.Status, Detail = failure.Sentence };
+        problem.Extensions["kind"] = failure.Kind.ToString();
+        if (failure.IsOutage)
+        {
+            problem.Title = $"{failure.Status}: {failure.Title}";
+            problem.Extensions["cluster"] = failure.Site;
+            problem.Extensions["service"] = failure.Service;
+            problem.Extensions["since"] = failure.Since;
+            problem.Extensions["retryAfterSeconds"] = 1;
+            problem.Extensions["demo"] = "This is part of the demo. Your network is fine.";
+        }
+
+        return problem;
+    }
 }

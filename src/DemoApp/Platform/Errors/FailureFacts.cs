@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using Polly.RateLimiting;
 
 namespace DemoApp.Platform.Errors;
@@ -45,7 +44,7 @@ internal static class FailureFacts
     }
 
     private static Failure Create(HttpContext context, FailureKind kind, int status, DateTimeOffset now) =>
-        new(kind, status, Activity.Current?.TraceId.ToString() ?? context.TraceIdentifier, now);
+        new(kind, status, ProblemWriter.GetTraceId(context), now);
 
     private static string? FormActionOf(HttpRequest request) => HttpMethods.IsPost(request.Method) ? request.Path.ToUriComponent() : null;
 

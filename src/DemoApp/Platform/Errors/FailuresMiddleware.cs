@@ -64,6 +64,8 @@ internal static class FailuresDoor
     {
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<RoomNotice>();
+        // The service uses the first writer that accepts a problem, so ours is added before the default one.
+        services.AddSingleton<IProblemDetailsWriter, ProblemWriter>().AddProblemDetails();
         // Otherwise a request that cannot be bound gets a bare 400, which does not say what is wrong.
         services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
         services.TryAddSingleton(RoomStatus.Unknown);

@@ -1,0 +1,34 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using DemoApp.Tests.Running;
+using Xunit;
+
+namespace DemoApp.Tests.Platform.Errors;
+
+public sealed class ProblemFormatTests(RunningApplication program) : IClassFixture<RunningApplication>
+{
+    [Theory]
+    [InlineData("GET", "/api/v1/nope", 404)]
+    [InlineData("GET", "/api/v1/clusters/nope", 404)]
+    [InlineData("GET", "/api/v1/operations/nope", 404)]
+    [InlineData("GET", "/api/v1/live/stream?limit=0", 400)]
+    [InlineData("GET", "/api/v1/live/stream?limit=x", 400)]
+    [InlineData("POST", "/api/v1/operations", 401)]
+    [InlineData("DELETE", "/api/v1/clusters", 405)]
+    public async Task Problem_FromAnySource_HasTheSameFields(string method, string url, int status)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var client = program.Client();
+        foreach (var accept in new[] { "*/*", "application/json", "text/event-stream" })
+        {
+            using var request = new HttpRequestMessage(new(method), url) { Headers = { { "Accept", accept } } };
+            using var response = await client.SendAsync(request, ct);
+            var problem = (await response.Content.ReadFromJsonAsync<JsonObject>(ct))!;
+
+            Assert.Equal((status, "application/problem+json"), ((int)response.StatusCode, response.Content.Headers.ContentType?.MediaType));
+            Assert.Equal(["detail", "instance", "kind", "status", "title", "traceId", "type"], problem.Select(field => field.Key).Order());
+            Assert.Equal(("Rejected", url.Split('?')[0]), ($"{problem["kind"]}", $"{problem["instance"]}"));
+            Assert.Equal([$"{problem["traceId"]}"], response.Headers.GetValues("X-Trace-Id"));
+        }
+    }
+}
