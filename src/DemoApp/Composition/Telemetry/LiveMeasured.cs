@@ -6,12 +6,12 @@ using static DemoApp.Platform.Telemetry.Observed;
 namespace DemoApp.Composition.Telemetry;
 
 /// <summary>Who follows the feed, and how far it is.</summary>
-internal sealed class LiveMeasured(LiveFeed feed, LiveClients clients) : IMeasured
+internal sealed class LiveMeasured(LiveFeeds feeds, LiveClients clients) : IMeasured
 {
     public void AddTo(Meter meter)
     {
         meter.Gauge("demoapp.live.clients", null, "Clients of the live feed, by transport.",
             () => [Of(clients.Hub, Label("transport", "hub")), Of(clients.Events, Label("transport", "sse"))]);
-        meter.Gauge("demoapp.live.sequence", null, "Sequence number of the last change in the live feed.", () => [Of(feed.Sequence)]);
+        meter.Gauge("demoapp.live.sequence", null, "Sequence number of the last change in the live feed.", () => [Of(feeds.Full.Sequence)]);
     }
 }

@@ -14,6 +14,12 @@ internal sealed class ClusterViews(
 {
     public ImmutableArray<ClusterView> Current => [.. clusters.Current.Select((c, n) => Of(c, n == 0))];
 
+    public ImmutableArray<ClusterPulse> Pulses =>
+    [
+        .. clusters.Current.Select(
+            cluster => new ClusterPulse(cluster.Name, cluster.Connected, cluster.ObservedAt, testdb[cluster.Name].Latency?.TotalMilliseconds)),
+    ];
+
     public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);
 
     public RouteView RouteOf(string cluster)
@@ -38,10 +44,8 @@ internal sealed class ClusterViews(
             {
                 Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
             },
-            RouteOf(cluster.Name), FederatedOf(cluster))
+            RouteOf(cluster.Name), FederatedOf(cluster), ClusterHealth.From(cluster, health.Status))
         {
-            Health = ClusterHealth.From(cluster, health.Status).Health,
-            Lesson = ClusterHealth.From(cluster, health.Status).Lesson,
             Stale = cluster.Stale,
             NeedsRepair = cluster.Rec is { IsUp: true, ClusterRecovery: false } && health.Status == TestdbStatus.Silent
                 && FaultAdvice.Blocking(cluster) is null,

@@ -1,6 +1,5 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
-using DemoApp.Features.Operations;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Builder;
@@ -12,28 +11,24 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>The doors of the feed: hub, server-sent events and plain JSON, all with the same messages.</summary>
+/// <summary>Maps the feed as a hub, as server-sent events and as plain JSON, all with the same messages.</summary>
 internal static class LiveEndpoints
 {
-    public const int OperationsShown = 20;
     private static readonly TimeSpan Reconnect = TimeSpan.FromSeconds(1);
 
     /// <param name="mode">lab or real: shown, nothing depends on it.</param>
     public static IServiceCollection AddLive(this IServiceCollection services, string mode)
     {
-        services.AddSingleton<FeedSeats>();
-        services.AddSignalR(o => o.MaximumReceiveMessageSize = LiveHub.LargestMessage)
+        services.AddSingleton<FeedConnectionLimiter>();
+        services.AddSignalR(o => o.MaximumReceiveMessageSize = LiveHub.MaxMessageSize)
             .AddJsonProtocol(json => json.PayloadSerializerOptions.Converters.Add(new LiveMessage.AsWritten()));
         services.AddSingleton<ClusterViews>();
         services.AddSingleton<LiveClients>();
         services.AddSingleton(new LiveMode(mode));
-        services.AddSingleton(s => LiveFeeds.New(
-            s.GetRequiredService<ClusterViews>(), s.GetRequiredService<OperationLog>(), s.GetRequiredService<TimeProvider>(),
-            s.GetRequiredService<LiveMode>(), s.GetRequiredService<HiddenStory>(), hidesCause: false));
+        services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
         services.AddSingleton<LiveFeeds>();
         services.AddHostedService<LivePublisher>();
         services.ConfigureSwaggerGen(options => options.DocumentFilter<LiveDocumentFilter>());
@@ -44,8 +39,6 @@ internal static class LiveEndpoints
     {
         services.AddOptions<StoryOptions>().BindAndValidate(configuration.GetSection("Story")).ValidateOnStart();
         services.AddSingleton<HiddenStory>();
-        services.AddSingleton<IHostedService>(s =>
-            ActivatorUtilities.CreateInstance<LivePublisher>(s, s.GetRequiredService<LiveFeeds>().WithoutCause, LiveTopic.Clusters));
     }
 
     public static void MapLive(this IEndpointRouteBuilder app)
@@ -54,9 +47,9 @@ internal static class LiveEndpoints
         {
             // Polling would leave connections that hold no request, and nobody counts those.
             options.Transports = HttpTransportType.WebSockets | HttpTransportType.ServerSentEvents;
-            options.ApplicationMaxBufferSize = LiveHub.LargestMessage;
+            options.ApplicationMaxBufferSize = LiveHub.MaxMessageSize;
         });
-        hub.Add(FeedSeats.Need);
+        hub.Add(FeedConnectionLimiter.Apply);
         hub.Add(HubOrigin.Demand);
         hub.Add(ReplicaNegotiation.Accept);
         var api = app.MapGroup("/api/v1").WithTags("Live");
@@ -64,7 +57,7 @@ internal static class LiveEndpoints
         var stream = api.MapGet("/live/stream", StreamAsync).Produces<string>(200, "text/event-stream").ProducesProblem(400)
             .WithSummary("Streams the live feed as server-sent events: a snapshot, then changes. Resume with Last-Event-ID or ?after=.")
             .WithDescription("The stream ends after ?limit= messages, and otherwise never.");
-        ((IEndpointConventionBuilder)stream).Add(FeedSeats.Need);
+        ((IEndpointConventionBuilder)stream).Add(FeedConnectionLimiter.Apply);
         var clusters = app.MapGroup("/api/v1/clusters").WithTags("Clusters");
         clusters.MapGet("/", (ClusterViews views, HiddenStory story, HttpContext http) => TypedResults.Json(views.Current, story.JsonFor(http.User)))
             .Produces<ClusterView[]>().WithSummary("Returns every cluster as last observed.");

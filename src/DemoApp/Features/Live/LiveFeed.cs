@@ -1,83 +1,67 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Threading.Channels;
 
 namespace DemoApp.Features.Live;
 
 /// <summary>
-/// The one feed: a snapshot, then every change with the next sequence number. A subscriber gets both in one call, so it misses
-/// nothing and doubles nothing; with the id of its last message it goes on from there. What was told last is kept once for all: one that
-/// does not read costs nothing, and is cut off when it comes back too late.
+/// Sends a snapshot and then every change, with consecutive sequence numbers. Each subscriber reads from a bounded channel of its own, so a
+/// slow one delays nobody. A subscriber whose channel is full is disconnected, and can resume with the id of its last message.
 /// </summary>
-/// <param name="snapshot">Makes the message of everything, for an epoch and a sequence.</param>
-/// <param name="json">How messages are written; null: with everything.</param>
-internal sealed class LiveFeed(Func<string, long, LiveMessage> snapshot, JsonSerializerOptions? json = null)
+/// <param name="createSnapshot">Returns the whole state for an epoch and a sequence number.</param>
+internal sealed class LiveFeed(Func<string, long, object> createSnapshot, JsonSerializerOptions json)
 {
-    private const int Remembered = 1024;
+    private const int HistoryLength = 1024;
 
-    /// <summary>Messages, beats among them, that one may be behind.</summary>
-    private const int Behind = 1280;
+    /// <summary>A channel has room for the whole history, and for what is published while that is being sent.</summary>
+    private const int ChannelCapacity = HistoryLength + 256;
 
     private readonly Lock gate = new();
     private readonly Queue<LiveMessage> history = new();
-    private readonly LiveMessage[] recent = new LiveMessage[Behind];
-    private readonly FeedWaiters waiters = new();
-    private LiveMessage? written;
-    private long sequence;
-    private long sent;
-    private int subscribers;
-    private bool closed;
+    private readonly HashSet<ChannelWriter<LiveMessage>> subscribers = [];
+    private LiveMessage? cachedSnapshot;
+    private bool isClosed;
 
-    /// <summary>Subscribers at an earlier place than this were there before the last restart.</summary>
-    private long firstPlace;
-
-    /// <summary>Names this run of the program: a sequence of another run means nothing here.</summary>
+    /// <summary>Identifies the series of sequence numbers. A number from another epoch means nothing here.</summary>
     public string Epoch { get; private set; } = NewEpoch();
 
-    public JsonSerializerOptions Json { get; } = json ?? LiveMessage.Options;
+    public long Sequence { get; private set; }
 
-    public long Sequence => Interlocked.Read(ref sequence);
+    public int Subscribers => subscribers.Count;
 
-    public int Subscribers => Volatile.Read(ref subscribers);
-
+    /// <summary>The snapshot is cached until the next message, because a whole room may connect at once.</summary>
     public LiveMessage Snapshot()
     {
         lock (gate)
         {
-            return SnapshotLocked();
+            return cachedSnapshot ??= new(Epoch, Sequence, createSnapshot(Epoch, Sequence), json);
         }
     }
 
-    /// <summary>Publishes a change; the message is made with its sequence number inside the order.</summary>
-    /// <param name="message">Null: there is nothing new to tell after all.</param>
-    public void Publish<T>(Func<long, T?> message) where T : class
+    /// <param name="createChange">Returns the change with the given sequence number.</param>
+    public void Publish(Func<long, object> createChange)
     {
         lock (gate)
         {
-            if (message(sequence + 1) is not { } change)
-            {
-                return;
-            }
-            var next = LiveMessage.Of(Epoch, ++sequence, change, Json);
-            history.Enqueue(next);
-            if (history.Count > Remembered)
+            Sequence++;
+            var message = new LiveMessage(Epoch, Sequence, createChange(Sequence), json);
+            history.Enqueue(message);
+            if (history.Count > HistoryLength)
             {
                 history.Dequeue();
             }
-            SendLocked(next);
+
+            BroadcastLocked(message);
         }
     }
 
-    /// <summary>Sends a word that changes nothing and is not kept.</summary>
-    public void Beat<T>(Func<long, T> message)
+    /// <summary>A heartbeat repeats the last sequence number, and is not stored in the history.</summary>
+    public void SendHeartbeat(Func<long, object> createHeartbeat)
     {
         lock (gate)
         {
-            written = null;
-            if (Subscribers > 0)
-            {
-                SendLocked(LiveMessage.Of(Epoch, sequence, message(sequence), Json));
-            }
+            BroadcastLocked(new(Epoch, Sequence, createHeartbeat(Sequence), json));
         }
     }
 
@@ -86,109 +70,94 @@ internal sealed class LiveFeed(Func<string, long, LiveMessage> snapshot, JsonSer
     {
         lock (gate)
         {
-            (Epoch, written, firstPlace) = (NewEpoch(), null, ++sent);
+            Epoch = NewEpoch();
+            cachedSnapshot = null;
             history.Clear();
-            waiters.WakeAll();
+            subscribers.ToList().ForEach(Unsubscribe);
         }
     }
 
-    /// <summary>Ends every subscription in good order.</summary>
+    /// <summary>Ends all subscriptions, including later ones.</summary>
     public void Close()
     {
         lock (gate)
         {
-            closed = true;
-            waiters.WakeAll();
+            isClosed = true;
+            subscribers.ToList().ForEach(Unsubscribe);
         }
     }
 
-    /// <param name="after">The id of the last message received; null or one no longer kept: begin with a snapshot.</param>
-    /// <param name="ct">Ends it, without an exception.</param>
+    /// <param name="after">The id of the last message received. If it is null or not in the history, a snapshot comes first.</param>
+    /// <param name="ct">Ends the subscription without an exception.</param>
     public async IAsyncEnumerable<LiveMessage> SubscribeAsync(string? after, [EnumeratorCancellation] CancellationToken ct)
     {
-        var waiter = new FeedWaiter();
-        var (missed, place) = Begin(after);
+        var channel = Channel.CreateBounded<LiveMessage>(ChannelCapacity);
+        Subscribe(channel.Writer, after);
         try
         {
-            foreach (var message in missed)
+            using var cancellation = ct.Register(() => channel.Writer.TryComplete());
+            await foreach (var message in channel.Reader.ReadAllAsync(CancellationToken.None))
             {
-                yield return message;
-            }
-            missed = [];
-            // Not in the course of the cancelling: the caller of that waits for nobody.
-            using var left = ct.UnsafeRegister(
-                static one => ThreadPool.UnsafeQueueUserWorkItem(static waiter => waiter.Wake(), (FeedWaiter)one!, preferLocal: false),
-                waiter);
-            while (!ct.IsCancellationRequested && Next(waiter, place) is var (message, more, isOver) && !isOver)
-            {
-                if (message is null)
-                {
-                    if (ct.IsCancellationRequested)
-                    {
-                        waiter.Wake();
-                    }
-                    await more;
-                    continue;
-                }
-                place++;
                 yield return message;
             }
         }
         finally
         {
-            Interlocked.Decrement(ref subscribers);
+            Unsubscribe(channel.Writer);
         }
     }
 
     private static string NewEpoch() => Guid.NewGuid().ToString("N")[..8];
 
-    private (LiveMessage[] Missed, long Place) Begin(string? after)
+    /// <summary>One lock covers the first messages and the subscription, so that no change is missed or sent twice.</summary>
+    private void Subscribe(ChannelWriter<LiveMessage> subscriber, string? after)
     {
         lock (gate)
         {
-            Interlocked.Increment(ref subscribers);
-            return (MissedLocked(after) ?? [SnapshotLocked()], sent);
+            foreach (var message in FindMissedLocked(after) ?? [Snapshot()])
+            {
+                subscriber.TryWrite(message);
+            }
+
+            subscribers.Add(subscriber);
+            if (isClosed)
+            {
+                Unsubscribe(subscriber);
+            }
         }
     }
 
-    /// <returns>The message at that place; without one when to look again; or that nothing more will come for who is there.</returns>
-    private (LiveMessage? Message, ValueTask More, bool IsOver) Next(FeedWaiter waiter, long place)
+    private void Unsubscribe(ChannelWriter<LiveMessage> subscriber)
     {
         lock (gate)
         {
-            if (closed || place < Math.Max(firstPlace, sent - Behind))
-            {
-                return (null, default, true);
-            }
-            if (place < sent)
-            {
-                return (recent[place % Behind], default, false);
-            }
-            var more = waiter.SleepAsync();
-            waiters.Add(waiter);
-            return (null, more, false);
+            subscribers.Remove(subscriber);
+            subscriber.TryComplete();
         }
     }
 
-    /// <summary>Written once for all who ask before the next change or beat: a room that comes back together costs one.</summary>
-    private LiveMessage SnapshotLocked() => written ??= snapshot(Epoch, sequence);
-
-    private LiveMessage[]? MissedLocked(string? after)
+    /// <returns>Null if the history does not reach back to that id.</returns>
+    private IEnumerable<LiveMessage>? FindMissedLocked(string? after)
     {
-        var dash = after?.LastIndexOf('-') ?? -1;
-        if (dash < 0 || after![..dash] != Epoch
-            || !long.TryParse(after.AsSpan(dash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var last) || last > sequence)
+        if (after?.Split('-') is not [var epoch, var number] || epoch != Epoch
+            || !long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var last))
         {
             return null;
         }
-        var oldest = history.TryPeek(out var first) ? first.Sequence : sequence + 1;
-        return last >= oldest - 1 ? [.. history.Where(m => m.Sequence > last)] : null;
+
+        var missed = Sequence - last;
+        return missed >= 0 && missed <= history.Count ? history.TakeLast((int)missed) : null;
     }
 
-    private void SendLocked(LiveMessage message)
+    private void BroadcastLocked(LiveMessage message)
     {
-        written = null;
-        recent[sent++ % Behind] = message;
-        waiters.WakeAll();
+        cachedSnapshot = null;
+        foreach (var subscriber in subscribers)
+        {
+            if (!subscriber.TryWrite(message))
+            {
+                subscriber.TryComplete();
+            }
+        }
     }
 }

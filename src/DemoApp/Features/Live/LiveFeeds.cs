@@ -4,20 +4,34 @@ using DemoApp.Features.Operations;
 namespace DemoApp.Features.Live;
 
 /// <summary>Selects a caller's feed. While the story is hidden, everyone but presenters gets a feed without operations.</summary>
-internal sealed class LiveFeeds(LiveFeed whole, HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode)
+internal sealed class LiveFeeds
 {
-    public LiveFeed WithoutCause { get; } = New(views, operations, time, mode, story, hidesCause: true);
+    private const int MaxOperations = 20;
 
-    public LiveFeed For(ClaimsPrincipal? caller) => story.IsFrom(caller) ? WithoutCause : whole;
+    private readonly HiddenStory story;
 
-    public static LiveFeed New(
-        ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode, HiddenStory story, bool hidesCause)
+    public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode)
     {
-        var json = hidesCause ? HiddenStory.JsonWithoutCause : LiveMessage.Options;
-        return new((epoch, sequence) => LiveMessage.Of(epoch, sequence, new SnapshotMessage(
-            "snapshot", epoch, sequence, time.GetUtcNow(), mode.Name, views.Current,
-            hidesCause ? [] : [.. operations.Current.Take(LiveEndpoints.OperationsShown)], operations.Stop, story.IsOn, hidesCause),
-            json), json);
+        this.story = story;
+        Full = new(Snapshot, LiveMessage.Options);
+        WithoutCause = new(
+            (epoch, sequence) => Snapshot(epoch, sequence) with { Operations = [], CauseHidden = true }, HiddenStory.JsonWithoutCause);
+
+        SnapshotMessage Snapshot(string epoch, long sequence) => new(
+            "snapshot", epoch, sequence, time.GetUtcNow(), mode.Name, views.Current, [.. operations.Current.Take(MaxOperations)],
+            operations.Stop, story.IsOn);
+    }
+
+    public LiveFeed Full { get; }
+
+    public LiveFeed WithoutCause { get; }
+
+    public LiveFeed For(ClaimsPrincipal? caller) => story.IsFrom(caller) ? WithoutCause : Full;
+
+    public void ForEach(Action<LiveFeed> action)
+    {
+        action(Full);
+        action(WithoutCause);
     }
 }
 

@@ -4,8 +4,9 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>One message of the feed, written once and sent to all as the same bytes; not written while nobody reads.</summary>
-internal sealed class LiveMessage
+/// <summary>One message of the feed. It is serialized when it is first read, and all subscribers get the same bytes.</summary>
+/// <param name="content">It must be immutable.</param>
+internal sealed class LiveMessage(string epoch, long sequence, object content, JsonSerializerOptions options)
 {
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -13,25 +14,16 @@ internal sealed class LiveMessage
         // TypedResults.Json would set a missing resolver, which throws if the feed has just used the options.
         TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
     };
-    private readonly Lazy<byte[]> json;
 
-    private LiveMessage(string id, long sequence, Func<byte[]> write) => (Id, Sequence, json) = (id, sequence, new(write));
+    private readonly Lazy<byte[]> json = new(() => JsonSerializer.SerializeToUtf8Bytes(content, options));
 
-    /// <summary><c>epoch-sequence</c>, to resume after.</summary>
-    public string Id { get; }
+    /// <summary>The id with which a client resumes after this message.</summary>
+    public string Id { get; } = $"{epoch}-{sequence}";
 
-    /// <summary>The state it belongs to.</summary>
-    public long Sequence { get; }
+    public long Sequence { get; } = sequence;
 
-    /// <summary>UTF-8, one object, no line break.</summary>
+    /// <summary>One JSON object in UTF-8, without a line break.</summary>
     public byte[] Json => json.Value;
-
-    /// <param name="epoch">The run of the program.</param>
-    /// <param name="sequence">The state it belongs to.</param>
-    /// <param name="message">Immutable: it is written when it is first read.</param>
-    /// <param name="options">How it is written; null: with everything.</param>
-    public static LiveMessage Of<T>(string epoch, long sequence, T message, JsonSerializerOptions? options = null) =>
-        new($"{epoch}-{sequence}", sequence, () => JsonSerializer.SerializeToUtf8Bytes(message, options ?? Options));
 
     /// <summary>Puts the message as it is into what a transport wraps around it.</summary>
     public sealed class AsWritten : JsonConverter<LiveMessage>

@@ -1,145 +1,73 @@
-using System.Text.Json;
+using System.Collections.Immutable;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
-using DemoApp.Kubernetes;
-using DemoApp.Redis;
-using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Hosting;
 
 namespace DemoApp.Features.Live;
 
-/// <summary>What a feed tells of.</summary>
-internal enum LiveTopic
-{
-    Everything,
-
-    /// <summary>Not of operations: by those one would know what was done.</summary>
-    Clusters,
-}
-
-/// <summary>Turns what the watches see into messages of the feed, and sends its heartbeat.</summary>
+/// <summary>Turns observations into the messages of the feeds, and sends their heartbeat.</summary>
 internal sealed class LivePublisher(
-    LiveFeed feed, ClusterViews views, ClusterWatchers clusters, TestdbMonitor testdb, EndpointProbes endpoints, OperationLog operations,
-    RefreshRate refresh, HiddenStory story, IHostApplicationLifetime lifetime, TimeProvider time, LiveTopic topic = LiveTopic.Everything)
-    : BackgroundService
+    ObservationStream observations, LiveFeeds feeds, ClusterViews views, RefreshRate refresh, HiddenStory story,
+    IHostApplicationLifetime lifetime, TimeProvider time) : BackgroundService
 {
-    private static readonly TimeSpan BeatEvery = TimeSpan.FromSeconds(1);
-    private readonly Lock gate = new();
-    private readonly Dictionary<string, (TestdbStatus Status, DateTimeOffset Since, RouteView Route)> told = [];
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Each cluster as everyone has it, written inside the order of the feed.</summary>
-    private readonly Dictionary<string, byte[]> shown = [];
-
-    private bool wasHidden = story.IsOn;
+    private bool wasHidden;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        clusters.Changed += OnCluster;
-        testdb.Changed += OnTestdb;
-        endpoints.Changed += OnEndpoints;
-        operations.Changed += OnOperation;
-        operations.StopChanged += OnStop;
-        // Who follows would hold the server's end up.
-        lifetime.ApplicationStopping.Register(feed.Close);
-        return base.StartAsync(cancellationToken);
-    }
+        wasHidden = story.IsOn;
+        observations.Subscribe(Publish);
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
-    {
-        clusters.Changed -= OnCluster;
-        testdb.Changed -= OnTestdb;
-        endpoints.Changed -= OnEndpoints;
-        operations.Changed -= OnOperation;
-        operations.StopChanged -= OnStop;
-        await base.StopAsync(cancellationToken);
+        // Open streams would delay the server's shutdown.
+        lifetime.ApplicationStopping.Register(() => feeds.ForEach(feed => feed.Close()));
+        return base.StartAsync(cancellationToken);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(BeatEvery, time);
+        using var timer = new PeriodicTimer(HeartbeatInterval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            feed.Beat(sequence => new HeartbeatMessage(
-                "heartbeat", sequence, time.GetUtcNow(), [.. clusters.Current.Select(PulseOf)], refresh.Seconds));
+            feeds.ForEach(feed => feed.SendHeartbeat(
+                sequence => new HeartbeatMessage("heartbeat", sequence, time.GetUtcNow(), views.Pulses, refresh.Seconds)));
         }
     }
 
-    private void OnCluster(ClusterSnapshot cluster) => Tell(cluster.Name);
-
-    private void OnOperation(OperationView operation)
+    private void Publish(Observation observation)
     {
         if (story.IsOn != wasHidden)
         {
             // A drill has begun or ended, so subscribers may now belong to the other feed.
             wasHidden = !wasHidden;
-            feed.Restart();
+            feeds.ForEach(feed => feed.Restart());
         }
-        if (topic == LiveTopic.Everything)
+
+        switch (observation)
         {
-            feed.Publish(sequence => new OperationMessage("operation", sequence, time.GetUtcNow(), operation));
+            case ClustersChanged(var at, _, var changes):
+                PublishClusters(at, changes);
+                break;
+            case OperationChanged(var at, var operation, _):
+                feeds.Full.Publish(sequence => new OperationMessage("operation", sequence, at, operation));
+                break;
+            case StopChanged(var at, var stop):
+                feeds.ForEach(feed => feed.Publish(sequence => new StopMessage("stop", sequence, at, stop)));
+                break;
         }
     }
 
-    private void OnStop() => feed.Publish(sequence => new StopMessage("stop", sequence, time.GetUtcNow(), operations.Stop));
-
-    /// <summary>Raised with every PING; only a new status is worth a message.</summary>
-    private void OnTestdb()
+    private void PublishClusters(DateTimeOffset at, ImmutableArray<ClusterChange> changes)
     {
-        foreach (var health in testdb.Current)
+        foreach (var change in changes)
         {
-            var now = (health.Status, health.Since, views.RouteOf(health.Site));
-            lock (gate)
+            feeds.Full.Publish(Message);
+
+            // A message in which nothing has changed would give away where the hidden cause is.
+            if (wasHidden && change.IsVisibleIn(HiddenStory.JsonWithoutCause))
             {
-                if (told.TryGetValue(health.Site, out var before) && before == now)
-                {
-                    continue;
-                }
-                told[health.Site] = now;
+                feeds.WithoutCause.Publish(Message);
             }
-            Tell(health.Site);
-            OnEndpoints();
+
+            ClusterMessage Message(long sequence) => new("cluster", sequence, at, change.After);
         }
     }
-
-    /// <summary>An endpoint may stand behind the federated service of every cluster.</summary>
-    private void OnEndpoints()
-    {
-        foreach (var cluster in clusters.Current.Where(cluster => cluster.Federated is not null))
-        {
-            Tell(cluster.Name);
-        }
-    }
-
-    private ClusterPulse PulseOf(ClusterSnapshot cluster) =>
-        new(cluster.Name, cluster.Connected, cluster.ObservedAt, testdb[cluster.Name].Latency?.TotalMilliseconds);
-
-    /// <summary>
-    /// The view is taken inside the order of the feed: what is sent last is what was seen last. One cause may raise several events; a hall
-    /// of thousands is told once. While nobody follows it is not worth finding out: that writes the view, which is a good part of a start.
-    /// </summary>
-    private void Tell(string name) => feed.Publish(sequence =>
-    {
-        var view = views.Find(name)!;
-        return IsNews(view) ? new ClusterMessage("cluster", sequence, time.GetUtcNow(), view) : null;
-    });
-
-    private bool IsNews(ClusterView view)
-    {
-        if (feed.Subscribers == 0)
-        {
-            shown.Remove(view.Name);
-            return true;
-        }
-        var now = JsonSerializer.SerializeToUtf8Bytes(WithoutPulse(view), feed.Json);
-        var isNews = !shown.TryGetValue(view.Name, out var before) || !now.AsSpan().SequenceEqual(before);
-        shown[view.Name] = now;
-        return isNews;
-    }
-
-    /// <summary>What a heartbeat tells anyway is no change, nor that a pod has become older.</summary>
-    private static ClusterView WithoutPulse(ClusterView view) => view with
-    {
-        ObservedAt = null, Database = view.Database with { ObservedAt = default, LatencyMs = null },
-        Pods = [.. view.Pods.Select(pod => pod with { Age = "" })],
-    };
 }

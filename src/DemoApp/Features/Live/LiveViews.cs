@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
@@ -11,11 +12,11 @@ namespace DemoApp.Features.Live;
 internal sealed record ClusterView(
     string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
-    ImmutableArray<EndpointView>? Federated)
+    ImmutableArray<EndpointView>? Federated, [property: JsonIgnore] ClusterHealth Diagnosis)
 {
-    public Health Health { get; init; }
+    public Health Health { get; init; } = Diagnosis.Health;
 
-    public Lesson? Lesson { get; init; }
+    public Lesson? Lesson { get; init; } = Diagnosis.Lesson;
 
     /// <summary>The resources that cannot be read although the API server answers. Their objects are shown as they were last seen.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];

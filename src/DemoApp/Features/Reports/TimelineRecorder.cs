@@ -5,150 +5,121 @@ using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
-using DemoApp.Kubernetes;
-using DemoApp.Redis;
-using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Hosting;
 
 namespace DemoApp.Features.Reports;
 
-/// <summary>
-/// Writes down what the watches, the probers, the operations and the requests tell, each change once and in one order, and closes the
-/// seconds. Commands nothing.
-/// </summary>
+/// <summary>Records the observations and what attendees' requests returned as events, and advances the current run.</summary>
 internal sealed class TimelineRecorder(
-    EventLog log, RunBook runs, SecondCloser seconds, RequestTallies requests, ClusterViews views, ClusterWatchers clusters,
-    TestdbMonitor testdb,
-    EndpointProbes endpoints, OperationLog operations, TimeProvider time) : BackgroundService
+    ObservationStream observations, RequestTallies requests, OperationLog operations, EventLog log, RunBook runs, SecondCloser seconds,
+    TimeProvider time) : BackgroundService
 {
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private readonly Lock gate = new();
-
-    /// <summary>The status of each operation as it was told last: what is noted beside it is no event.</summary>
-    private readonly Dictionary<string, OperationStatus> seen = new(StringComparer.Ordinal);
-    private ImmutableSortedDictionary<string, ImmutableSortedDictionary<EventKind, string>> known =
-        ImmutableSortedDictionary<string, ImmutableSortedDictionary<EventKind, string>>.Empty;
-    private ImmutableArray<(TestdbStatus, string)> told = [];
+    private ImmutableArray<ClusterView> clusters = [];
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        clusters.Changed += OnCluster;
-        testdb.Changed += OnTestdb;
-        endpoints.Changed += Look;
-        operations.Changed += OnOperation;
-        requests.Turned += OnTurn;
+        observations.Subscribe(Record);
+        requests.Turned += RecordResponse;
         return base.StartAsync(cancellationToken);
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override Task StopAsync(CancellationToken cancellationToken)
     {
-        clusters.Changed -= OnCluster;
-        testdb.Changed -= OnTestdb;
-        endpoints.Changed -= Look;
-        operations.Changed -= OnOperation;
-        requests.Turned -= OnTurn;
-        await base.StopAsync(cancellationToken);
+        requests.Turned -= RecordResponse;
+        return base.StopAsync(cancellationToken);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Second, time);
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             seconds.Close(time.GetUtcNow(), runs.Add, stoppingToken);
-            // Changes are told; while all is quiet nothing has to be looked at.
-            if (runs.AwaitsTime)
+            lock (gate)
             {
-                Look();
-            }
-        }
-    }
-
-    private void OnCluster(ClusterSnapshot cluster) => Look();
-
-    /// <summary>Raised with every PING; only a new status is worth a look.</summary>
-    private void OnTestdb()
-    {
-        ImmutableArray<(TestdbStatus, string)> now =
-            [.. testdb.Current.Select(health => (health.Status, views.RouteOf(health.Site).Service))];
-        lock (gate)
-        {
-            if (now.SequenceEqual(told))
-            {
-                return;
-            }
-            told = now;
-        }
-        Look();
-    }
-
-    private void OnOperation(OperationView operation)
-    {
-        lock (gate)
-        {
-            var isNew = !seen.TryGetValue(operation.Id, out var status);
-            if (!isNew && status == operation.Status)
-            {
-                return;
-            }
-            seen[operation.Id] = operation.Status;
-            var (before, at) = (log.Sequence, time.GetUtcNow());
-            if (OperationEvents.Of(operation, isNew, at) is { } told)
-            {
-                log.Add(told);
-            }
-            if (isNew)
-            {
-                var breaks = operation.Kind.Disrupts(operation);
-                runs.Step(
-                    new RunInput.Started(operation.StartedAt, operation.Kind, breaks, operation.Clusters, operation.By, before), Known());
-            }
-        }
-    }
-
-    private void OnTurn(AnswerTurn turn)
-    {
-        lock (gate)
-        {
-            var before = log.Sequence;
-            var words = turn.Failed
-                ? $"attendees get {turn.Status} via {turn.Way}" : $"attendees see the shop again, via {turn.Way}";
-            log.Add(new(0, turn.At, EventKind.Attendees, turn.Site, words, $"{turn.Status}",
-                turn.Failed ? StateOf(turn.Status) : ClusterState.Serving));
-            runs.Step(new RunInput.Turned(turn.At, turn.Site, turn.Status, turn.Way, before), Known());
-        }
-    }
-
-    /// <summary>The views are taken inside the order: what is written last is what was seen last.</summary>
-    private void Look()
-    {
-        lock (gate)
-        {
-            var (before, was, at) = (log.Sequence, Known(), time.GetUtcNow());
-            foreach (var view in views.Current)
-            {
-                var values = ClusterValues.Of(view);
-                log.SetBaseline(view.Name, values);
-                foreach (var change in known.TryGetValue(view.Name, out var old) ? ClusterEvents.Between(view.Name, old, values, at) : [])
+                if (runs.AwaitsTime)
                 {
-                    log.Add(change);
+                    runs.Step(new RunInput.Looked(HealthAt(time.GetUtcNow()), log.Sequence), AsRunStart(clusters));
                 }
-                known = known.SetItem(view.Name, values);
             }
-            runs.Step(new RunInput.Looked(World(at), before), was);
         }
     }
 
-    private WorldHealth World(DateTimeOffset at) => new(
-        at, [.. clusters.Current.Select(cluster => ClusterHealth.From(cluster, testdb[cluster.Name].Status))],
-        WorldHealth.RoutesOf(clusters.Current.Select(one => (one.Name, views.RouteOf(one.Name).Service, one.Federated is not null))),
-        operations.Current.Any(operation => operation.Status == OperationStatus.Running))
+    private void Record(Observation observation)
     {
-        IsShopFailing = seconds.IsShopFailing,
-    };
+        lock (gate)
+        {
+            switch (observation)
+            {
+                case ClustersChanged changed:
+                    RecordClusters(changed);
+                    break;
+                case OperationChanged changed when changed.Operation.Status != changed.PreviousStatus:
+                    RecordOperation(changed.Operation, isNew: changed.PreviousStatus is null, changed.At);
+                    break;
+            }
+        }
+    }
 
-    private IEnumerable<ClusterStart> Known() => known.Select(cluster => new ClusterStart(cluster.Key, cluster.Value));
+    private void RecordClusters(ClustersChanged changed)
+    {
+        var (lastEvent, previous) = (log.Sequence, clusters);
+        clusters = changed.Clusters;
+        foreach (var cluster in clusters)
+        {
+            log.SetBaseline(cluster.Name, ClusterValues.Of(cluster));
+        }
 
-    private static ClusterState StateOf(int status) =>
-        status == StatusCodes.Status504GatewayTimeout ? ClusterState.Silent : ClusterState.Down;
+        foreach (var (before, after) in changed.Changes)
+        {
+            foreach (var entry in ClusterEvents.Between(after.Name, ClusterValues.Of(before), ClusterValues.Of(after), changed.At))
+            {
+                log.Add(entry);
+            }
+        }
+
+        runs.Step(new RunInput.Looked(HealthAt(changed.At), lastEvent), AsRunStart(previous));
+    }
+
+    private void RecordOperation(OperationView operation, bool isNew, DateTimeOffset at)
+    {
+        var lastEvent = log.Sequence;
+        if (OperationEvents.Of(operation, isNew, at) is { } entry)
+        {
+            log.Add(entry);
+        }
+
+        if (isNew)
+        {
+            var started = new RunInput.Started(
+                operation.StartedAt, operation.Kind, operation.Kind.Disrupts(operation), operation.Clusters, operation.By, lastEvent);
+            runs.Step(started, AsRunStart(clusters));
+        }
+    }
+
+    private void RecordResponse(AnswerTurn turn)
+    {
+        var (text, state) = turn switch
+        {
+            { Failed: false } => ($"attendees see the shop again, via {turn.Way}", ClusterState.Serving),
+            { Status: StatusCodes.Status504GatewayTimeout } => ($"attendees get 504 via {turn.Way}", ClusterState.Silent),
+            _ => ($"attendees get {turn.Status} via {turn.Way}", ClusterState.Down),
+        };
+        lock (gate)
+        {
+            var lastEvent = log.Sequence;
+            log.Add(new(0, turn.At, EventKind.Attendees, turn.Site, text, $"{turn.Status}", state));
+            runs.Step(new RunInput.Turned(turn.At, turn.Site, turn.Status, turn.Way, lastEvent), AsRunStart(clusters));
+        }
+    }
+
+    private WorldHealth HealthAt(DateTimeOffset at)
+    {
+        var routes = WorldHealth.RoutesOf(clusters.Select(cluster => (cluster.Name, cluster.Route.Service, cluster.Federated is not null)));
+        var isBusy = operations.Current.Any(operation => operation.Status == OperationStatus.Running);
+        return new(at, [.. clusters.Select(cluster => cluster.Diagnosis)], routes, isBusy) { IsShopFailing = seconds.IsShopFailing };
+    }
+
+    private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>
+        views.OrderBy(view => view.Name, StringComparer.Ordinal).Select(view => new ClusterStart(view.Name, ClusterValues.Of(view)));
 }

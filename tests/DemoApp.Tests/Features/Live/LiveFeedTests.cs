@@ -6,7 +6,7 @@ namespace DemoApp.Tests.Features.Live;
 
 public sealed class LiveFeedTests
 {
-    private readonly LiveFeed feed = new((epoch, sequence) => LiveMessage.Of(epoch, sequence, new { kind = "snapshot", sequence }));
+    private readonly LiveFeed feed = new((epoch, sequence) => new { kind = "snapshot", sequence }, LiveMessage.Options);
 
     [Fact]
     public async Task Subscriber_New_GetsTheSnapshotAndThenEveryChange()
@@ -77,6 +77,8 @@ public sealed class LiveFeedTests
 
         Say(behind);
 
+        Assert.Equal(Enumerable.Range(1, 1280).Select(n => (long)n), await TakeAsync(slow, 1280));
+        Say(1);
         Assert.Equal(continues, await slow.MoveNextAsync());
     }
 
@@ -84,12 +86,12 @@ public sealed class LiveFeedTests
     public void Snapshot_AskedForByMany_IsWrittenOnceUntilTheNextChangeOrBeat()
     {
         var written = 0;
-        var counted = new LiveFeed((epoch, sequence) => LiveMessage.Of(epoch, sequence, new { kind = "snapshot", sequence, written = ++written }));
+        var counted = new LiveFeed((epoch, sequence) => new { kind = "snapshot", sequence, written = ++written }, LiveMessage.Options);
 
         Assert.Same(counted.Snapshot(), counted.Snapshot());
         counted.Publish(sequence => new { kind = "cluster", sequence });
         Assert.Equal(1, counted.Snapshot().Sequence);
-        counted.Beat(sequence => new { kind = "heartbeat", sequence });
+        counted.SendHeartbeat(sequence => new { kind = "heartbeat", sequence });
         counted.Snapshot();
 
         Assert.Equal(3, written);
@@ -100,7 +102,7 @@ public sealed class LiveFeedTests
     {
         await using var reading = Read(null);
         await TakeAsync(reading, 1);
-        feed.Beat(sequence => new { kind = "heartbeat", sequence });
+        feed.SendHeartbeat(sequence => new { kind = "heartbeat", sequence });
         Say(1);
 
         Assert.Equal([0, 1], await TakeAsync(reading, 2));
@@ -145,14 +147,19 @@ public sealed class LiveFeedTests
     }
 
     [Fact]
-    public async Task Publish_NothingNewAfterAll_TakesNoNumberAndReachesNobody()
+    public async Task Restart_EndsTheSubscriptions_AndNobodyResumesAcrossIt()
     {
+        Say(2);
         await using var reading = Read(null);
         await TakeAsync(reading, 1);
-        feed.Publish<object>(_ => null);
-        Say(1);
+        var last = reading.Current.Id;
 
-        Assert.Equal([1], await TakeAsync(reading, 1));
+        feed.Restart();
+        Say(2);
+
+        Assert.False(await reading.MoveNextAsync());
+        await using var back = Read(last);
+        Assert.Equal([4], await TakeAsync(back, 1));
     }
 
     private void Say(int times)

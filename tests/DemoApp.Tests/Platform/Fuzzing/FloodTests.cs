@@ -87,7 +87,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
     public async Task Followers_WhoNeverRead_AreBoundedAndTheFeedGoesOn()
     {
         const int Followers = 500;
-        var feed = program.Services.GetRequiredService<LiveFeed>();
+        var feed = program.Services.GetRequiredService<LiveFeeds>().Full;
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var sockets = await Task.WhenAll(Enumerable.Range(0, Followers).Select(_ => ConnectAsync()));
         await Task.WhenAll(sockets.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET /api/v1/live/stream HTTP/1.1\r\nHost: x\r\n\r\n"))));
@@ -104,18 +104,6 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
         Array.ForEach(sockets, socket => socket.Dispose());
         await honest.DisposeAsync();
         await Until.SeenAsync("all are gone", () => Task.FromResult(feed.Subscribers), seen => seen == 0);
-    }
-
-    [Fact]
-    public void Seats_OfOneAddressAndOfAll_RunOut()
-    {
-        var seats = new FeedSeats();
-        var room = IPAddress.Parse("203.0.113.7");
-        Assert.Equal(2_000, Enumerable.Range(0, 3_000).Count(_ => seats.TryTake(room)));
-        Assert.True(seats.TryTake(IPAddress.Parse("203.0.113.8")));
-        Assert.Equal(7_999, Enumerable.Range(0, 20_000).Count(_ => seats.TryTake(null)));
-        seats.Free(room);
-        Assert.True(seats.TryTake(room));
     }
 
     private async Task ServesAsync()

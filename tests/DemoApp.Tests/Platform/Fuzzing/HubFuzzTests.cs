@@ -132,7 +132,7 @@ public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<Run
     }
 
     private Task NobodyFollowsButAsync(int expected) => Until.SeenAsync(
-        "followers", () => Task.FromResult(program.Services.GetRequiredService<LiveFeed>().Subscribers), seen => seen == expected);
+        "followers", () => Task.FromResult(program.Services.GetRequiredService<LiveFeeds>().Full.Subscribers), seen => seen == expected);
 
     private async Task<Follower> FollowAsync()
     {

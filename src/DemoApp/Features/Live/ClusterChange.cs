@@ -1,0 +1,21 @@
+using System.Text.Json;
+
+namespace DemoApp.Features.Live;
+
+/// <summary>Two consecutive views of one cluster.</summary>
+internal sealed record ClusterChange(ClusterView Before, ClusterView After)
+{
+    /// <summary>Returns whether a client that gets this JSON would see a difference, apart from what changes every second.</summary>
+    public bool IsVisibleIn(JsonSerializerOptions json) => !Serialize(Before, json).SequenceEqual(Serialize(After, json));
+
+    private static byte[] Serialize(ClusterView view, JsonSerializerOptions json)
+    {
+        var withoutAges = view with
+        {
+            ObservedAt = null,
+            Database = view.Database with { ObservedAt = default, LatencyMs = null },
+            Pods = [.. view.Pods.Select(pod => pod with { Age = "" })],
+        };
+        return JsonSerializer.SerializeToUtf8Bytes(withoutAges, json);
+    }
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+
+namespace DemoApp.Features.Live;
+
+/// <summary>One item of the <see cref="ObservationStream"/>.</summary>
+internal abstract record Observation(DateTimeOffset At);
+
+/// <param name="Clusters">Every cluster, whether it has changed or not.</param>
+internal sealed record ClustersChanged(DateTimeOffset At, ImmutableArray<ClusterView> Clusters, ImmutableArray<ClusterChange> Changes)
+    : Observation(At);
+
+/// <param name="PreviousStatus">Null if the operation is new.</param>
+internal sealed record OperationChanged(DateTimeOffset At, OperationView Operation, OperationStatus? PreviousStatus) : Observation(At);
+
+/// <param name="Stop">Null if the emergency stop was lifted.</param>
+internal sealed record StopChanged(DateTimeOffset At, OperationStop? Stop) : Observation(At);
