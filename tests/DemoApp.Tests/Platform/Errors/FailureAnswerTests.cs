@@ -1,6 +1,7 @@
 using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Polly.RateLimiting;
 using Xunit;
@@ -25,6 +26,7 @@ public sealed class FailureAnswerTests
     public async Task Exception_Thrown_GetsItsStatusAndKind(int status, string kind, Exception error)
     {
         var context = new DefaultHttpContext();
+        context.RequestServices = new ServiceCollection().AddLogging().AddFailures().BuildServiceProvider();
         await ThrowAsync(context, error);
         Assert.Equal((status, kind), (context.Response.StatusCode, $"{FailureMark.Of(context)}"));
     }
