@@ -52,10 +52,14 @@ test("Staleness_OlderThanFiveSeconds_SaysItsAge", () => {
   assert.equal(clusterStaleness(healthy, 4_900), null);
   assert.match(clusterStaleness(healthy, 9_000), /for 9 s/);
   assert.match(clusterStaleness({ ...healthy, connected: false }, 1_000), /retrying/);
+  const pods = { resource: "pods", syncedAt: "2026-01-01T12:00:00Z", error: "etcd timed out" };
+  assert.equal(clusterStaleness({ ...healthy, stale: [pods] }, 35_000), "Stale data, 35 s old. Cannot read pods: etcd timed out.");
+  assert.equal(clusterStaleness({ ...healthy, stale: [{ ...pods, syncedAt: null }] }, 500), "Cannot read pods: etcd timed out.");
 });
 
 test("Link_EachState_HasWordsAndAge", () => {
-  assert.equal(linkWords({ link: "live", ageMs: 200 }), "live 0.2 s");
+  assert.equal(linkWords({ link: "live", transport: "signalr", ageMs: 200 }), "live via SignalR · 0.2 s");
+  assert.equal(linkWords({ link: "live", transport: "sse", ageMs: 200 }), "live via SSE · 0.2 s");
   assert.equal(linkWords({ link: "stale", ageMs: 6_000 }), "connection lost 6 s ago");
   assert.equal(linkWords({ link: "connecting", ageMs: null }), "connecting");
 });

@@ -52,6 +52,9 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         var browsers = await BrowsersAsync();
         var attendees = await CountAttendeesAsync();
         var console = await browsers.SignInAsync(Lab);
+        var hub = new HubFrames(console);
+        await console.ReloadAsync();
+        await Expect(console.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
         var shop = console.FrameLocator("iframe");
         await shop.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).PressAsync("Enter");
         await Expect(shop.Locator("#cart")).ToContainTextAsync("1 item");
@@ -61,6 +64,10 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await Expect(shop.Locator("h1")).ToContainTextAsync("500");
         await cordon.LiftAsync();
         await Expect(shop.Locator("h1")).ToContainTextAsync("504");
+        var changes = hub.ChangesOf("demo-clustera");
+        Assert.Contains("RecoveringFirstPod", changes.Select(cluster => $"{cluster["rec"]!["state"]}"));
+        var pods = changes.SelectMany(cluster => cluster["pods"]!.AsArray()).Select(pod => $"{pod!["name"]} {pod["status"]}");
+        Assert.Contains("demo-clustera-0 Pending", pods);
 
         await console.ClusterAction("Break", "demo-clusterb").ClickAsync();
         await Expect(console.GetByRole(AriaRole.Dialog).GetByLabel("Type demo-clusterb to confirm")).ToBeVisibleAsync();

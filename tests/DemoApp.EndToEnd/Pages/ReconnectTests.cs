@@ -9,14 +9,19 @@ namespace DemoApp.EndToEnd.Pages;
 /// <summary>A console left open while the program is away.</summary>
 public sealed class ReconnectTests
 {
-    /// <summary>Two readers, one for each transport of the feed, and a presenter.</summary>
+    /// <summary>One reader uses the hub. Two fall back, because the client library is missing or because WebSockets are blocked.</summary>
     [Fact]
     public async Task Consoles_WhileTheProgramIsAway_SaySoAndStartNothing_AndComeBackToWhatIsTrueNow()
     {
         var urls = string.Create(CultureInfo.InvariantCulture, $"--Urls=http://127.0.0.1:{FreePort.Next()}");
         await using var browsers = await Browsers.StartAsync();
         await using var before = await DemoProgram.Launch("0.05", urls).WhenHealthyAsync();
-        IPage[] readers = [await OpenAsync(browsers, before, signalR: true), await OpenAsync(browsers, before, signalR: false)];
+        IPage[] readers =
+        [
+            await OpenAsync(browsers, before, "SignalR", _ => Task.CompletedTask),
+            await OpenAsync(browsers, before, "SSE", page => page.RouteAsync("**/lib/signalr*", route => route.AbortAsync())),
+            await OpenAsync(browsers, before, "SSE", page => page.RouteWebSocketAsync("**/hubs/live", socket => _ = socket.CloseAsync())),
+        ];
         var presenter = await browsers.SignInAsync(before);
         var (button, lost) = (presenter.GetByRole(AriaRole.Button, new() { Name = "Break demo-clustera" }), presenter.Locator(".lost"));
         await Expect(button).ToBeEnabledAsync();
@@ -50,6 +55,7 @@ public sealed class ReconnectTests
             await reader.DatabaseIsAsync("Serving");
             await Expect(reader.Locator(".route-service").First).ToHaveTextAsync("group");
         }
+        await Expect(Link(readers[0])).ToContainTextAsync("live via SignalR");
         await Expect(lost).ToBeHiddenAsync();
         var again = presenter.GetByText("Your session has ended. Sign in again.");
         await Expect(again).ToBeVisibleAsync();
@@ -63,17 +69,14 @@ public sealed class ReconnectTests
         await Expect(again).ToBeHiddenAsync();
     }
 
-    private static async Task<IPage> OpenAsync(Browsers browsers, DemoProgram program, bool signalR)
+    private static async Task<IPage> OpenAsync(Browsers browsers, DemoProgram program, string transport, Func<IPage, Task> prepare)
     {
         var page = await browsers.OpenAsync("about:blank");
-        if (!signalR)
-        {
-            await page.RouteAsync("**/lib/signalr*", route => route.AbortAsync());
-        }
+        await prepare(page);
         await page.Clock.InstallAsync();
         await page.GotoAsync(new Uri(program.Address, "/admin").AbsoluteUri);
         await Expect(Link(page)).ToHaveAttributeAsync("data-link", "live");
-        Assert.Equal(signalR, await page.EvaluateAsync<bool>("() => typeof globalThis.signalR === 'object'"));
+        await Expect(Link(page)).ToContainTextAsync($"live via {transport}");
         return page;
     }
 

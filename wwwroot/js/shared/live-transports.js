@@ -1,10 +1,10 @@
-// Two ways to the same bytes. Each opens one stream and reports: onMessage(object, id), then onEnd() exactly once. Neither retries by itself.
+// The two transports of the feed. Each opens one stream, calls onMessage(object, id) for each message and then onEnd() once, and never retries.
 import { joinShared } from "./live-shared.js";
 import { rooted } from "./root.js";
 
 /**
- * SignalR where its script was loaded, else server-sent events; after a failure, the other one. So console and stage have a way of their own,
- * a WebSocket, which takes none of the few connections that all tabs share.
+ * Prefers SignalR where its script is loaded, because a WebSocket takes none of the six HTTP connections that all tabs share.
+ * After a transport has failed without delivering a message, the other one is tried.
  */
 export function chooseTransport(previous, previousWorked) {
   const hub = typeof globalThis.signalR?.HubConnectionBuilder === "function";
@@ -39,16 +39,20 @@ function openOwnEvents(after, { onMessage, onEnd }) {
 
 function openHub(after, { onMessage, onEnd }) {
   const { HubConnectionBuilder, HttpTransportType, LogLevel } = globalThis.signalR;
-  // One WebSocket and no negotiation before it: nothing needs to come back to the same replica. Where WebSockets do not pass, events do.
+  // Without negotiation there is only one request, so replicas need no sticky sessions.
   const connection = new HubConnectionBuilder()
     .withUrl(rooted("/hubs/live"), { skipNegotiation: true, transport: HttpTransportType.WebSockets }).configureLogging(LogLevel.None).build();
   let closed = false;
   const end = once(() => { void connection.stop().catch(() => {}); if (!closed) onEnd(); });
+  const fail = (error) => {
+    if (!closed) console.warn("The SignalR stream failed.", error);
+    end();
+  };
   connection.onclose(end);
   connection.start().then(() => {
     if (closed) return void connection.stop();
-    connection.stream("Feed", after).subscribe({ next: (item) => { if (!closed) onMessage(item, null); }, error: end, complete: end });
-  }).catch(end);
+    connection.stream("Feed", after).subscribe({ next: (item) => { if (!closed) onMessage(item, null); }, error: fail, complete: end });
+  }).catch(fail);
   return { close() { closed = true; end(); } };
 }
 

@@ -18,7 +18,7 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
   const clock = createServerClock(() => performance.now());
   let feed = emptyFeed;
   let transport = null, current = null, worked = false, attempt = 0, timer = 0, closed = false;
-  let heardAt = null, openedAt = 0, lastLink = null;
+  let heardAt = null, openedAt = 0, lastLink = null, hubHasWorked = false;
 
   function connect() {
     clearTimeout(timer);
@@ -56,6 +56,16 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
     if (result.change === "snapshot") onSnapshot(feed);
     else if (result.change === "cluster" || result.change === "operation" || result.change === "stop") onChange(message, feed);
     if (lastLink !== "live") report();
+    returnToHub();
+  }
+
+  /** The transports take turns while the server is down, so the fallback may be the first to reach it again. */
+  function returnToHub() {
+    const shouldReturn = hubHasWorked && transport === "sse" && !closed;
+    hubHasWorked = transport === "signalr";
+    if (!shouldReturn) return;
+    transport = null;
+    connect();
   }
 
   function link(ageMs) {

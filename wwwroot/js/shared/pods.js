@@ -21,7 +21,8 @@ export function podsOf(cluster) {
   const listed = databasePods(cluster.pods ?? [], cluster.rec?.name);
   const total = cluster.rec?.nodes ?? listed.length, needed = Math.floor(total / 2) + 1;
   const isHidden = (cluster.pods ?? []).length === 0 && isForbidden(cluster, "pods");
-  const isVisible = cluster.connected !== false && !isHidden && total > 0;
+  const isStale = cluster.connected === false || (cluster.stale ?? []).some(({ resource }) => resource === "pods");
+  const isVisible = !isStale && !isHidden && total > 0;
   const pods = Array.from({ length: total }, (_, i) => {
     const name = listed[i]?.name ?? `${cluster.rec?.name ?? cluster.name}-${i}`;
     return /** @type {Pod} */ (isVisible ? { name, ...stateOf(listed[i]) } : { name, state: "unknown", label: "unknown" });

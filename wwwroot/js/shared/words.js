@@ -56,6 +56,13 @@ export function repairCommand(cluster) {
 
 /** How old the app's own view of a cluster is, once that is worth saying; null while fresh. */
 export function clusterStaleness(cluster, sinceObservedMs) {
+  if (cluster.stale?.length > 0) {
+    const resources = cluster.stale.map(({ resource }) => resource).join(", ");
+    const causes = [...new Set(cluster.stale.map(({ error }) => error))].join("; ");
+    const wasListed = sinceObservedMs !== null && cluster.stale.some(({ syncedAt }) => syncedAt);
+    const age = wasListed ? `Stale data, ${duration(sinceObservedMs)} old. ` : "";
+    return `${age}Cannot read ${resources}: ${causes}.`;
+  }
   if (sinceObservedMs === null || sinceObservedMs <= STALE_AFTER_MS) {
     return cluster.connected === false ? "API server unreachable, retrying." : null;
   }
@@ -68,10 +75,10 @@ export function connectionLost({ link, ageMs }) {
 }
 
 /** The link between this browser and the application. */
-export function linkWords({ link, ageMs }) {
+export function linkWords({ link, transport, ageMs }) {
   const age = ageMs === null ? null : duration(ageMs);
   switch (link) {
-    case "live": return `live ${age}`;
+    case "live": return `live via ${transport === "signalr" ? "SignalR" : "SSE"} · ${age}`;
     case "reconnecting": return "reconnecting";
     case "stale": return `connection lost ${age} ago`;
     default: return "connecting";
