@@ -1,5 +1,4 @@
-# The application alone; an overlay says which clusters it shows. Nothing here needs a definition that a bare cluster lacks:
-# what does is in ../components.
+# Deploys DemoApp; an overlay names its clusters. Resources that need a CRD are in ../components.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: redis

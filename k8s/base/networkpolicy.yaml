@@ -33,12 +33,14 @@ spec:
       protocol: TCP
     - port: 4318
       protocol: TCP
-  # The local database, on the ports that Redis Enterprise assigns. components/external-database allows other databases.
+  # The local database, on 6379 or a port that Redis Enterprise assigns. components/external-database allows other databases.
   - to:
     - podSelector:
         matchLabels:
           redis.io/role: node
     ports:
+    - port: 6379
+      protocol: TCP
     - port: 10000
       endPort: 19999
       protocol: TCP

@@ -8,7 +8,7 @@ spec:
   recName: demo-clustera
   recNamespace: redis
   apiFqdnUrl: api.demo-clustera.example
-  dbFqdnSuffix: -db.demo-clustera.example
+  dbFqdnSuffix: .db.demo-clustera.example
   secretName: redis-enterprise-demo-clustera
 ---
 apiVersion: app.redislabs.com/v1alpha1
@@ -20,7 +20,7 @@ spec:
   recName: demo-clusterb
   recNamespace: redis
   apiFqdnUrl: api.demo-clusterb.example
-  dbFqdnSuffix: -db.demo-clusterb.example
+  dbFqdnSuffix: .db.demo-clusterb.example
   secretName: redis-enterprise-demo-clusterb
 ---
 apiVersion: app.redislabs.com/v1alpha1

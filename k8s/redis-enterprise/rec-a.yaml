@@ -16,7 +16,8 @@ spec:
   ingressOrRouteSpec:
     method: ingress
     apiFqdnUrl: api.demo-clustera.example
-    dbFqdnSuffix: -db.demo-clustera.example
+    # With the leading dot, one wildcard DNS record covers all databases.
+    dbFqdnSuffix: .db.demo-clustera.example
     ingressAnnotations:
       kubernetes.io/ingress.class: haproxy
       haproxy-ingress.github.io/ssl-passthrough: "true"

@@ -16,7 +16,8 @@ spec:
   ingressOrRouteSpec:
     method: ingress
     apiFqdnUrl: api.demo-clusterb.example
-    dbFqdnSuffix: -db.demo-clusterb.example
+    # With the leading dot, one wildcard DNS record covers all databases.
+    dbFqdnSuffix: .db.demo-clusterb.example
     ingressAnnotations:
       kubernetes.io/ingress.class: haproxy
       haproxy-ingress.github.io/ssl-passthrough: "true"

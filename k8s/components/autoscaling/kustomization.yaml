@@ -1,4 +1,4 @@
-# Replicas by load. The Deployment names no number then, or each apply would undo what the autoscaler chose.
+# Scales the replicas with the load. It removes the Deployment's replica count, because each apply would undo the autoscaler's choice.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

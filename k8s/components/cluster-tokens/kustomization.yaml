@@ -1,4 +1,4 @@
-# Lets in whom the cluster lets in: a bearer token of the pod's own cluster is asked about there, and may do here what it may do by kubectl.
+# Accepts bearer tokens of the pod's own cluster. Their owners may start what they could do with kubectl.
 #   kubectl -n redis create token anna --audience demoapp
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

@@ -1,5 +1,4 @@
-# The same by the Gateway API 1.2 or newer, standard channel: its HTTPRoute has the time limits that the live feed needs. It is attached
-# to the Gateway named demo.
+# Exposes DemoApp by an HTTPRoute on the Gateway named demo. It needs the Gateway API 1.2 or newer, for the timeouts of the live feed.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

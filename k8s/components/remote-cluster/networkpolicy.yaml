@@ -11,6 +11,8 @@ spec:
   policyTypes: [Egress]
   egress:
   - ports:
+    - port: 6379
+      protocol: TCP
     - port: 10000
       endPort: 19999
       protocol: TCP

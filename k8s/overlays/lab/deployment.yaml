@@ -12,7 +12,7 @@ spec:
         env:
         - name: Lab__DataDirectory
           value: /data
-        # Nobody waits behind a single pod.
+        # A single pod has no other replica to drain to.
         - name: Hosting__Drain
           value: "00:00:02"
         resources:

@@ -1,5 +1,5 @@
-# The workshop without a cluster to break: the lab runs inside the pod, its databases on a volume that outlives it. One pod: the lab is in it.
-# It asks no API server but its own, so it has no account's token, no right and no way out.
+# Runs the simulated lab in one pod, with its databases on a volume. The pod never calls the API server, so it gets no service account
+# token, no permissions and no egress.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: redis
@@ -37,6 +37,7 @@ patches:
     kind: NetworkPolicy
     name: demoapp
   patch: |
-    # No list of ways out is none. An empty list means the same, but API servers drop it, and kubectl would add it again each time.
+    # A policy without egress rules denies all egress. An empty list does too, but the API server drops it, so every apply would be a
+    # change.
     - op: remove
       path: /spec/egress

@@ -1,4 +1,4 @@
-# A namespace a team, each with a lab of its own: they break nobody else's. For one more team copy the folder team-1 and put its name in.
+# Gives each team a namespace with its own lab. To add a team, copy the folder team-1, change the name in it, and list it below.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

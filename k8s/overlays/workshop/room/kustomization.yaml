@@ -1,4 +1,4 @@
-# What every team's namespace has: the restricted standard enforced, and no more room than one lab needs.
+# Each team's namespace enforces the restricted Pod Security Standard, and has a quota for one lab.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -25,6 +25,16 @@ public sealed class NetworkPolicyTests
             Rendered.Text(Assert.Single(policies, policy => Allows(policy, protocol, space, port))["metadata"]!["name"])));
     }
 
+    [Fact]
+    public async Task Egress_ToTheRecsPods_AllowsRedisDefaultPortAndTheAssignedOnes()
+    {
+        using var overlay = new OwnOverlay("base", []);
+        var policy = Assert.Single((await Rendered.ByKustomizeAsync(overlay.Folder)).OfKind("NetworkPolicy"));
+
+        var rule = Assert.Single(policy["spec"]!["egress"]!.AsArray(), rule => rule!["to"] is not null);
+        Assert.Equal(["6379-", "10000-19999"], rule!["ports"]!.AsArray().Select(range => $"{range!["port"]}-{range["endPort"]}"));
+    }
+
     private static bool Allows(JsonNode policy, string protocol, string? space, int port)
     {
         return policy["spec"]!["egress"]!.AsArray().Any(
