@@ -13,7 +13,14 @@ namespace DemoApp.Kubernetes.Kubeconfigs;
 internal sealed class PluginProcess(KubeconfigPlugin source, string folder, KubeconfigCluster? cluster, TimeProvider time)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+    /// <summary>A plugin that has written to stderr and still runs after this time is taken to wait for a person.</summary>
+    private static readonly TimeSpan PromptDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SignInTimeout = TimeSpan.FromMinutes(3);
+
     private readonly ExternalExecution plugin = source.Execution;
+
+    /// <summary>Gets the plugin's prompts, such as the code of a device sign-in.</summary>
+    public Action<string> ShowPrompt { get; init; } = Console.Error.WriteLine;
 
     /// <exception cref="HttpRequestException">The plugin cannot start, times out, fails, or returns no token.</exception>
     public async Task<(string Token, DateTimeOffset? Expiry)> RunAsync(CancellationToken ct)
@@ -21,18 +28,19 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         using var process = Start();
+        var limit = Timeout;
         try
         {
             process.StandardInput.Close();
             var output = process.StandardOutput.ReadToEndAsync(either.Token);
-            var error = process.StandardError.ReadToEndAsync(either.Token);
+            var error = ReadErrorsAsync(process, OnPrompt, either.Token);
             await process.WaitForExitAsync(either.Token);
             return process.ExitCode == 0 ? Parse(await output)
                 : throw Failed($"exited with code {process.ExitCode}: {(await error).Trim().ReplaceLineEndings(" ")}");
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            throw Failed($"timed out after {Timeout.TotalSeconds:0} s. If it needs a sign-in, run kubectl once in a terminal");
+            throw Failed($"timed out after {limit.TotalSeconds:0} s. If it needs a sign-in, run kubectl once in a terminal");
         }
         finally
         {
@@ -40,6 +48,15 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
             {
                 process.Kill(entireProcessTree: true);
             }
+        }
+
+        void OnPrompt(string line)
+        {
+            if (limit != SignInTimeout)
+            {
+                timeout.CancelAfter(limit = SignInTimeout);
+            }
+            ShowPrompt(line);
         }
     }
 
@@ -51,6 +68,24 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         from directory in Path.IsPathRooted(command) ? [""] : (path ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries)
         from extension in (extensions ?? ".com;.exe;.bat;.cmd").Split(';', StringSplitOptions.RemoveEmptyEntries)
         select Path.Combine(directory.Trim('"'), command + extension)).FirstOrDefault(File.Exists) ?? command;
+
+    private async Task<string> ReadErrorsAsync(Process process, Action<string> onPrompt, CancellationToken ct)
+    {
+        List<string> lines = [];
+        while (await process.StandardError.ReadLineAsync(ct) is { } line)
+        {
+            if (lines.Count == 0)
+            {
+                await process.WaitForExitAsync(ct).WaitAsync(PromptDelay, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+            lines.Add(line);
+            if (!ct.IsCancellationRequested && !process.HasExited)
+            {
+                onPrompt(line);
+            }
+        }
+        return string.Join('\n', lines);
+    }
 
     private Process Start()
     {

@@ -72,6 +72,21 @@ public sealed class CredentialPluginTests : IDisposable
         Assert.Equal("az", PluginProcess.FindOnWindows("az", path, ".exe"));
     }
 
+    [Fact]
+    [FullTier]
+    public async Task Plugin_ThatWaitsForASignIn_ShowsItsPromptWhileItRuns()
+    {
+        await File.WriteAllTextAsync(PathOf("plugin.sh"), $"echo Enter the code ABC >&2\n{Script}", Ct);
+        var text = new KubeconfigText(
+            $"users: [{{name: u, user: {{exec: {{command: sh, args: ['{PathOf("plugin.sh")}']}}}}}}]", folder.FullName);
+        var process = new PluginProcess(text.Users["u"].Plugin!, folder.FullName, null, TimeProvider.System)
+        {
+            ShowPrompt = prompt => Print($$"""{"status":{"token":"{{prompt[^3..]}}"} }"""),
+        };
+
+        Assert.Equal("ABC", (await process.RunAsync(Ct)).Token);
+    }
+
     public void Dispose() => folder.Delete(recursive: true);
 
     private static async Task<string?> TokenAsync(CredentialPlugin plugin) => (await plugin.GetAuthenticationHeaderAsync(Ct)).Parameter;
