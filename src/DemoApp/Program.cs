@@ -9,6 +9,7 @@ using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Mcp;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Setup;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
@@ -25,6 +26,10 @@ return await StartupErrors.ReportAsync(() => Commands.RunAsync(args, SettingCata
 
 static Task ServeAsync(StartOptions start)
 {
+    if (start.IsCheck)
+    {
+        return CheckHost.RunAsync(start, options => Build(options));
+    }
     if (start.Drill is { } drill)
     {
         return DrillHost.RunAsync(start, drill, options => Build(options));
@@ -79,6 +84,7 @@ internal partial class Program
         app.MapSignIn();
         app.MapConsole();
         app.MapOperations();
+        app.MapSetupCheck();
         app.MapDrill();
         app.MapStrategies();
         app.MapTimeline();

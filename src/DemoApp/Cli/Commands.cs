@@ -21,6 +21,7 @@ internal static class Commands
             // This command takes no settings, and has exit codes of its own.
             return TestCommand.RunAsync(testArguments, test, output ?? Console.Out, error ?? Console.Error);
         }
+        (args, var flagErrors) = TargetFlags.Expand(args);
         var folders = AppFolders.Find(AppContext.BaseDirectory);
         var (room, force, list, version) = (Switch("--room"), Switch("--force"), Switch("--list"), Switch("--version"));
         var help = new HelpOption("--help", "-h", "-?", "/?") { Action = new HelpAction(folders) };
@@ -33,6 +34,13 @@ internal static class Commands
             await serve(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options });
             return Environment.ExitCode;
         });
+        var check = new Command("check");
+        check.SetAction(async (_, _) =>
+        {
+            await serve(new(folders, arguments.Settings, Room: false) { IsCheck = true });
+            return Environment.ExitCode;
+        });
+        root.Add(check);
         root.Add(drill);
         root.Add(manifests);
         root.Add(new Command("help") { Action = help.Action, TreatUnmatchedTokensAsErrors = false });
@@ -63,7 +71,7 @@ internal static class Commands
         {
             arguments.Unknown.Add($"{list.Name} only works with the {drill.Name} command.");
         }
-        List<string> errors = [.. arguments.Unknown];
+        List<string> errors = [.. flagErrors, .. arguments.Unknown];
         // The library takes a first word in brackets for a directive, and drops it.
         var unknownWords = arguments.Words is [['[', ..] directive, ..] ? [directive] : parsed.GetValue(unknownCommand);
         if (unknownWords is [var word, ..])
@@ -72,7 +80,7 @@ internal static class Commands
             errors.Insert(0, $"'{word}' is not a command. Commands: {names}. Without one, the demo starts. See --help.");
         }
         // Unknown options do not stop the demo's start, because the first release started with them.
-        var starts = command == root && !parsed.GetValue(version) && unknownWords is null or [];
+        var starts = command == root && !parsed.GetValue(version) && unknownWords is null or [] && flagErrors.Count == 0;
         return errors.Count == 0 || starts || parsed.GetResult(help) is not null
             ? parsed.InvokeAsync(invocation) : Task.FromResult(parsed.Fail(errors));
     }
@@ -111,4 +119,7 @@ internal sealed record StartOptions(AppFolders Folders, IReadOnlyList<string> Se
 {
     /// <summary>Null unless the command is <c>drill</c>.</summary>
     public DrillOptions? Drill { get; init; }
+
+    /// <summary>Whether the command is <c>check</c>.</summary>
+    public bool IsCheck { get; init; }
 }

@@ -18,6 +18,10 @@ internal static partial class Help
 
               demoapp                     starts the shop, the console, the stage and two simulated clusters
               demoapp --room              also lets phones on the same network open the shop
+              demoapp --redis URL         runs on your own Redis or Valkey, without Kubernetes
+              demoapp --context A ...     runs on your own Redis Enterprise clusters, one --context each;
+                                          --namespace names their namespace (default: redis)
+              demoapp check ...           checks such a setup, with the same flags, and breaks nothing
               demoapp drill [N]           starts the lab with a fault for you to find and fix with kubectl;
                                           --list shows the incidents and your best times
               demoapp test -- COMMAND     tests whether your application survives an outage; see test --help

@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Federation;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 
@@ -34,12 +37,34 @@ internal sealed partial class ClusterFollower(
 
     private void Carry(ClusterSnapshot cluster)
     {
-        probes.Follow(
-            cluster.Name, [.. cluster.Endpoints.Concat(cluster.Federated?.Select(endpoint => endpoint.Address) ?? []).Distinct()]);
-        if (sites.Find(cluster.Name) is { } site)
+        var site = sites.Find(cluster.Name)!;
+        // Outside the cluster, a pod's address may belong to a stranger, and a probe would send the password there.
+        if (!site.Config.UsesPortForward)
+        {
+            var federated = cluster.Federated?.Select(endpoint => endpoint.Address) ?? [];
+            probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);
+        }
+
+        DeriveFederatedAddresses(options.Sites, clusters.Current);
+        var awaitsAddress = site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
+        if (!awaitsAddress)
         {
             CarryRoute(cluster, site);
-            site.ProbeNow();
+        }
+        site.ProbeNow();
+    }
+
+    /// <summary>The product depends on all clusters, so a change in one may change the address in another.</summary>
+    internal static void DeriveFederatedAddresses(IEnumerable<SiteConfig> sites, ImmutableArray<ClusterSnapshot> clusters)
+    {
+        foreach (var site in sites.Where(site => site.CanDeriveFederated))
+        {
+            var product = FederationProviders.Of(clusters)?.Product;
+            var cluster = clusters.First(cluster => cluster.Name == site.Name);
+            if (cluster.Federations is not null && FederatedAddress.Find(cluster, product) is { } address)
+            {
+                site.SetFederatedAddress(address.Host, address.Port);
+            }
         }
     }
 

@@ -23,6 +23,12 @@ internal static class HostSettings
         builder.Configuration.AddUserSettings(start.Folders);
         AnsiJsonSource.Apply(builder.Configuration).ForEach(note => builder.Services.AddSingleton(note));
         builder.Configuration.CompletePaths(start.Folders).ForEach(note => builder.Services.AddSingleton(note));
+        if (start.IsCheck && !builder.Configuration.NamesClusters())
+        {
+            string[] errors = ["There is nothing to check. Add --context NAME for each of your clusters, or --redis URL."];
+            throw new OptionsValidationException(Options.DefaultName, typeof(HostSettings), errors);
+        }
+        builder.Configuration.CompleteClusters();
         builder.Configuration.UseDefaultUrl();
         if (start.Room)
         {

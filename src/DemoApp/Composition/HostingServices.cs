@@ -30,8 +30,9 @@ internal static class HostingServices
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
         services.AddCompression();
         services.AddProbes();
-        services.AddHostedService<ClusterFollower>();
-        services.AddHostedService<DatabaseFollower>();
+        services.AddSingleton<ClusterFollower>().AddHostedService(s => s.GetRequiredService<ClusterFollower>());
+        services.AddSingleton<DatabaseFollower>().AddHostedService(s => s.GetRequiredService<DatabaseFollower>());
+        services.AddSingleton<DatabaseTunnels>().AddHostedService(s => s.GetRequiredService<DatabaseTunnels>());
         services.AddHostedService<StopFollower>();
         services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);

@@ -42,6 +42,7 @@ internal static class SettingCatalog
         [
             "Name", "Testdb", "Context", "Kubeconfig", "Namespace", "Rec", "Federated", "ShopUrl", "ReplicationAddress", "Redb", "Database",
             "Service", "TestdbUserFile", "TestdbPasswordFile", "TestdbCaFile", "TestdbCertificateFile", "TestdbKeyFile",
+            "Discover", "PortForward", "ActiveActive", "Kubernetes",
         ]).Select(key => new Setting($"Clusters:0:{key}")),
     ];
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using DemoApp.Auth;
 using DemoApp.Cli;
 using DemoApp.Features.Stage;
@@ -31,6 +32,9 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
     /// <summary>Null on real clusters.</summary>
     public LabAddresses? Lab { get; init; }
 
+    /// <summary>The local end of each cluster's port-forward.</summary>
+    public IReadOnlyDictionary<string, IPEndPoint>? Tunnels { get; init; }
+
     public bool IsWindows { get; init; } = OperatingSystem.IsWindows();
 
     /// <param name="app">Not started yet.</param>
@@ -54,7 +58,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
             [.. GetOverview(), .. GetKubeconfigRows()],
             .. Clusters.Select(cluster => GetRows(cluster).ToArray()),
             Lab is null ? [] : GetRestApiRows(Lab),
-            [.. Notes],
+            [.. GetRealNotes(), .. Notes],
             ["Press Ctrl-C to stop everything."],
         ];
         var lines = paragraphs.Where(paragraph => paragraph.Length > 0)
@@ -78,6 +82,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
             Phones = HostNetwork.GetRoomAddresses(
                 services.GetRequiredService<IServer>(), services.GetRequiredService<StageOptions>(), start.Room),
             Lab = services.GetService<LabAddresses>(),
+            Tunnels = services.GetRequiredService<DatabaseTunnels>().Endpoints,
             Notes =
             [
                 .. UnknownSettings.Find(app.Configuration, SettingCatalog.All),
@@ -98,6 +103,22 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
         string[] hostOption = host == "127.0.0.1" ? [] : ["-h", host];
         string[] tls = address.UsesTls() ? ["--tls"] : [];
         return ShellCommand.Of(["redis-cli", .. hostOption, "-p", $"{port}", .. tls]);
+    }
+
+    private IEnumerable<string> GetRealNotes()
+    {
+        if (Clusters is [var only] && only.GetSwitch("Kubernetes") == false)
+        {
+            yield return "REAL: the shop writes to your Redis. Stop that server to see 500, or pause it to see 504.";
+        }
+        else if (Lab is null)
+        {
+            yield return "REAL: these are your own clusters. A break deletes their database pods.";
+        }
+        if (Tunnels?.Count > 0 && Clusters is [var home, _, ..] && string.IsNullOrWhiteSpace(home["Federated"]))
+        {
+            yield return "Act 4 uses the route group, because a port-forward cannot pass through a federated Service.";
+        }
     }
 
     private IEnumerable<string> GetOverview()
@@ -134,9 +155,17 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
     {
         var name = cluster["Name"] ?? "";
         yield return Row(name, $"{Address}/sites/{name}");
-        if (RedisCli(cluster["Testdb"] ?? "") is { } redisCli)
+        if (Tunnels?.GetValueOrDefault(name) is { } tunnel)
+        {
+            yield return Row("", $"redis-cli -p {tunnel.Port}   (port-forward to {ClusterConfig.From(cluster).Service})");
+        }
+        else if (RedisCli(cluster["Testdb"] ?? "") is { } redisCli)
         {
             yield return Row("", redisCli);
+        }
+        if (cluster.GetSwitch("Kubernetes") == false)
+        {
+            yield break;
         }
         var (context, space) = (cluster["Context"] ?? name, cluster["Namespace"] ?? "redis");
         yield return Row("", ShellCommand.Of("kubectl", "--context", context, "get", "rec", "-n", space, "-w"));

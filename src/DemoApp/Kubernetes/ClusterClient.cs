@@ -12,19 +12,22 @@ namespace DemoApp.Kubernetes;
 internal sealed class ClusterClient : IDisposable
 {
     private readonly ClusterConfig config;
-    private volatile ApiConnection current;
+    private volatile ApiConnection? current;
     private CancellationTokenSource reconnected = new();
-    private string madeOf;
+    private string? madeOf;
 
     /// <exception cref="KubeConfigException">There is no such kubeconfig, or it has no such context.</exception>
     public ClusterClient(ClusterConfig config)
     {
         this.config = config;
-        var address = Read();
-        (current, madeOf) = (new(address, config.CreateHandler), Fingerprint(address));
+        if (config.HasKubernetes)
+        {
+            var address = Read();
+            (current, madeOf) = (new(address, config.CreateHandler), Fingerprint(address));
+        }
     }
 
-    public ApiConnection Current => current;
+    public ApiConnection Current => current ?? throw new ApiAnswerException("DemoApp runs without Kubernetes");
 
     /// <summary>To be called while the server cannot be reached or knows nobody: it looks whether that has a reason here.</summary>
     /// <param name="isNobody">The server knows nobody: a token that is remembered may have been taken back.</param>
@@ -61,7 +64,7 @@ internal sealed class ClusterClient : IDisposable
     /// <summary>Restarts the watches after an outage, because they may be backing off or waiting on a dead connection.</summary>
     public void Reconnect() => Interlocked.Exchange(ref reconnected, new()).Cancel();
 
-    public void Dispose() => current.Dispose();
+    public void Dispose() => current?.Dispose();
 
     private ClusterAddress Read() => KubeconfigFile.Read(config.Kubeconfig, config.Context);
 

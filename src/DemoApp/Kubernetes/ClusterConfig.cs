@@ -1,3 +1,5 @@
+using DemoApp.Platform.Settings;
+
 namespace DemoApp.Kubernetes;
 
 /// <summary>The Kubernetes settings of one entry of the section <c>Clusters</c>.</summary>
@@ -31,6 +33,12 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     /// <summary>The host name or CIDR to which the other clusters replicate; null if unknown. The fault linkCut blocks it.</summary>
     public string? ReplicationAddress { get; init; }
 
+    /// <summary>False for a plain Redis that runs without Kubernetes. Nothing is then watched or stored.</summary>
+    public bool HasKubernetes { get; init; } = true;
+
+    /// <summary>Whether the user says that a database without a REDB or REAADB is Active-Active and has no persistence.</summary>
+    public bool IsActiveActive { get; init; }
+
     /// <summary>Creates a handler that every request to this cluster passes last. Tests record and fail API calls with it.</summary>
     public Func<DelegatingHandler>? CreateHandler { get; init; }
 
@@ -47,6 +55,8 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
             Trim(entry["Rec"]) ?? name, Trim(entry["Service"]) ?? database)
         {
             Database = database,
+            HasKubernetes = entry.GetSwitch("Kubernetes") ?? true,
+            IsActiveActive = entry.GetSwitch("ActiveActive") ?? false,
             ReplicationAddress = Trim(entry["ReplicationAddress"]),
         };
     }

@@ -33,8 +33,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
     public ClusterRecord? Find(string name) => watched.Find(name) is { } map ? Of(map) : null;
 
     /// <returns>False: there is one of this name already.</returns>
-    public Task<bool> CreateAsync(string name, string kind, IReadOnlyDictionary<string, string> data, CancellationToken ct) =>
-        calls.AskAsync(
+    public Task<bool> CreateAsync(string name, string kind, IReadOnlyDictionary<string, string> data, CancellationToken ct) => WriteAsync(
         $"ConfigMap {name}",
         limit => ApiCalls.UncontestedAsync(() => calls.Client.CoreV1.CreateNamespacedConfigMapAsync(
             new V1ConfigMap
@@ -43,7 +42,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
                 Data = data.ToDictionary(),
             },
             space, cancellationToken: limit)),
-        ct, Limit);
+        ct);
 
     /// <summary>Changes some of its texts, and leaves the others as they are.</summary>
     /// <returns>False: there is none.</returns>
@@ -77,19 +76,31 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
         },
         ct, Limit);
 
-    public Task<bool> DeleteAsync(string name, CancellationToken ct) => calls.AskAsync(
+    public Task<bool> DeleteAsync(string name, CancellationToken ct) => WriteAsync(
         $"to delete ConfigMap {name}",
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
-        ct, Limit);
+        ct);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new ResourceWatch<V1ConfigMap>(apis.Home, ResourceQuery.ConfigMaps.Labelled(Label), time, logger, OnReport).RunAsync(stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!calls.Config.HasKubernetes)
+        {
+            listed.SetResult();
+            return Task.CompletedTask;
+        }
+        return new ResourceWatch<V1ConfigMap>(apis.Home, ResourceQuery.ConfigMaps.Labelled(Label), time, logger, OnReport)
+            .RunAsync(stoppingToken);
+    }
 
-    private Task<bool> MergeAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
+    /// <summary>Without Kubernetes there is no other replica to notify, so a write has nothing to do.</summary>
+    private Task<bool> WriteAsync(string what, Func<CancellationToken, Task<bool>> write, CancellationToken ct) =>
+        calls.Config.HasKubernetes ? calls.AskAsync(what, write, ct, Limit) : Task.FromResult(true);
+
+    private Task<bool> MergeAsync(string name, object patch, CancellationToken ct) => WriteAsync(
         $"ConfigMap {name}",
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
             new V1Patch(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch), name, space, cancellationToken: limit)),
-        ct, Limit);
+        ct);
 
     private static Dictionary<string, string> LabelsOf(string kind) =>
         new() { [Label] = kind, [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue };

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Text.Json.Serialization;
 using DemoApp.Kubernetes.Chaos;
+using DemoApp.Kubernetes.Discovery;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Kubernetes.Tunnels;
 
 namespace DemoApp.Kubernetes;
 
@@ -40,6 +42,21 @@ internal sealed record ClusterSnapshot(
 
     /// <summary>The name of its rec, whether or not that exists.</summary>
     public string RecName { get; init; } = Name;
+
+    /// <inheritdoc cref="ClusterConfig.HasKubernetes"/>
+    public bool HasKubernetes { get; init; } = true;
+
+    /// <inheritdoc cref="ClusterTables.OtherRecs"/>
+    public ImmutableArray<FoundRec>? OtherRecs { get; init; }
+
+    /// <summary>The missing permission that hides the rec, or null.</summary>
+    public AccessAnswer? RecDenial => NotAllowed.FirstOrDefault(answer => answer.Need is { Verb: "list", Resource: "redisenterpriseclusters" });
+
+    /// <summary>The pods behind <see cref="Endpoints"/>.</summary>
+    public ImmutableArray<PodPort> ReadyPods { get; init; } = [];
+
+    /// <summary>The port of the Service testdb-federated, if it exists.</summary>
+    public int? FederatedPort { get; init; }
 
     /// <summary>The resources whose watches fail. It is empty while the API server is unreachable, which makes everything stale.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
@@ -84,6 +101,21 @@ internal sealed record ClusterSnapshot(
     /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
     public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
 
+    /// <summary>Says why there is no <see cref="Rec"/>, and what to do.</summary>
+    public string DescribeMissingRec()
+    {
+        if (RecDenial is { } denial)
+        {
+            return $"DemoApp cannot see the rec of {Name}, because this is {denial.Sentence}. Grant it, or correct Clusters:n:Namespace.";
+        }
+
+        var advice = OtherRecs is [_, ..] others
+            ? $"Found {string.Join(", ", others)}. Set Clusters:n:Rec and Clusters:n:Namespace to match."
+            : "Check Clusters:n:Namespace. With a plain Redis, the shop, the routes and the reports still work.";
+        return $"Breaks, repairs and scaling need Redis Enterprise, and {Name} has no RedisEnterpriseCluster named {RecName} in "
+            + $"namespace {Namespace}. {advice}";
+    }
+
     public bool HasSameSyncState(ClusterSnapshot other) =>
         (Connected, Error, IsListed) == (other.Connected, other.Error, other.IsListed)
         && Stale.SequenceEqual(other.Stale) && NotAllowed.SequenceEqual(other.NotAllowed);
@@ -95,6 +127,7 @@ internal sealed record ClusterSnapshot(
             Service = config.Service,
             Namespace = config.Namespace,
             RecName = config.Rec,
+            HasKubernetes = config.HasKubernetes,
         };
 }
 

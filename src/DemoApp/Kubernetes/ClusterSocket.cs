@@ -6,7 +6,7 @@ using k8s;
 namespace DemoApp.Kubernetes;
 
 /// <summary>Opens a WebSocket with the same proxy, certificates and server name as the other requests to the cluster.</summary>
-/// <param name="connections">The handler, which lives as long as the socket.</param>
+/// <param name="connections">The handler, which is disposed after the handshake. An upgraded connection no longer belongs to it.</param>
 /// <param name="serverName">The TLS server name; null to use the host of the address.</param>
 internal sealed class ClusterSocket(HttpMessageHandler connections, string? serverName) : WebSocketBuilder
 {
@@ -19,7 +19,8 @@ internal sealed class ClusterSocket(HttpMessageHandler connections, string? serv
         {
             Options.SetRequestHeader("Host", serverName);
         }
-        await WebSocket.ConnectAsync(uri, new HttpMessageInvoker(new RefusalHandler(connections)), cancellationToken);
+        using var invoker = new HttpMessageInvoker(new RefusalHandler(connections));
+        await WebSocket.ConnectAsync(uri, invoker, cancellationToken);
         return WebSocket;
     }
 

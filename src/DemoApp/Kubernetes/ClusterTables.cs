@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Kubernetes.Discovery;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Resources;
 using k8s.Models;
@@ -25,7 +26,7 @@ internal sealed record ClusterTables
     public ResourceTable<ChaosResource> Chaos { get; init; } = ResourceTable<ChaosResource>.Empty;
 
     /// <summary>The Service testdb-federated, whoever created it.</summary>
-    public ResourceTable<PartialObject> Federated { get; init; } = ResourceTable<PartialObject>.Empty;
+    public ResourceTable<V1Service> Federated { get; init; } = ResourceTable<V1Service>.Empty;
 
     /// <summary>The Service that Linkerd would create for a database that is not called testdb.</summary>
     public ResourceTable<PartialObject> Mirrors { get; init; } = ResourceTable<PartialObject>.Empty;
@@ -35,6 +36,9 @@ internal sealed record ClusterTables
 
     /// <summary>The installed federation products; null until discovery has succeeded.</summary>
     public ImmutableArray<FederationApi>? Federations { get; init; }
+
+    /// <summary>The recs that were found when the configured one turned out to be missing; null until then.</summary>
+    public ImmutableArray<FoundRec>? OtherRecs { get; init; }
 
     public bool MayCreateChaos { get; init; }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
 using DemoApp.Kubernetes.Chaos;
+using DemoApp.Kubernetes.Discovery;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Kubernetes.Watches;
@@ -20,12 +21,20 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
     private readonly Channel<Report> inbox = Channel.CreateUnbounded<Report>(new() { SingleReader = true });
     private readonly List<Task> sources = [];
     private ClusterReports reports = new();
+    private Task? recSearch;
     private volatile ClusterSnapshot current = ClusterSnapshot.Unseen(api.Config);
 
     public ClusterSnapshot Current => current;
 
     public async Task RunAsync(CancellationToken ct)
     {
+        if (!config.HasKubernetes)
+        {
+            current = current with { IsListed = true, Route = ClusterConfig.Own };
+            changed(current);
+            return;
+        }
+
         using var closing = ct.Register(() => inbox.Writer.TryComplete());
         StartSources(ct);
         await foreach (var report in inbox.Reader.ReadAllAsync(CancellationToken.None))
@@ -34,6 +43,10 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
             {
                 Apply(report);
                 StartFederationWatches(ct);
+                if (recSearch is null && current is { IsListed: true, Rec: null })
+                {
+                    sources.Add(recSearch = SearchRecsAsync(current, ct));
+                }
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -81,7 +94,7 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
         Watch<V1EndpointSlice>(ResourceQuery.Slices, (tables, slices) => tables with { Slices = slices }, ct);
         Watch<V1Endpoints>(ResourceQuery.Endpoints, (tables, endpoints) => tables with { Endpoints = endpoints }, ct);
         Watch<V1ConfigMap>(route, (tables, routes) => tables with { Routes = routes }, ct);
-        Watch<PartialObject>(federated, (tables, services) => tables with { Federated = services }, ct);
+        Watch<V1Service>(federated, (tables, services) => tables with { Federated = services }, ct);
         Watch<DatabaseResource>(ResourceQuery.Redbs, (tables, redbs) => tables with { Redbs = redbs }, ct);
         Watch<DatabaseResource>(ResourceQuery.Reaadbs, (tables, reaadbs) => tables with { Reaadbs = reaadbs }, ct);
         Watch<ChaosResource>(ResourceQuery.Chaos, (tables, chaos) => tables with { Chaos = chaos }, ct);
@@ -110,6 +123,17 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
                 Watch<PartialObject>(mirror, (tables, services) => tables with { Mirrors = services }, ct);
             }
         }
+    }
+
+    /// <summary>A missing rec is mostly a wrong name or namespace, so the user is told which recs exist.</summary>
+    private async Task SearchRecsAsync(ClusterSnapshot cluster, CancellationToken ct)
+    {
+        var search = new RedisResources(api.Calls).ListRecsAsync(ct);
+        // The probe and the watches report the errors of the API server.
+        await ((Task)search).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var found = search.IsCompletedSuccessfully ? await search : [];
+        Post(state => state with { Tables = state.Tables with { OtherRecs = found } });
+        Log.NoRec(logger, (cluster with { OtherRecs = found }).DescribeMissingRec());
     }
 
     /// <summary>Starts a watch, unless one with the same query runs already.</summary>
@@ -149,6 +173,9 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
 
     private static partial class Log
     {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem}")]
+        public static partial void NoRec(ILogger logger, string problem);
+
         [LoggerMessage(Level = LogLevel.Error, Message = "{Cluster}: a change could not be processed")]
         public static partial void ReportFailed(ILogger logger, string cluster, Exception error);
     }

@@ -22,7 +22,7 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
             var redb = await FindAsync(ResourceQuery.Redbs, name, timeout);
             var database = redb ?? await FindAsync(ResourceQuery.Reaadbs, name, timeout)
                 ?? throw new ApiAnswerException($"namespace {space} in {cluster} has no REDB or REAADB named {name}");
-            var port = RedbCredentials.FindPort(database)
+            var port = RedbCredentials.FindPort(database, await FindRecAsync(timeout))
                 ?? (redb is null ? await FindServicePortAsync(calls.Config.Service, timeout) : null)
                 ?? throw new ApiAnswerException($"database {name} in {cluster} has no port yet");
             // The operator creates a Secret for a REDB, but not for a REAADB.
@@ -42,6 +42,19 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
         catch (ApiAnswerException e) when (e.Forbidden)
         {
             throw NotAllowed(new("list", query.Group, query.Resource));
+        }
+    }
+
+    /// <summary>The shop must also work for an account that may not see the rec.</summary>
+    private async Task<RecResource?> FindRecAsync(CancellationToken ct)
+    {
+        try
+        {
+            return ResourceTable<RecResource>.From(await api.ListAsync(ResourceQuery.Recs.Named(calls.Config.Rec), ct)).Find(calls.Config.Rec);
+        }
+        catch (ApiAnswerException e) when (e.Forbidden)
+        {
+            return null;
         }
     }
 

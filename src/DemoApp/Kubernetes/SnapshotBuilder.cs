@@ -3,6 +3,7 @@ using System.Net;
 using DemoApp.Kubernetes.Chaos;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Resources;
+using DemoApp.Kubernetes.Tunnels;
 using DemoApp.Kubernetes.Watches;
 using k8s.Models;
 
@@ -24,7 +25,10 @@ internal static class SnapshotBuilder
             RecTable = BuildTable(recs),
             Pods = BuildPods(tables.Pods),
             Endpoints = [.. endpoints.Where(endpoint => endpoint.Ready).Select(endpoint => endpoint.Address)],
+            ReadyPods = [.. endpoints.Where(endpoint => endpoint.Ready).SelectMany(ToPodPort)],
+            OtherRecs = tables.OtherRecs,
             Federated = FederatedStatus.EndpointsOf(config, tables),
+            FederatedPort = tables.Federated.Objects.FirstOrDefault()?.Spec?.Ports?.FirstOrDefault()?.Port,
             IsFederatedByOthers = FederatedStatus.IsOfOthers(tables),
             OwnsFederatedService = FederatedStatus.IsOwn(tables),
             FederatedUid = FederatedStatus.FindService(tables)?.Uid,
@@ -33,7 +37,7 @@ internal static class SnapshotBuilder
             Chaos = ChaosSnapshot.From(config, tables),
             ReplicationAddress = config.ReplicationAddress,
             Route = tables.Routes.IsServed ? ReadRoute(tables.Routes) : before.Route,
-            Databases = DatabaseSnapshot.ReadAll(config.Rec, tables.Redbs, tables.Reaadbs),
+            Databases = BuildDatabases(config, tables),
         };
     }
 
@@ -54,6 +58,19 @@ internal static class SnapshotBuilder
             IsListed = before.IsListed || reports.IsListed,
             NotAllowed = [.. reports.MissingPermissions.Select(need => new AccessAnswer(need, config.Name, config.Namespace, false, null))],
         };
+    }
+
+    private static PodPort[] ToPodPort(EndpointSnapshot endpoint) =>
+        endpoint.Target is { } pod && IPEndPoint.TryParse(endpoint.Address, out var address) ? [new(pod, address.Port)] : [];
+
+    private static ImmutableArray<DatabaseSnapshot> BuildDatabases(ClusterConfig config, ClusterTables tables)
+    {
+        var databases = DatabaseSnapshot.ReadAll(config.Rec, tables.Redbs, tables.Reaadbs);
+        if (config.IsActiveActive && databases.All(database => database.Name != config.Database))
+        {
+            return databases.Add(new(config.Database, IsPersistent: false, IsActiveActive: true) { IsReplicating = true });
+        }
+        return databases;
     }
 
     private static TableSnapshot BuildTable(ResourceTable<RecResource> table)

@@ -13,15 +13,36 @@ namespace DemoApp.Redis;
 internal sealed record SiteConfig(
     string Name, string Testdb, string? Federated, string? ShopUrl, AccessFiles? Files = null, string? Redb = null)
 {
+    private volatile bool hasFederatedAddress = Federated is not null;
+
     public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb);
 
-    private TestdbAccess? FederatedAccess { get; } = Federated is null ? null : new(Federated, Files ?? AccessFiles.None);
+    /// <summary>The path of its settings, such as <c>Clusters:0</c>.</summary>
+    public string Section { get; init; } = "Clusters:0";
+
+    /// <summary>Whether the database is reached through a port-forward instead of at its address.</summary>
+    public bool UsesPortForward { get; init; }
+
+    /// <summary>Returns why the port-forward is broken, or null.</summary>
+    public Func<string?> GetTunnelError { get; set; } = () => null;
+
+    /// <summary>Whether no federated address is set, and <see cref="Testdb"/> shows that DemoApp resolves the cluster's Services.</summary>
+    public bool CanDeriveFederated { get; init; }
+
+    private TestdbAccess FederatedAccess { get; } = new(Federated ?? Testdb, Files ?? AccessFiles.None, Federated is null ? Redb : null);
+
+    /// <param name="port">Null for the port of the site's own Service.</param>
+    public void SetFederatedAddress(string host, int? port)
+    {
+        FederatedAccess.Redirect(host, port);
+        hasFederatedAddress = true;
+    }
 
     /// <summary>Applies the details from Kubernetes to both services: an Active-Active database has one password everywhere.</summary>
     public void SetRedbInfo(RedbConnectionInfo info)
     {
         Access.SetRedbInfo(info);
-        FederatedAccess?.SetRedbInfo(info);
+        FederatedAccess.SetRedbInfo(info);
     }
 
     /// <summary>Leaves out the addresses, which may contain a password.</summary>
@@ -31,7 +52,7 @@ internal sealed record SiteConfig(
     public ImmutableArray<SiteTarget> TargetsOf(string service, ImmutableArray<SiteConfig> sites) => service switch
     {
         TestdbRoute.Own => [new(Name, Access)],
-        TestdbRoute.Federated when FederatedAccess is not null => [new(Name, FederatedAccess)],
+        TestdbRoute.Federated when hasFederatedAddress => [new(Name, FederatedAccess)],
         TestdbRoute.Group => [.. sites.OrderBy(site => site.Name == Name ? 0 : 1).Select(site => new SiteTarget(site.Name, site.Access))],
         _ => [],
     };

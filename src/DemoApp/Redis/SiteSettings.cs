@@ -1,3 +1,4 @@
+using DemoApp.Platform.Settings;
 using DemoApp.Redis.Connections;
 using StackExchange.Redis;
 
@@ -11,11 +12,19 @@ internal static class SiteSettings
     public static SiteConfig ToSite(IConfigurationSection entry)
     {
         var redb = Get("Redb");
-        var testdb = Get("Testdb") ?? (redb is null ? "" : $"{Get("Service") ?? redb}.{Get("Namespace") ?? "redis"}.svc");
+        var usesPortForward = entry.GetSwitch("PortForward") == true;
+        var serviceHost = $"{Get("Service") ?? redb ?? Get("Database") ?? TestdbRoute.Own}.{Get("Namespace") ?? "redis"}.svc";
+        var testdb = Get("Testdb") ?? (redb is not null || usesPortForward ? serviceHost : "");
+        var isInCluster = !usesPortForward && new RedisAddress(testdb).Endpoint?.StartsWith(serviceHost, StringComparison.Ordinal) == true;
         var files = new AccessFiles(
             Get(AccessFiles.UserSetting), Get(AccessFiles.PasswordSetting), Get(AccessFiles.CaSetting), Get(AccessFiles.CertificateSetting),
             Get(AccessFiles.KeySetting));
-        return new(entry["Name"] ?? "", testdb, Get("Federated"), Get("ShopUrl"), files, redb);
+        return new(entry["Name"] ?? "", testdb, Get("Federated"), Get("ShopUrl"), files, redb)
+        {
+            Section = entry.Path,
+            UsesPortForward = usesPortForward,
+            CanDeriveFederated = isInCluster && Get("Federated") is null,
+        };
 
         string? Get(string key) => string.IsNullOrWhiteSpace(entry[key]) ? null : entry[key];
     }
@@ -58,7 +67,8 @@ internal static class SiteSettings
     private static List<string> FindAccessErrors(IConfigurationSection entry, SiteConfig site)
     {
         var errors = new List<string>();
-        var usesTls = ParseAddress($"{entry.Path}:Testdb", site.Testdb, needsPort: site.Redb is null, errors)?.Ssl == true;
+        var needsPort = site is { Redb: null, UsesPortForward: false };
+        var usesTls = ParseAddress($"{entry.Path}:Testdb", site.Testdb, needsPort, errors)?.Ssl == true;
         if (site.Federated is { } federated)
         {
             usesTls |= ParseAddress($"{entry.Path}:Federated", federated, needsPort: true, errors)?.Ssl == true;

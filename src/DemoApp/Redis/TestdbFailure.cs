@@ -34,6 +34,14 @@ internal static class TestdbFailure
         var kind = cause.Status == TestdbStatus.Silent ? FailureKind.NoAnswer : FailureKind.NotReachable;
         // A request can meet an outage before the prober does.
         var since = health.IsDown ? health.Since : now;
+        if (health.TunnelError is not null)
+        {
+            return new(kind, health.Site, health.Service, since, error)
+            {
+                Explanation = $"The shop's port-forward to {health.Site} is broken. Redis itself may be healthy.",
+            };
+        }
+
         var hasExplanation = cause.Talks && health.Service != TestdbRoute.Group;
         return new(kind, health.Site, health.Service, since, error)
         {

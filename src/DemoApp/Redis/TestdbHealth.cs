@@ -34,5 +34,11 @@ internal sealed record TestdbHealth(
     /// <summary>Whether the database rejects writes because it has reached its memory limit.</summary>
     public bool IsOutOfMemory { get; init; }
 
+    /// <summary>Whether nothing has replied since DemoApp started. The address may then be wrong.</summary>
+    public bool NeverAnswered { get; init; }
+
+    /// <summary>Why the port-forward to the database is broken, or null. The state of the database itself is then unknown.</summary>
+    public string? TunnelError { get; init; }
+
     public bool IsDown => Status is TestdbStatus.Refused or TestdbStatus.Silent;
 }

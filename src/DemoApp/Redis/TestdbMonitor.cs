@@ -13,7 +13,7 @@ internal sealed partial class TestdbMonitor
     private readonly Lock gate = new();
     private readonly TimeProvider time;
     private readonly ILogger logger;
-    private readonly int sites;
+    private readonly ImmutableArray<SiteConfig> sites;
     private readonly TaskCompletionSource looked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile TestdbHealth[] current;
 
@@ -22,13 +22,13 @@ internal sealed partial class TestdbMonitor
         this.time = time;
         this.logger = logger;
         var now = time.GetUtcNow();
-        sites = options.Sites.Length;
+        sites = options.Sites;
         current = [.. new[] { TestdbRoute.Own, TestdbRoute.Federated, TestdbRoute.Group }.SelectMany(service => options.Sites.Select(site =>
-            new TestdbHealth(site.Name, TestdbStatus.Unknown, now, null, "not asked yet", now) { Service = service }))];
+            new TestdbHealth(site.Name, TestdbStatus.Unknown, now, null, "not asked yet", now) { Service = service, NeverAnswered = true }))];
     }
 
     /// <summary>The site's own database, one entry a site, in the order of the configuration.</summary>
-    public ImmutableArray<TestdbHealth> Current => [.. current.AsSpan(0, sites)];
+    public ImmutableArray<TestdbHealth> Current => [.. current.AsSpan(0, sites.Length)];
 
     /// <summary>Ends once every site's own database was asked for the first time, whatever came of it.</summary>
     public Task Looked => looked.Task;
@@ -45,6 +45,13 @@ internal sealed partial class TestdbMonitor
     internal void Observe(TestdbRoute route, PingResult seen)
     {
         var (status, latency, detail) = seen;
+        var hasAnswered = seen.IsServing || seen.Talks;
+        var tunnelError = hasAnswered || route.Service != TestdbRoute.Own ? null : sites.First(site => site.Name == route.Site).GetTunnelError();
+        if (tunnelError is not null)
+        {
+            (status, detail) = (TestdbStatus.Refused, $"the port-forward is broken: {tunnelError}");
+        }
+
         TestdbHealth before, after;
         lock (gate)
         {
@@ -54,7 +61,9 @@ internal sealed partial class TestdbMonitor
             after = before with
             {
                 Status = status, Since = before.Status == status ? before.Since : now,
-                Latency = latency, Detail = detail, Talks = seen.Talks, IsOutOfMemory = seen.IsOutOfMemory, ObservedAt = now,
+                Latency = latency, Detail = detail, Talks = seen.Talks,
+                NeverAnswered = before.NeverAnswered && !hasAnswered,
+                TunnelError = tunnelError, IsOutOfMemory = seen.IsOutOfMemory, ObservedAt = now,
                 RecentLatencies = latency is { } last ? [.. before.RecentLatencies.Add(last).TakeLast(TestdbHealth.RecentPings)] : [],
             };
             var next = (TestdbHealth[])current.Clone();

@@ -25,6 +25,7 @@ internal static class TestdbServices
                 "Testdb:FallbackRoute must be testdb, testdb-federated or group.")
             .ValidateOnStart();
         services.AddSingleton<TestdbMonitor>();
+        services.AddSingletonWithRunningClock<WriteCheck>();
         services.AddSingletonWithRunningClock<TestdbSites>();
         services.AddHostedService(provider => provider.GetRequiredService<TestdbSites>());
         services.AddSingletonWithRunningClock<EndpointProbes>();

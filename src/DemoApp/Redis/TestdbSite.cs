@@ -29,6 +29,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
     private volatile Task firstRouteWait = Task.CompletedTask;
     private volatile ConnectionPool current;
     private volatile string? refusedRoute;
+    private volatile string? pinnedRoute;
     private long askedAt;
 
     public TestdbSite(
@@ -54,6 +55,13 @@ internal sealed partial class TestdbSite : IAsyncDisposable
 
     /// <summary>The service that was requested last, if this site has none of that name.</summary>
     public string? RefusedRoute => refusedRoute;
+
+    /// <summary>The route that replaces every request of <see cref="Follow"/>; null if there is none.</summary>
+    public string? PinnedRoute
+    {
+        get => pinnedRoute;
+        set => pinnedRoute = value;
+    }
 
     /// <summary>The services that can be this site's route.</summary>
     public ImmutableArray<string> Services =>
@@ -142,6 +150,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
     /// <summary>Requests a route, which calls take once it is connected. Returns false if this site has no such service.</summary>
     public bool Follow(string service)
     {
+        service = pinnedRoute ?? service;
         if (!HasService(service))
         {
             refusedRoute = service;

@@ -44,6 +44,7 @@ public sealed class StartBannerTests
                              redis-cli -p 11069
                              kubectl --context demo-clustera get rec -n redis -w
 
+              REAL: these are your own clusters. A break deletes their database pods.
               A note.
 
               Press Ctrl-C to stop everything.

@@ -12,11 +12,12 @@ internal sealed class HealthReport(
     /// <param name="hideCause">Omits the number of running operations, which would reveal that an outage was started here.</param>
     public HealthDocument Read(bool hideCause)
     {
+        var watched = clusters.Current.Where(cluster => cluster.HasKubernetes).ToList();
         var checks = new Dictionary<string, IReadOnlyList<HealthCheck>>
         {
-            ["kubernetes:connected"] = [.. clusters.Current.Select(Api)],
-            ["kubernetes:watches"] = [.. clusters.Current.Select(Watches)],
-            ["rec:state"] = [.. clusters.Current.Select(Rec)],
+            ["kubernetes:connected"] = [.. watched.Select(Api)],
+            ["kubernetes:watches"] = [.. watched.Select(Watches)],
+            ["rec:state"] = [.. watched.Select(Rec)],
             ["testdb:status"] = [.. sites.All.SelectMany(Services).Select(Testdb)],
             ["operations:running"] = [Operations(hideCause)],
         };

@@ -14,7 +14,7 @@ internal sealed class ClusterMeasured(ClusterWatchers clusters, TimeProvider tim
     public void AddTo(Meter meter)
     {
         meter.Gauge("demoapp.kubernetes.connected", null, "1 while the API server of the cluster answers, else 0.",
-            () => clusters.Current.Select(seen => Of(seen.Connected, Cluster(seen.Name))));
+            () => clusters.Current.Where(seen => seen.HasKubernetes).Select(seen => Of(seen.Connected, Cluster(seen.Name))));
         meter.Gauge("demoapp.kubernetes.observation_age", "s", "Age of the last observation of the cluster.", () => clusters.Current
             .Where(seen => seen.ObservedAt is not null)
             .Select(seen => Of(Math.Max(0, (time.GetUtcNow() - seen.ObservedAt!.Value).TotalSeconds), Cluster(seen.Name))));

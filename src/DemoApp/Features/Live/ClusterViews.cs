@@ -43,10 +43,12 @@ internal sealed class ClusterViews(
                 health.ObservedAt)
             {
                 Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
+                TunnelBroken = health.TunnelError is not null,
             },
             RouteOf(cluster.Name), FederatedOf(cluster), ClusterHealth.From(cluster, health.Status))
         {
             Stale = cluster.Stale,
+            Kubernetes = cluster.HasKubernetes,
             NeedsRepair = cluster.Rec is { IsUp: true, ClusterRecovery: false } && health.Status == TestdbStatus.Silent
                 && FaultAdvice.Blocking(cluster) is null,
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],

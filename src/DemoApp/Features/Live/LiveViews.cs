@@ -18,6 +18,9 @@ internal sealed record ClusterView(
 
     public Lesson? Lesson { get; init; } = Diagnosis.Lesson;
 
+    /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
+    public bool Kubernetes { get; init; } = true;
+
     /// <summary>The resources that cannot be read although the API server answers. Their objects are shown as they were last seen.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
 
@@ -48,6 +51,9 @@ internal sealed record DatabaseView(
 {
     /// <summary>Whether it accepts connections but replies with an error, for example because it is full.</summary>
     public bool Rejects { get; init; }
+
+    /// <summary>Whether DemoApp's port-forward is broken. The database itself may be healthy.</summary>
+    public bool TunnelBroken { get; init; }
 }
 
 /// <summary>The service its page goes through, and how that answers: the database may be another cluster's.</summary>

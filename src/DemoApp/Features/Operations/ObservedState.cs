@@ -59,7 +59,7 @@ internal sealed record ObservedState(
     /// <summary>Returns whether the cluster's state is current: its API server is connected and its database has been probed.</summary>
     public bool IsSeen(string cluster) =>
         Cluster(cluster) is { Connected: true, IsListed: true, Route: not null }
-        && Health(cluster) is { Status: not TestdbStatus.Unknown };
+        && Health(cluster) is { Status: not TestdbStatus.Unknown, TunnelError: null };
 
     /// <summary>Returns whether the cluster's local database serves requests.</summary>
     public bool Serves(string cluster) => Health(cluster)?.Status == TestdbStatus.Serving;
@@ -84,4 +84,16 @@ internal sealed record SiteRoute(string Site, string Service, ImmutableArray<str
 {
     /// <summary>Whether the database behind the current service rejects writes because its memory is full.</summary>
     public bool IsOutOfMemory { get; init; }
+
+    /// <inheritdoc cref="SiteConfig.Section"/>
+    public string Section { get; init; } = "Clusters:n";
+
+    /// <summary>The host and port of the site's own database.</summary>
+    public string Address { get; init; } = "";
+
+    /// <inheritdoc cref="SiteConfig.UsesPortForward"/>
+    public bool UsesPortForward { get; init; }
+
+    /// <summary>The other sites whose address leads to this site's database, which is a mistake in the settings.</summary>
+    public ImmutableArray<string> SameServerAs { get; init; } = [];
 }

@@ -14,11 +14,7 @@ internal sealed class ObservedStates(
     public bool IsLab => isLab;
 
     public ObservedState Current => new(
-        clusters.Current, testdb.Current, [.. sites.All.Select(
-            site => new SiteRoute(site.Config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving)
-            {
-                IsOutOfMemory = site.Health.IsOutOfMemory,
-            })])
+        clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
     {
         IsLab = isLab,
         Pace = pace,
@@ -81,5 +77,19 @@ internal sealed class ObservedStates(
             clusters.Changed -= onCluster;
             testdb.Changed -= onTestdb;
         }
+    }
+
+    private SiteRoute RouteOf(TestdbSite site)
+    {
+        var config = site.Config;
+        var twins = sites.All.Where(other => other != site && other.Config.Access.IsSameServer(config.Access));
+        return new(config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving)
+        {
+            IsOutOfMemory = site.Health.IsOutOfMemory,
+            Section = config.Section,
+            Address = config.Access.Endpoint,
+            UsesPortForward = config.UsesPortForward,
+            SameServerAs = [.. twins.Select(other => other.Config.Name)],
+        };
     }
 }

@@ -67,6 +67,9 @@ internal readonly record struct PlanLine(string Text, bool IsWarning)
 
     public static PlanLine Warning(string text) => new($"Warning: {text}", IsWarning: true);
 
+    /// <summary>Returns a warning for each text that is not null.</summary>
+    public static IEnumerable<PlanLine> Warnings(params IEnumerable<string?> texts) => texts.OfType<string>().Select(Warning);
+
     /// <summary>Returns the line if the condition holds, and otherwise nothing.</summary>
     public static PlanLine[] If(bool condition, PlanLine line) => condition ? [line] : [];
 

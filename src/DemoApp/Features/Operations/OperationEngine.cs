@@ -90,6 +90,12 @@ internal sealed class OperationEngine(
     private async Task<Inventory> InspectAsync(OperationKind kind, CancellationToken ct)
     {
         await states.Looked.WaitAsync(ct);
+        if (states.Current.Clusters is [{ HasKubernetes: false }])
+        {
+            throw OperationRefusedException.NotPossible(
+                "Operations need Redis Enterprise on Kubernetes, and DemoApp was started with --redis. Cause the outage yourself: "
+                + "stopping the server gives 500, and pausing it gives 504.");
+        }
         return await kind.InspectAsync(states, ct);
     }
 

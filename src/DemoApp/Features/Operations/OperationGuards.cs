@@ -57,7 +57,7 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
                 + "with DELETE /api/v1/operations/stop.");
     }
 
-    private static OperationRefusal StaleData(ClusterSnapshot cluster) => OperationRefusal.Conflict(
+    public static OperationRefusal StaleData(ClusterSnapshot cluster) => OperationRefusal.Conflict(
         "Stale data",
         $"What DemoApp knows of {cluster.Name} is out of date ({StaleResource.Describe(cluster.Stale)}), so it cannot tell whether a "
             + "failure is safe. Try again once the cluster can be read.");

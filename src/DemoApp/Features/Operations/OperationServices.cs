@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Limits;
+using DemoApp.Features.Operations.Setup;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Platform.Settings;
@@ -30,6 +31,8 @@ internal static class OperationServices
         services.AddSingleton<OperationAccess>();
         services.AddSingleton<LeaseManager>();
         services.AddSingleton<OperationEngine>();
+        services.AddSingleton<SetupChecker>();
+        services.AddShared<PendingRoutes>();
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
         services.AddShared<OperationRegistry>();

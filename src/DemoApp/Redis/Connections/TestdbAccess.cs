@@ -1,3 +1,4 @@
+using System.Net;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;
@@ -10,14 +11,35 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     private volatile RedbConnectionInfo? redbInfo = redb is null ? RedbConnectionInfo.Nothing : null;
     private volatile string obstacle = "waiting for the API server";
     private volatile CachedSettings? cached;
+    private volatile Destination? redirect;
 
     public RedisAddress Address { get; } = new(address);
 
     /// <summary>The host and port for display, without options or credentials.</summary>
-    public string Endpoint => Address.Endpoint ?? "";
+    public string Endpoint => redirect?.ToString() ?? Address.Endpoint ?? "";
+
+    /// <summary>The <c>run_id</c> of the server behind the address; null until it has been read.</summary>
+    public string? ServerId { get; set; }
 
     /// <summary>Whether the address or a file supplies the password.</summary>
     public bool HasPassword => files.Password is not null || !string.IsNullOrEmpty(Address.ToOptions().Password);
+
+    /// <summary>Sends later connections to another host. The credentials and the name for TLS stay those of the address.</summary>
+    /// <param name="port">Null keeps the port.</param>
+    public void Redirect(string host, int? port) => redirect = new(host, port);
+
+    /// <summary>Returns whether both are known to reach one server.</summary>
+    public bool IsSameServer(TestdbAccess other)
+    {
+        // An id of zeros is a placeholder, which identifies nothing.
+        if (ServerId?.Trim('0') is { Length: > 0 } && ServerId == other.ServerId)
+        {
+            return true;
+        }
+        // An ingress tells the databases behind one address apart by their TLS names.
+        return (cached?.Settings, other.cached?.Settings) is ({ } mine, { } theirs)
+            && mine.EndPoints[0].Equals(theirs.EndPoints[0]) && mine.SslHost == theirs.SslHost;
+    }
 
     /// <summary>Sets the REDB's connection details for all later connections.</summary>
     public void SetRedbInfo(RedbConnectionInfo now) => redbInfo = now;
@@ -34,9 +56,10 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         var texts = files.Read();
         var info = redbInfo
             ?? throw new AccessException($"cannot read the port and password of database {redb}: {obstacle}");
-        if (cached is not { } last || last.Texts != texts || last.Info != info)
+        var destination = redirect;
+        if (cached is not { } last || last.Texts != texts || last.Info != info || last.Redirect != destination)
         {
-            cached = last = new(texts, info, Settings(texts, info));
+            cached = last = new(texts, info, destination, Settings(texts, info, destination));
         }
         return last.Settings;
     }
@@ -54,12 +77,20 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         }
     }
 
-    private ConfigurationOptions Settings(AccessFiles texts, RedbConnectionInfo info)
+    private ConfigurationOptions Settings(AccessFiles texts, RedbConnectionInfo info, Destination? destination)
     {
         var settings = Address.ToOptions(info.Port);
         settings.User = texts.User ?? settings.User;
         settings.Password = texts.Password ?? settings.Password ?? info.Password;
         settings.Ssl |= info.UsesTls;
+        if (destination is not null)
+        {
+            var named = settings.EndPoints[0] as DnsEndPoint;
+            var port = destination.Port ?? named?.Port ?? 0;
+            settings.SslHost ??= named?.Host;
+            settings.EndPoints[0] =
+                IPAddress.TryParse(destination.Host, out var ip) ? new IPEndPoint(ip, port) : new DnsEndPoint(destination.Host, port);
+        }
         if (settings.Ssl)
         {
             settings.SslClientAuthenticationOptions = new TlsSettings(settings, texts).For;
@@ -67,5 +98,10 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         return settings;
     }
 
-    private sealed record CachedSettings(AccessFiles Texts, RedbConnectionInfo Info, ConfigurationOptions Settings);
+    private sealed record CachedSettings(AccessFiles Texts, RedbConnectionInfo Info, Destination? Redirect, ConfigurationOptions Settings);
+
+    private sealed record Destination(string Host, int? Port)
+    {
+        public override string ToString() => Port is null ? Host : $"{Host}:{Port}";
+    }
 }

@@ -85,6 +85,11 @@ internal sealed partial class ReplicationWatch(
         }
         try
         {
+            if (isFirst && options.Sites.Length > 1)
+            {
+                connection.Access.ServerId = await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+            }
+
             // One that answers with errors is no use to replication, but its applications are still there, and get them.
             var facts = health.Status != TestdbStatus.Serving ? null
                 : await DatabaseFacts.ReplicationAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Operations;
 using DemoApp.EndToEnd.Running;
 using Xunit;
@@ -45,6 +46,7 @@ public sealed class RealClusterStoryTests
             Assert.DoesNotContain("forbidden", demo.Output, StringComparison.OrdinalIgnoreCase);
         }
 
+        await RehearseFromALaptopAsync(clusters);
         await installation.RemoveAsync();
         await Until.SeenAsync(
             "the same objects as before the installation",
@@ -77,6 +79,27 @@ public sealed class RealClusterStoryTests
     /// <summary>The lab does not print its federated ports. With a fixed port they follow from it: each is one higher.</summary>
     private static int FreeLabPort() => Enumerable.Range(Random.Shared.Next(12_000, 13_500), 400).First(
         port => ((int[])[port, port + 1, port + 1000, port + 1001]).All(FreePort.IsFree));
+
+    /// <summary>Plays the story with nothing but two contexts, 100 ms away from both API servers.</summary>
+    private static async Task RehearseFromALaptopAsync(ControlPlanes clusters)
+    {
+        var kubeconfig = Path.Combine(clusters.Folder, "laptop.kubeconfig");
+        File.Copy(clusters.Kubeconfig, kubeconfig);
+        using var first = await DistantCluster.StartAsync(kubeconfig, ControlPlanes.Names[0]);
+        using var second = await DistantCluster.StartAsync(kubeconfig, ControlPlanes.Names[1]);
+        await using var demo = await OwnSetup.Start(OwnSetup.Contexts(kubeconfig)).WhenHealthyAsync();
+
+        var id = await demo.BeginAsync("""{"kind":"story","rehearsal":true,"pause":"2"}""");
+        foreach (var status in (int[])[500, 504, 200])
+        {
+            await demo.StatusBecomesAsync("/", status);
+        }
+
+        var story = await demo.OperationAsync(id, "to end", view => view["finishedAt"] is not null);
+        Assert.True(story["steps"]!.AsArray().All(act => act!.Status() == "succeeded"), $"{story}");
+        Assert.Contains("group", $"{story["steps"]![3]!["detail"]}", StringComparison.Ordinal);
+        await demo.HealthyAsync();
+    }
 
     private static async Task SignInAsync(DemoProgram demo)
     {

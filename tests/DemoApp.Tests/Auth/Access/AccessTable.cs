@@ -88,6 +88,7 @@ internal static partial class AccessTable
         new("POST", "/api/v1/operations/{id}/undo", Caller.Presenter, "/api/v1/operations/none/undo", "{}"),
         new("POST", "/api/v1/operations/stop", Caller.Presenter, null, "{}"),
         new("DELETE", "/api/v1/operations/stop", Caller.Presenter),
+        new("POST", "/api/v1/check", Caller.Presenter),
         new("GET", "/api/v1/strategies/", Caller.Anonymous),
         new("POST", "/api/v1/strategies/{site}", Caller.Presenter, "/api/v1/strategies/none", "{}"),
         new("DELETE", "/api/v1/strategies/", Caller.Presenter),

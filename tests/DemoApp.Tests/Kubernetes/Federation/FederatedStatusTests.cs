@@ -18,7 +18,7 @@ public sealed class FederatedStatusTests
 
     [Fact]
     public void CalicosService_WithoutEndpoints_IsNotFederatedYet() =>
-        Assert.Null(FederatedStatus.EndpointsOf(Config, new() { Federated = Tables.Create<PartialObject>(Calicos) }));
+        Assert.Null(FederatedStatus.EndpointsOf(Config, new() { Federated = Tables.Create<V1Service>(Calicos) }));
 
     [Fact]
     public void Import_WithSlices_HasTheirEndpoints()
@@ -39,7 +39,7 @@ public sealed class FederatedStatusTests
     [Fact]
     public void MeshedClusters_HaveTheDatabasesOfEachOther_AndNobodyElses()
     {
-        var seen = new ClusterTables { Federated = Tables.Create<PartialObject>(Mirrored) };
+        var seen = new ClusterTables { Federated = Tables.Create<V1Service>(Mirrored) };
         Assert.Empty(FederatedStatus.EndpointsOf(Config, seen)!.Value);
         Assert.True(FederatedStatus.IsMeshed(Config, seen));
         Assert.False(FederatedStatus.IsOfOthers(seen));

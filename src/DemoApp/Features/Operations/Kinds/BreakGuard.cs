@@ -39,10 +39,7 @@ internal static class BreakGuard
         "Cluster not reachable",
         $"The API server of {cluster.Name} is unreachable ({cluster.Error ?? "still connecting"}). Try again once it is back.");
 
-    public static OperationRefusal NoRec(ClusterSnapshot cluster) => OperationRefusal.Conflict(
-        "No rec",
-        $"Breaks, repairs and scaling need Redis Enterprise, and {cluster.Name} has no RedisEnterpriseCluster named {cluster.RecName} in "
-            + $"namespace {cluster.Namespace}. With a plain Redis, the shop, the routes and the reports still work.");
+    public static OperationRefusal NoRec(ClusterSnapshot cluster) => OperationRefusal.Conflict("No rec", cluster.DescribeMissingRec());
 
     public static string StateOf(ClusterSnapshot cluster) => cluster.Rec?.State ?? "unknown";
 
@@ -65,7 +62,8 @@ internal static class BreakGuard
     {
         var healthy = world.Clusters.Where(world.IsHealthy).ToArray();
         var (left, what) = healthy.Length > 0 ? (healthy, "healthy cluster") : (ImpactSummary.Left([], world), "cluster that serves");
-        if (left is not [.., var last] || left.Any(cluster => !asked.Contains(cluster.Name)))
+        if (left.LastOrDefault(cluster => asked.Contains(cluster.Name)) is not { } last
+            || left.Any(cluster => !ImpactSummary.IsHit(cluster, asked, world)))
         {
             return null;
         }

@@ -58,11 +58,13 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             [.. asked.SelectMany(cluster => Steps(cluster, Baseline.From(cluster.Name, marks)))],
             [.. Plan(asked, world), .. LimitGuard.Story(limit, asked)],
             asked.Select(BreakGuard.OfRecovery).FirstOrDefault(found => found is not null)
+                ?? asked.Select(cluster => AddressGuard.TunnelRefusal(cluster, world)).FirstOrDefault(found => found is not null)
                 ?? LimitGuard.Refusal(limit, asked, world) ?? BreakGuard.Unconfirmed(asked, request.Confirm, world))
         {
             Marks = marks,
             TimeLimit = limit,
             StopsTestdb = true,
+            Starts = [.. LimitGuard.LaterSteps(limit, asked, world)],
         };
     }
 
@@ -160,6 +162,8 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             .. rerouted.Select(cluster => $"The shop in {cluster.Name} fails over via {world.Route(cluster.Name).Service}."),
             .. stranded.Select(FederationSteps.NoPeerWarning),
             ImpactSummary.Of(names, world),
+            .. PlanLine.Warnings(AddressGuard.SharedDatabase(world)),
+            .. PlanLine.Warnings(world.Clusters.Select(cluster => AddressGuard.NeverAnswered(cluster, world))),
             .. DataSource.Warnings(asked, world),
         ];
 

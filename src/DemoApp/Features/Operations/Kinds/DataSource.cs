@@ -36,6 +36,10 @@ internal static class DataSource
     public static DatabaseSnapshot? Database(ClusterSnapshot cluster) =>
         cluster.Databases.FirstOrDefault(database => database.Name == cluster.Database);
 
+    public static string UndescribedAdvice(ClusterSnapshot cluster, ObservedState world) =>
+        $"{cluster.Database} has no visible REDB or REAADB, so DemoApp cannot know whether its disk has any data. If it was made with "
+        + $"crdb-cli and has no persistence, add --{world.Route(cluster.Name).Section}:ActiveActive=true, and it resyncs from its peers.";
+
     public static DatabaseSnapshot[] OtherDatabases(ClusterSnapshot cluster) =>
         [.. cluster.Databases.Where(database => database.Name != cluster.Database)];
 

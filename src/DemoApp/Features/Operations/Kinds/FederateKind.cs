@@ -13,6 +13,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public const string Id = "federate";
     public const string ShopsField = "the clusters whose shops are rerouted.";
 
+    private const string UseGroup = "To fail over now, switch the shop to the route group.";
+
     public override string Description =>
         "puts all databases behind the service testdb-federated, and fails the shops in these clusters over to it.";
 
@@ -27,11 +29,22 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public static ClusterSnapshot[] Shops(IReadOnlyList<string>? clusters, ObservedState world)
     {
         var shops = (clusters ?? []).Distinct().Select(world.Cluster).ToArray();
-        return shops.FirstOrDefault(shop => !world.Route(shop.Name).Known.Contains(ClusterConfig.Federated)) is { } routeless
-            ? throw OperationRefusedException.NotPossible(
-                $"The shop in {routeless.Name} has no address for {ClusterConfig.Federated}. Set Clusters:n:Federated.")
-            : shops;
+        var routes = shops.Select(shop => world.Route(shop.Name));
+        if (routes.FirstOrDefault(route => !route.Known.Contains(ClusterConfig.Federated)) is { } routeless)
+        {
+            throw OperationRefusedException.NotPossible(
+                $"The shop in {routeless.Site} has no address for {ClusterConfig.Federated}, because {WhyNot(routeless.Site, world)}. {UseGroup}");
+        }
+        return shops;
     }
+
+    /// <summary>Says why a shop cannot fail over via the federated service. It completes "because …".</summary>
+    public static string WhyNot(string shop, ObservedState world) => world.Route(shop) switch
+    {
+        _ when FederationProviders.Of(world) is null => "the clusters have no federation product in common",
+        { UsesPortForward: true } => "a port-forward cannot pass through a federated Service",
+        var route => $"{route.Section}:Federated is not set",
+    };
 
     public override OperationVerbs Verbs(string clusters) => new("Federate testdb", $"Federating {clusters}", $"Federated {clusters}");
 
@@ -42,6 +55,10 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     public override OperationDraft Draft(FederateRequest request, ObservedState world)
     {
         var (shops, unreachable) = (Shops(request.Clusters, world), BreakGuard.AnyUnreachable(world.Clusters));
+        if (unreachable is not null)
+        {
+            unreachable = unreachable with { Detail = $"{unreachable.Detail} {UseGroup}" };
+        }
         if (request.Marks is null && FederationProviders.Refusal(world) is { } refusal)
         {
             return new([.. world.Names], [], [], unreachable ?? refusal);

@@ -9,7 +9,11 @@ internal static class ImpactSummary
 
     /// <summary>Returns the clusters whose database still serves once the given ones are broken.</summary>
     public static ClusterSnapshot[] Left(IEnumerable<string> broken, ObservedState world) =>
-        [.. world.Clusters.Where(cluster => !broken.Contains(cluster.Name) && world.KeepsServing(cluster.Name))];
+        [.. world.Clusters.Where(cluster => !IsHit(cluster, broken, world) && world.KeepsServing(cluster.Name))];
+
+    /// <summary>Returns whether the cluster is one of the broken ones, or shares its database with one of them.</summary>
+    public static bool IsHit(ClusterSnapshot cluster, IEnumerable<string> broken, ObservedState world) =>
+        broken.Contains(cluster.Name) || world.Routes.Any(route => broken.Contains(route.Site) && route.SameServerAs.Contains(cluster.Name));
 
     public static PlanLine Of(IEnumerable<string> broken, ObservedState world)
     {

@@ -21,10 +21,20 @@ internal static class LimitGuard
                     $"The shop in {routeless.Name} has no address for {ClusterConfig.Federated}. Use \"then\":\"repair\".")
             : FederationProviders.Of(world) is null
                 ? OperationRefusal.NotPossible("The clusters have no federation product in common. Use \"then\":\"repair\".")
-            : !world.Clusters.Any(cluster => !names.Contains(cluster.Name) && world.IsHealthy(cluster))
+            : !world.Clusters.Any(cluster => !ImpactSummary.IsHit(cluster, names, world) && world.IsHealthy(cluster))
                 ? OperationRefusal.NotPossible("No healthy cluster would be left to fail over to. Use \"then\":\"repair\".")
             : null;
     }
+
+    /// <summary>Returns the steps that the limit would start, so that a missing permission refuses the break and not its remedy.</summary>
+    public static IEnumerable<OperationStep> LaterSteps(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked, ObservedState world) =>
+        limit?.Then switch
+        {
+            RepairKind => asked.Select(cluster => RepairKind.Recover(cluster, world)),
+            FederateKind when Refusal(limit, asked, world) is null =>
+                new FederateRequest([.. asked.Select(cluster => cluster.Name)]).Draft(world).Steps,
+            _ => [],
+        };
 
     public static IEnumerable<string> Story(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked)
     {

@@ -7,6 +7,14 @@ internal static class Obstacles
 {
     public static Func<ObservedState, string?> Pods(string cluster) => world => FindPod(world.Cluster(cluster));
 
+    public static string? Database(ClusterSnapshot cluster, ObservedState world)
+    {
+        var problem = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world);
+        // Attendees can read an operation, so only the plan and the check name the address.
+        return PendingDatabase(cluster) ?? (problem is null ? null : $"waiting for {cluster.Database}, which DemoApp may be unable to "
+            + $"reach: check {world.Route(cluster.Name).Section}:Testdb, or run demoapp check");
+    }
+
     /// <summary>A database that is pending has never served, so rladmin has nothing to recover.</summary>
     public static string? PendingDatabase(ClusterSnapshot cluster) => DataSource.Database(cluster) is { IsPending: true }
         ? $"waiting for the REDB {cluster.Database}, which is pending: the operator has not applied it, and rladmin recover does not help. "

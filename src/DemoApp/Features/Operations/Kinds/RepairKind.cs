@@ -64,7 +64,7 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
             ResponseTimeout,
             $"{Wording.Database(cluster)} is still not serving after {Wording.Duration(ResponseTimeout)}. Check its memory, the network, "
                 + $"and {cluster.Line("exec", DatabaseRecovery.Pod(cluster), "--", "rladmin", "status")}"),
-        Obstacle = world => Obstacles.PendingDatabase(world.Cluster(cluster.Name)),
+        Obstacle = world => Obstacles.Database(world.Cluster(cluster.Name), world),
         Check = (world, _) => world.Health(cluster.Name) switch
         {
             { Status: TestdbStatus.Serving } => StepProgress.Seen,
@@ -93,10 +93,12 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
                 ? $"The shop in {cluster.Name} keeps running via {route.Service}."
                 : $"The shop in {cluster.Name} recovers as soon as {cluster.Database} serves.",
             .. FaultAdvice.RepairWarnings(cluster, world),
+            .. PlanLine.Warnings(AddressGuard.NeverAnswered(cluster, world)),
         ];
     }
 
-    private static PlanLine[] DataPlan(ClusterSnapshot cluster, ObservedState world)
+    /// <summary>Describes where the data comes from. The first line can stand alone.</summary>
+    public static PlanLine[] DataPlan(ClusterSnapshot cluster, ObservedState world)
     {
         var database = Wording.Database(cluster);
         var fromDisk = $"{database} is restored from disk with rladmin recover all.";
@@ -114,6 +116,7 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
                 [fromDisk, "No other cluster is serving now. Their writes follow once they are back."],
             (_, { IsActiveActive: true }) when DataSource.NeedsItsDisk(cluster, world) =>
                 [fromDisk, "Its replication was cut, or not seen to be up, before the outage, so a resync could lose writes."],
+            (_, null) when !world.IsLab => [fromDisk, PlanLine.Warning(DataSource.UndescribedAdvice(cluster, world))],
             _ => [fromDisk],
         };
     }
@@ -121,6 +124,7 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
     private static OperationRefusal? Guard(ClusterSnapshot cluster, ObservedState world) => cluster switch
     {
         { Connected: false } => BreakGuard.Unreachable(cluster),
+        _ when AddressGuard.TunnelRefusal(cluster, world) is { } refusal => refusal,
         _ when world.IsOutOfMemory(cluster.Name) => OperationRefusal.Conflict(
             "Out of memory", $"{Wording.Database(cluster)} is out of memory, which a repair does not fix. Reset frees memory."),
         _ when world.Serves(cluster.Name) => OperationRefusal.Conflict(

@@ -62,7 +62,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         var recover = RepairKind.Recover(cluster, world) with
         {
             IsIdle = !NeedsRepair(cluster, world),
-            IsConditional = !world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world),
+            IsConditional = CanRepair(cluster, world) && (!world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world)),
         };
         return
         [
@@ -73,7 +73,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             // Some installations withhold exec, and a reset that recovers no database must work there.
             recover.Role == StepRole.Idle ? recover with { Needs = [] } : recover,
             MemoryCleanup.Step(cluster, world),
-            RepairKind.WaitForResponse(cluster) with { IsIdle = world.IsHealthy(cluster) },
+            WaitForResponse(cluster, world),
             .. RouteKind.Steps(cluster, ClusterConfig.Own)
                 .Select(step => step with { IsIdle = !IsRerouted(cluster, world), IsConditional = isRerouting }),
             .. FederationRemoval.NeededSteps(provider, cluster, world, isRerouting),
@@ -89,6 +89,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             .. FaultCleanup.Plan(world),
             .. world.Clusters.SelectMany(cluster => RecoverySteps.Plan(cluster, world)),
             .. RepairPlan(world),
+            .. PlanLine.Warnings(world.Clusters.Select(cluster => AddressGuard.NeverAnswered(cluster, world))),
             .. MemoryCleanup.Plan(world),
             .. PlanLine.If(rerouted.Length > 0, RouteKind.SwitchBack(rerouted, world)),
             .. FederationRemoval.Plan(provider, world),
@@ -98,9 +99,10 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     private static IEnumerable<PlanLine> RepairPlan(ObservedState world)
     {
-        foreach (var cluster in world.Clusters.Where(cluster => RepairKind.Rejection(cluster, world) is not null))
+        var problems = world.Clusters.Select(cluster => RepairKind.Rejection(cluster, world) ?? OutOfReach(cluster, world));
+        foreach (var problem in problems.OfType<string>())
         {
-            yield return $"Reset cannot fix this: {RepairKind.Rejection(cluster, world)}.";
+            yield return $"Reset cannot fix this: {problem}.";
         }
 
         var down = world.Clusters.Where(cluster => NeedsRepair(cluster, world)).ToArray();
@@ -129,8 +131,35 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     /// <summary>A database that is down only because of a network fault or a brief loss of quorum comes back by itself.</summary>
     private static bool NeedsRepair(ClusterSnapshot cluster, ObservedState world) => cluster.Rec is { ClusterRecovery: true }
-        || (!world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world)
+        || (CanRepair(cluster, world)
+            && !world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world)
             && (FaultAdvice.Blocking(cluster) is null || world.History(cluster.Name).IsInOutage));
+
+    private static bool CanRepair(ClusterSnapshot cluster, ObservedState world) =>
+        !IsPlainRedis(cluster) && AddressGuard.BrokenTunnel(cluster, world) is null;
+
+    /// <summary>A rec that DemoApp may not list can still exist.</summary>
+    private static bool IsPlainRedis(ClusterSnapshot cluster) => cluster is { Rec: null, RecDenial: null };
+
+    /// <summary>Describes a database that is down and that no step can bring back; null otherwise.</summary>
+    private static string? OutOfReach(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (IsPlainRedis(cluster) && world.Health(cluster.Name) is { IsDown: true, Talks: false })
+        {
+            return $"{Wording.Database(cluster)} is down, and has no rec that could recover it. Start or resume its server";
+        }
+        return AddressGuard.BrokenTunnel(cluster, world)?.TrimEnd('.');
+    }
+
+    private static OperationStep WaitForResponse(ClusterSnapshot cluster, ObservedState world)
+    {
+        var step = RepairKind.WaitForResponse(cluster) with { IsIdle = world.IsHealthy(cluster) };
+        if (OutOfReach(cluster, world) is { } problem && FaultAdvice.Blocking(cluster) is null)
+        {
+            return step with { Check = (now, _) => now.Serves(cluster.Name) ? StepProgress.Seen : StepProgress.Failed(problem) };
+        }
+        return step;
+    }
 
     private static bool IsRerouted(ClusterSnapshot cluster, ObservedState world) =>
         world.Route(cluster.Name).Service != ClusterConfig.Own || cluster.Route is not (null or ClusterConfig.Own);

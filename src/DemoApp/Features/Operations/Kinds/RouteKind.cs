@@ -55,7 +55,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
 
         return new(
             [.. clusters.Select(cluster => cluster.Name)], [.. clusters.SelectMany(cluster => Steps(cluster, request.Service))],
-            Plan(clusters, request.Service, world), BreakGuard.AnyUnreachable(clusters));
+            [.. Plan(clusters, request.Service, world), .. clusters.Where(cluster => !cluster.Connected).Select(PendingWarning)]);
     }
 
     public static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, string service)
@@ -69,7 +69,15 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             Needs = AccessNeeds.Route,
             Act = async (context, ct) =>
             {
-                if (context.World.Cluster(name).Route == service)
+                // Only a plan that has announced it may leave a write for later.
+                if (!cluster.Connected && !context.World.Cluster(name).Connected)
+                {
+                    await context.Get<PendingRoutes>().SetAsync(name, service, ct);
+                    return StepProgress.Done("switched in this replica only, until the API server is back");
+                }
+
+                var wasPending = await context.Get<PendingRoutes>().ClearAsync(name, ct);
+                if (!wasPending && context.World.Cluster(name).Route == service)
                 {
                     return StepProgress.Skipped($"already {service}");
                 }
@@ -81,11 +89,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         {
             Timeout = new(WatchTimeout, $"ConfigMap {map} in {name} does not show the new route. It may have been reverted"),
 
-            // The shop may have switched to a route that the ConfigMap no longer names, and is about to switch back.
-            Check = (world, underWay) => (world.Cluster(name).Route ?? service) != service
-                ? underWay ? StepProgress.Reverted($"data.{ClusterConfig.RouteKey} of ConfigMap {map}", name) : StepProgress.Waits()
-                : world.Route(name).Service == service ? StepProgress.Seen
-                : world.Cluster(name).Route is null ? StepProgress.Waits() : StepProgress.Goes("connecting"),
+            Check = (world, underWay) => CheckRoute(world.Cluster(name), service, world, underWay),
         };
     }
 
@@ -99,6 +103,25 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             : "This route has no failover: an outage of the local database takes the shop down.";
 
     protected override string Success(OperationView view, string time) => $"Route switched in {time}.";
+
+    private static PlanLine PendingWarning(ClusterSnapshot cluster) => PlanLine.Warning(
+        $"the API server of {cluster.Name} is unreachable, so only this replica of DemoApp switches, and a restart undoes that. "
+        + "The route is stored once the API server is back.");
+
+    private static StepProgress CheckRoute(ClusterSnapshot cluster, string service, ObservedState world, bool underWay)
+    {
+        // The shop may have switched to a route that the ConfigMap no longer names, and is about to switch back.
+        if (cluster is { Connected: true, Route: { } stored } && stored != service)
+        {
+            var field = $"data.{ClusterConfig.RouteKey} of ConfigMap {ClusterConfig.RouteMap}";
+            return underWay ? StepProgress.Reverted(field, cluster.Name) : StepProgress.Waits();
+        }
+        if (world.Route(cluster.Name).Service == service)
+        {
+            return StepProgress.Seen;
+        }
+        return cluster.Route == service ? StepProgress.Goes("connecting") : StepProgress.Waits();
+    }
 
     /// <summary>The route testdb leads to the local database even if that has another name.</summary>
     private static string Describe(string service) => service == ClusterConfig.Own ? "the local database" : service;
@@ -127,6 +150,8 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         ClusterConfig.Federated when clusters.FirstOrDefault(cluster => !cluster.HasFederatedPeer) is { } alone =>
             FederationSteps.NoPeerWarning(alone),
         ClusterConfig.Federated => "Kubernetes sends each connection to a ready database in any cluster.",
+        _ when world.Clusters.Length == 1 => PlanLine.Warning("there is no other cluster to fail over to."),
+        _ when AddressGuard.SharedDatabase(world) is { } shared => PlanLine.Warning(shared),
         _ => "The Redis client knows every cluster's database, and fails over by itself.",
     };
 }

@@ -34,8 +34,7 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
         return new(
             [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act, StoryActs.Title(act)))],
             StoryPlan.Of(story, cluster, world),
-            StateDrift.Obstacles(world) is [var left, ..]
-                ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.") : first.Refusal)
+            StartRefusal(world) ?? first.Refusal)
         {
             Starts =
             [
@@ -70,5 +69,28 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
             (_, [_, ..] open) => $"Rehearsed in {time}. Not ready for the stage: {string.Join(", ", open)}.{left}",
             _ => $"Failed: {view.FailureReason}.{left}",
         };
+    }
+
+    /// <summary>Mistakes in the settings come first, because a reset does not fix them.</summary>
+    private static OperationRefusal? StartRefusal(ObservedState world)
+    {
+        if (AddressGuard.SharedDatabase(world) is { } shared)
+        {
+            return OperationRefusal.Conflict("Same database", shared);
+        }
+        foreach (var cluster in world.Clusters)
+        {
+            if (AddressGuard.TunnelRefusal(cluster, world) is { } refusal)
+            {
+                return refusal;
+            }
+            if (AddressGuard.NeverAnswered(cluster, world) is { } problem)
+            {
+                return OperationRefusal.Conflict("Never reached", $"{problem} If it was broken before DemoApp started, reset instead.");
+            }
+        }
+        return StateDrift.Obstacles(world) is [var left, ..]
+            ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.")
+            : null;
     }
 }

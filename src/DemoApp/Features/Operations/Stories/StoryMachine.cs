@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Setup;
 
 namespace DemoApp.Features.Operations.Stories;
 
@@ -27,6 +28,17 @@ internal static class StoryMachine
     public static OperationView Resume(OperationView view, DateTimeOffset now) =>
         view is { Status: OperationStatus.Paused, Story: { BegunAt: null, NextAt: null, Pause: not null } } ? Next(view, now)
         : view with { Status = OperationStatus.Playing, Steps = Begun(view.Steps) };
+
+    /// <summary>Ends a rehearsal before it has broken anything.</summary>
+    public static OperationView FailSetup(OperationView view, SetupReport report, DateTimeOffset now)
+    {
+        var failures = report.Checks.Where(check => check.Status == CheckStatus.Fail)
+            .Select(check => $"{check.Cluster ?? "All clusters"}: {check.Summary} {check.Remedy}");
+        var verdict = new StoryCheck("setup", false, $"{string.Join(' ', failures)} Nothing was broken.");
+        view = view with { Steps = [.. view.Steps.Select(step => step with { Status = StepStatus.Skipped })] };
+        view = SetStep(view, StepStatus.Failed, "The setup check failed.", null);
+        return End(view, view.Story! with { Verdict = [verdict] }, OperationStatus.Failed, now);
+    }
 
     /// <summary>Records why the story cannot proceed now.</summary>
     public static OperationView Wait(OperationView view, string why) => view.Status == OperationStatus.Paused

@@ -21,7 +21,8 @@ internal static class StoryPlan
         var away = request.Away(world) switch
         {
             null => "no failover is available, so this act is skipped.",
-            RouteRequest => $"the shop in {name} fails over in its Redis client (route group).{Time(StoryActs.Federate, world)}",
+            RouteRequest => $"the shop in {name} fails over in its Redis client (route group), because "
+                + $"{FederateKind.WhyNot(name, world)}.{Time(StoryActs.Federate, world)}",
             _ => $"the shop in {name} fails over to another cluster via {ClusterConfig.Federated}.{Time(StoryActs.Federate, world)}",
         };
         return
@@ -37,7 +38,7 @@ internal static class StoryPlan
             .. LimitGuard.Story(request.Break.Limit, [cluster]),
             .. Length(request, world),
             .. PlanLine.If(request.Repeat, "It then repeats until you stop it."),
-            .. PlanLine.If(request.Rehearsal, "It ends with a checklist of what is ready for the stage."),
+            .. PlanLine.If(request.Rehearsal, "It begins with the setup check, and ends with a checklist of what is ready for the stage."),
         ];
     }
 

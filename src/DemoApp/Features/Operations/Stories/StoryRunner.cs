@@ -1,4 +1,5 @@
 using DemoApp.Auth;
+using DemoApp.Features.Operations.Setup;
 using DemoApp.Features.Operations.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -10,7 +11,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// </summary>
 internal sealed partial class StoryRunner(
     OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, OperationEngine engine,
-    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, TimeProvider time, ILogger<StoryRunner> logger)
+    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup, TimeProvider time, ILogger<StoryRunner> logger)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -19,6 +20,15 @@ internal sealed partial class StoryRunner(
     /// <exception cref="OperationCanceledException">The story was cancelled, or the program is stopping.</exception>
     public async Task RunAsync(string id, CancellationToken ct)
     {
+        if (log.Find(id)?.Story is { Rehearsal: true, Next: StoryActs.Healthy })
+        {
+            Wait(id, "Checking the setup.");
+            if (await setup.RunAsync(ct) is { Ok: false } report)
+            {
+                log.Change(id, view => StoryMachine.FailSetup(view, report, time.GetUtcNow()));
+            }
+        }
+
         while (log.Find(id) is { IsRunning: true })
         {
             mailbox.Receive(id);

@@ -21,6 +21,11 @@ internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repea
     /// <summary>Returns the request that fails the shop over, by the federated service or in the client; null if neither exists.</summary>
     public OperationRequest? Away(ObservedState world)
     {
+        if (world.Clusters.Length == 1)
+        {
+            return null;
+        }
+
         var known = world.Route(Cluster).Known;
         if (known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null)
         {

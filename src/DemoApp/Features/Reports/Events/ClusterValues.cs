@@ -15,7 +15,7 @@ internal static class ClusterValues
 
     public static ImmutableSortedDictionary<EventKind, string> Of(ClusterView cluster) => new Dictionary<EventKind, string>
     {
-        [EventKind.Reach] = cluster.Connected ? "yes" : "no",
+        [EventKind.Reach] = cluster switch { { Kubernetes: false } => None, { Connected: true } => "yes", _ => "no" },
         [EventKind.State] = cluster.State.ToString(),
         [EventKind.Recovery] = cluster.Rec?.ClusterRecovery == true ? "true" : "false",
         [EventKind.Rec] = cluster.Rec is { } rec ? rec.State ?? NoState : None,
@@ -49,6 +49,10 @@ internal static class ClusterValues
         var rec = Value(EventKind.Rec) is not None and var state
             ? new RecSnapshot("", state == NoState ? null : state, null, Value(EventKind.Recovery) == "true") : null;
         var testdb = Enum.TryParse<TestdbStatus>(Value(EventKind.Database), out var status) ? status : TestdbStatus.Unknown;
+        if (values?.GetValueOrDefault(EventKind.Reach) == None)
+        {
+            return ClusterHealth.FromPlainRedis("", testdb);
+        }
         return ClusterHealth.From("", Value(EventKind.Reach) != "no", rec, PodsOf(values), testdb);
 
         string Value(EventKind kind) => values?.GetValueOrDefault(kind) ?? None;

@@ -32,8 +32,13 @@ public sealed class RouteKindTests
     }
 
     [Fact]
-    public void Draft_WhereTheApiServerDoesNotAnswer_IsRefused() =>
-        Assert.Equal(409, Draft("a", "testdb-federated", Of(Cluster("a") with { Connected = false })).Refusal?.Status);
+    public void Draft_WhereTheApiServerDoesNotAnswer_SwitchesOnlyThisReplica()
+    {
+        var draft = Draft("a", "testdb-federated", Of(Cluster("a") with { Connected = false }));
+
+        Assert.Null(draft.Refusal);
+        Assert.Contains("only this replica", draft.WillHappen[^1], StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Look_EndsOnceRequestsTakeTheService_NotWhenTheConfigMapIsSeen()

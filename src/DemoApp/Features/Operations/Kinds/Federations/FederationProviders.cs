@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
@@ -15,8 +16,11 @@ internal static class FederationProviders
     private static IFederationProvider Default => All[0];
 
     /// <returns>Null if the clusters have no product in common.</returns>
-    public static IFederationProvider? Of(ObservedState world) => All.FirstOrDefault(
-        provider => world.Clusters.All(
+    public static IFederationProvider? Of(ObservedState world) => Of(world.Clusters);
+
+    /// <inheritdoc cref="Of(ObservedState)"/>
+    public static IFederationProvider? Of(ImmutableArray<ClusterSnapshot> clusters) => All.FirstOrDefault(
+        provider => clusters.All(
             cluster => cluster.Federations is not { } found || found.Any(api => api.Product == provider.Product)));
 
     /// <summary>Returns the provider recorded in the request, so that an operation resumes with the same one after a restart.</summary>

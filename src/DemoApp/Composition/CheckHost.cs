@@ -1,0 +1,107 @@
+using System.Text;
+using DemoApp.Cli;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Setup;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Settings;
+using DemoApp.Redis;
+using Microsoft.Extensions.Options;
+
+namespace DemoApp.Composition;
+
+/// <summary>Runs <c>demoapp check</c>: it starts the services that observe, and prints the setup check.</summary>
+internal static class CheckHost
+{
+    /// <summary>Leaves time for the program's start and end within 30 seconds.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(26);
+
+    /// <summary>The first probe can come before the password was read, or before a failure was diagnosed.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(4);
+
+    /// <summary>The other hosted services would listen on a port, or take over stored operations.</summary>
+    private static readonly Type[] Observers =
+    [
+        typeof(ClusterWatchers), typeof(TestdbSites), typeof(DatabaseTunnels), typeof(DatabaseFollower), typeof(ClusterFollower),
+        typeof(ClusterHistories),
+    ];
+
+    public static async Task RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)
+    {
+        SetupReport report;
+        try
+        {
+            report = await Task.Run(() => CheckAsync(start, build)).WaitAsync(Timeout, TimeProvider.System);
+        }
+        catch (TimeoutException)
+        {
+            const string Remedy = "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
+            report = new([new(null, "timeout", CheckStatus.Fail, $"The check did not finish within {Timeout.TotalSeconds:0} s.", Remedy)]);
+        }
+
+        Console.WriteLine(Format(report));
+        Environment.ExitCode = report.Ok ? 0 : 1;
+    }
+
+    public static async Task<SetupReport> CheckAsync(StartOptions start, Func<StartOptions, WebApplication> build)
+    {
+        try
+        {
+            await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
+            var ignored = UnknownSettings.Find(app.Configuration, SettingCatalog.All)
+                .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
+            return new([.. (await ObserveAsync(app.Services)).Checks, .. ignored]);
+        }
+        catch (OptionsValidationException e)
+        {
+            return new([.. e.Failures.Select(error => new SetupCheck(null, "settings", CheckStatus.Fail, "DemoApp cannot start.", error))]);
+        }
+    }
+
+    public static string Format(SetupReport report)
+    {
+        var text = new StringBuilder();
+        foreach (var group in report.Checks.GroupBy(check => check.Cluster))
+        {
+            text.AppendLine(group.Key ?? "The whole setup");
+            foreach (var check in group)
+            {
+                var mark = check.Status switch { CheckStatus.Pass => "√ ", CheckStatus.Warn => "‼ ", _ => "× " };
+                text.Append(mark).AppendLine(check.Summary);
+                if (check.Remedy is not null)
+                {
+                    text.Append("    ").AppendLine(check.Remedy);
+                }
+            }
+            text.AppendLine();
+        }
+        return text.Append(report.Ok ? "The setup is ready." : "The setup is not ready. Fix what has failed, and check again.").ToString();
+    }
+
+    private static async Task<SetupReport> ObserveAsync(IServiceProvider services)
+    {
+        var observers = Observers.Select(type => (IHostedService)services.GetRequiredService(type)).ToList();
+        try
+        {
+            await Task.WhenAll(observers.Select(observer => observer.StartAsync(CancellationToken.None)));
+            await SettleAsync(services.GetRequiredService<ObservedStates>());
+            return await services.GetRequiredService<SetupChecker>().RunAsync(CancellationToken.None);
+        }
+        finally
+        {
+            await Task.WhenAll(observers.Select(observer => observer.StopAsync(CancellationToken.None)));
+        }
+    }
+
+    private static async Task SettleAsync(ObservedStates states)
+    {
+        await states.Looked;
+        using var timeout = new CancellationTokenSource(SettleTime, TimeProvider.System);
+        while (!timeout.IsCancellationRequested && !IsSettled(states.Current))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, CancellationToken.None);
+        }
+
+        static bool IsSettled(ObservedState world) => world.Names.All(world.Answers)
+            && !world.Clusters.Any(cluster => cluster is { Connected: true, Rec: null, OtherRecs: null });
+    }
+}

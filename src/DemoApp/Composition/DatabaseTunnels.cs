@@ -1,0 +1,49 @@
+using System.Net;
+using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Tunnels;
+using DemoApp.Redis;
+
+namespace DemoApp.Composition;
+
+/// <summary>Runs a tunnel for each site with <c>PortForward</c>, and keeps it pointed at the ready pods of the database's Service.</summary>
+internal sealed class DatabaseTunnels : BackgroundService
+{
+    private readonly Dictionary<string, ServiceTunnel> tunnels = [];
+    private readonly ClusterWatchers clusters;
+
+    /// <summary>The host creates all services before it starts one, so no probe and no change comes before the tunnels.</summary>
+    public DatabaseTunnels(ClusterApis apis, ClusterWatchers clusters, TestdbOptions options)
+    {
+        this.clusters = clusters;
+        foreach (var site in options.Sites.Where(site => site.UsesPortForward))
+        {
+            var tunnel = tunnels[site.Name] = new((pod, ct) => PortForward.OpenAsync(apis[site.Name].Calls, pod, ct));
+            site.Access.Redirect($"{tunnel.Endpoint.Address}", tunnel.Endpoint.Port);
+            site.GetTunnelError = () => clusters.Find(site.Name)?.Error ?? tunnel.Error;
+        }
+        clusters.Changed += OnChanged;
+    }
+
+    public IReadOnlyDictionary<string, IPEndPoint> Endpoints => tunnels.ToDictionary(pair => pair.Key, pair => pair.Value.Endpoint);
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        clusters.Changed -= OnChanged;
+        foreach (var tunnel in tunnels.Values)
+        {
+            tunnel.Dispose();
+        }
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(tunnels.Values.Select(tunnel => tunnel.RunAsync(stoppingToken)));
+
+    private void OnChanged(ClusterSnapshot cluster)
+    {
+        if (cluster.IsListed || cluster.Error is not null || !cluster.ReadyPods.IsEmpty)
+        {
+            tunnels.GetValueOrDefault(cluster.Name)?.SetPods(cluster.ReadyPods);
+        }
+    }
+}

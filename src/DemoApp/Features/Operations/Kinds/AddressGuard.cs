@@ -1,0 +1,62 @@
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Kinds;
+
+/// <summary>Describes the problems between DemoApp and a database, which no operation fixes. A method returns null if it finds none.</summary>
+internal static class AddressGuard
+{
+    public static string? BrokenTunnel(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.Health(cluster.Name)?.TunnelError is not { } error)
+        {
+            return null;
+        }
+        return $"The port-forward to {Wording.Database(cluster)} is broken ({error}), so the database's state is unknown. It needs the API "
+            + $"server, and get and create on pods/portforward. To connect directly, set {world.Route(cluster.Name).Section}:Testdb.";
+    }
+
+    public static OperationRefusal? TunnelRefusal(ClusterSnapshot cluster, ObservedState world) =>
+        BrokenTunnel(cluster, world) is { } problem ? OperationRefusal.Conflict("Port-forward broken", problem) : null;
+
+    /// <summary>This is only a suspicion, because DemoApp may have started after a break. An outage that it has seen rules it out.</summary>
+    public static string? NeverAnswered(ClusterSnapshot cluster, ObservedState world)
+    {
+        var isBroken = cluster.Rec is not null && world.History(cluster.Name).IsInOutage;
+        if (isBroken || world.Health(cluster.Name) is not { NeverAnswered: true, IsDown: true, TunnelError: null } health)
+        {
+            return null;
+        }
+
+        var route = world.Route(cluster.Name);
+        if (!route.UsesPortForward)
+        {
+            return $"{route.Address}, the address of the database in {cluster.Name}, has never answered ({health.Detail}). "
+                + $"Check {AddressSetting(cluster, world)}.";
+        }
+        if (cluster.Endpoints.IsEmpty)
+        {
+            return $"{Wording.Database(cluster)} has never answered, because no ready pod is behind a Service named {cluster.Service}. "
+                + $"Compare {route.Section}:Database and {route.Section}:Service with {cluster.Line("get", "services")}.";
+        }
+        return null;
+    }
+
+    public static string? SharedDatabase(ObservedState world)
+    {
+        if (world.Routes.LastOrDefault(route => !route.SameServerAs.IsEmpty) is not { } route)
+        {
+            return null;
+        }
+        return $"{Wording.List([.. route.SameServerAs, route.Site])} reach the same database, so they go down together. "
+            + $"Set {route.Section}:{(route.UsesPortForward ? "Context" : "Testdb")} to that of the other cluster.";
+    }
+
+    public static string CredentialsAdvice(ClusterSnapshot cluster, ObservedState world)
+    {
+        var section = world.Route(cluster.Name).Section;
+        return $"The password and TLS are set by {AddressSetting(cluster, world)}, {section}:TestdbPasswordFile and {section}:TestdbCaFile.";
+    }
+
+    private static string AddressSetting(ClusterSnapshot cluster, ObservedState world) =>
+        cluster.HasKubernetes ? $"{world.Route(cluster.Name).Section}:Testdb" : "--redis";
+}

@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text.RegularExpressions;
+using DemoApp.Kubernetes.Resources;
+using k8s;
+using k8s.Models;
+
+namespace DemoApp.Kubernetes.Discovery;
+
+/// <summary>Lists the Redis Enterprise clusters and databases that exist, whatever the settings name.</summary>
+internal sealed partial class RedisResources(ApiCalls calls)
+{
+    private const string Group = "app.redislabs.com";
+    private const string Recs = "redisenterpriseclusters";
+
+    private string Namespace => calls.Config.Namespace;
+
+    /// <summary>Returns the recs of the namespace. If it has none, it returns those of all namespaces, where that is permitted.</summary>
+    /// <exception cref="ApiAnswerException">The API server is unreachable, or forbids the list of the namespace.</exception>
+    public async Task<ImmutableArray<FoundRec>> ListRecsAsync(CancellationToken ct)
+    {
+        var recs = await ListAsync("v1", Recs, ct);
+        if (recs.Count == 0)
+        {
+            recs = await UnlessForbiddenAsync(calls.AskAsync(
+                $"to list {Recs}",
+                timeout => ItemsAsync(
+                    calls.Client.CustomObjects.ListClusterCustomObjectAsync<ResourceList>(Group, "v1", Recs, cancellationToken: timeout)),
+                ct));
+        }
+        return [.. recs.Select(rec => new FoundRec(rec.Metadata.Name, rec.Metadata.NamespaceProperty))];
+    }
+
+    /// <summary>Returns the databases of the namespace. One that was made with crdb-cli or in Redis' UI has only a Service.</summary>
+    /// <exception cref="ApiAnswerException">The API server is unreachable.</exception>
+    public async Task<ImmutableArray<FoundDatabase>> ListDatabasesAsync(CancellationToken ct)
+    {
+        var resources = await Task.WhenAll(
+            UnlessForbiddenAsync(ListAsync("v1alpha1", "redisenterprisedatabases", ct)),
+            UnlessForbiddenAsync(ListAsync("v1alpha1", "redisenterpriseactiveactivedatabases", ct)));
+        var services = await UnlessForbiddenAsync(calls.AskAsync(
+            "to list services",
+            async timeout => (await calls.Client.CoreV1.ListNamespacedServiceAsync(Namespace, cancellationToken: timeout)).Items,
+            ct));
+
+        var described = resources.SelectMany(list => list).Select(resource => new FoundDatabase(resource.Metadata.Name, HasResource: true));
+        var served = services.Where(IsNamedAfterDatabase).Select(service => new FoundDatabase(service.Name(), HasResource: false));
+        return [.. described.Concat(served).DistinctBy(database => database.Name)];
+    }
+
+    /// <summary>A database may also have a headless Service, a load balancer, and a Service that is named after its port.</summary>
+    private static bool IsNamedAfterDatabase(V1Service service) =>
+        service.Spec is { Type: null or "ClusterIP", ClusterIP: not "None", Selector: { } selector }
+        && selector.Keys.Any(label => label.StartsWith("redis.io/bdb", StringComparison.Ordinal))
+        && service.Name() != ClusterConfig.Federated
+        && !NamedAfterPort().IsMatch(service.Name());
+
+    private Task<IList<PartialObject>> ListAsync(string version, string plural, CancellationToken ct) => calls.AskAsync(
+        $"to list {plural}",
+        timeout => ItemsAsync(calls.Client.CustomObjects.ListNamespacedCustomObjectAsync<ResourceList>(
+            Group, version, Namespace, plural, cancellationToken: timeout)),
+        ct);
+
+    /// <summary>A cluster without Redis' operator does not know its kinds, and answers 404.</summary>
+    private static async Task<IList<PartialObject>> ItemsAsync(Task<ResourceList> list) =>
+        await ApiCalls.UnlessAsync(() => list, HttpStatusCode.NotFound) ? (await list).Items ?? [] : [];
+
+    private static async Task<IList<T>> UnlessForbiddenAsync<T>(Task<IList<T>> list)
+    {
+        try
+        {
+            return await list;
+        }
+        catch (ApiAnswerException e) when (e.Forbidden)
+        {
+            return [];
+        }
+    }
+
+    [GeneratedRegex("^redis-[0-9]+$")]
+    private static partial Regex NamedAfterPort();
+
+    private sealed record ResourceList(IList<PartialObject>? Items);
+}
+
+internal sealed record FoundRec(string Name, string Namespace)
+{
+    public override string ToString() => $"{Name} in namespace {Namespace}";
+}
+
+/// <param name="HasResource">Whether a REDB or REAADB describes the database.</param>
+internal sealed record FoundDatabase(string Name, bool HasResource);

@@ -1,0 +1,79 @@
+using System.Net.WebSockets;
+using DemoApp.Platform;
+using k8s;
+
+namespace DemoApp.Kubernetes.Tunnels;
+
+/// <summary>
+/// Carries one TCP connection to a pod through the API server. The first byte of each WebSocket message names its channel. KubernetesClient's
+/// demultiplexer is not used, because it blocks a thread for each connection.
+/// </summary>
+internal static class PortForward
+{
+    private const byte DataChannel = 0;
+    private const int BufferSize = 16 * 1024;
+
+    private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(5);
+
+    /// <exception cref="ApiAnswerException">The API server refused, or could not reach the pod's node.</exception>
+    public static async Task<WebSocket> OpenAsync(ApiCalls calls, PodPort target, CancellationToken ct)
+    {
+        using var timeout = new LinkedTimeout(OpenTimeout, calls.Time, ct);
+        try
+        {
+            return await calls.Client.WebSocketNamespacedPodPortForwardAsync(
+                target.Pod, calls.Config.Namespace, [target.Port], WebSocketProtocol.V4BinaryWebsocketProtocol,
+                cancellationToken: timeout.Token);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            ct.ThrowIfCancellationRequested();
+            var reason = timeout.Token.IsCancellationRequested
+                ? $"it did not open within {OpenTimeout.TotalSeconds:0} s"
+                : PlainText.Of(e.GetBaseException().Message);
+            throw new ApiAnswerException(reason, e);
+        }
+    }
+
+    /// <summary>Copies in both directions until one side ends or fails.</summary>
+    public static async Task RelayAsync(Stream client, WebSocket pod, CancellationToken ct)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        Task[] directions = [SendAsync(client, pod, ended.Token), ReceiveAsync(pod, client, ended.Token)];
+        await Task.WhenAny(directions);
+        await ended.CancelAsync();
+        // The client learns of a failure by the end of its connection.
+        await Task.WhenAll(directions).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private static async Task SendAsync(Stream client, WebSocket pod, CancellationToken ct)
+    {
+        var message = new byte[BufferSize];
+        message[0] = DataChannel;
+        while (await client.ReadAsync(message.AsMemory(1), ct) is > 0 and var length)
+        {
+            await pod.SendAsync(message.AsMemory(0, 1 + length), WebSocketMessageType.Binary, endOfMessage: true, ct);
+        }
+    }
+
+    /// <summary>Ignores the error channel. The node writes to it when the pod refuses or resets the connection, and then closes.</summary>
+    private static async Task ReceiveAsync(WebSocket pod, Stream client, CancellationToken ct)
+    {
+        var channel = new byte[1];
+        var hasReadPort = false;
+        while (pod.State == WebSocketState.Open)
+        {
+            await using var message = WebSocketStream.CreateReadableMessageStream(pod);
+            var isData = await message.ReadAsync(channel, ct) == 1 && channel[0] == DataChannel;
+            if (isData && !hasReadPort)
+            {
+                // Each channel begins with the port's number.
+                await message.ReadExactlyAsync(new byte[sizeof(ushort)], ct);
+                hasReadPort = true;
+            }
+            await message.CopyToAsync(isData ? client : Stream.Null, BufferSize, ct);
+        }
+    }
+}
+
+internal sealed record PodPort(string Pod, int Port);

@@ -1,0 +1,104 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
+using System.Net.WebSockets;
+
+namespace DemoApp.Kubernetes.Tunnels;
+
+/// <summary>
+/// A loopback port that stands for a Service. Unlike <c>kubectl port-forward</c>, it chooses a ready pod for each connection, so it
+/// outlives the pods. Without a ready pod it resets each connection. The port stays open, so that no other program can take it.
+/// </summary>
+internal sealed class ServiceTunnel : IDisposable
+{
+    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentDictionary<Socket, PodPort> connections = [];
+    private readonly TaskCompletionSource firstPods = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Func<PodPort, CancellationToken, Task<WebSocket>> open;
+    private volatile PodPort[] pods = [];
+    private volatile Failure? lastFailure;
+
+    /// <param name="open">Opens a port-forward, or throws <see cref="ApiAnswerException"/>.</param>
+    public ServiceTunnel(Func<PodPort, CancellationToken, Task<WebSocket>> open)
+    {
+        this.open = open;
+        listener.Start();
+        Endpoint = (IPEndPoint)listener.LocalEndpoint;
+    }
+
+    public IPEndPoint Endpoint { get; }
+
+    /// <summary>Why the last port-forward did not open. It is null if that one opened, or if its pod is gone.</summary>
+    public string? Error => lastFailure is { } failure && pods.Contains(failure.Pod) ? failure.Reason : null;
+
+    /// <summary>Sets the Service's ready pods, and closes the connections to all others.</summary>
+    public void SetPods(ImmutableArray<PodPort> ready)
+    {
+        pods = [.. ready];
+        firstPods.TrySetResult();
+        if (Error is null)
+        {
+            // The next pod of a StatefulSet has the same name, and must not inherit the failure.
+            lastFailure = null;
+        }
+        foreach (var (client, _) in connections.Where(connection => !ready.Contains(connection.Value)))
+        {
+            client.Dispose();
+        }
+    }
+
+    /// <summary>Runs until it is cancelled. Clients wait in the listener's backlog until the pods are known.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        await firstPods.Task.WaitAsync(ct);
+        while (true)
+        {
+            try
+            {
+                _ = ForwardAsync(await listener.AcceptSocketAsync(ct), ct);
+            }
+            catch (SocketException)
+            {
+                // The client has left, or the process has no free file descriptor. Neither may end the tunnel.
+                await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, ct);
+            }
+        }
+    }
+
+    public void Dispose() => listener.Dispose();
+
+    private async Task ForwardAsync(Socket client, CancellationToken ct)
+    {
+        if (pods is not [var pod, ..])
+        {
+            client.Close(timeout: 0);
+            return;
+        }
+
+        try
+        {
+            client.NoDelay = true;
+            await using var stream = new NetworkStream(client);
+            connections[client] = pod;
+            using var socket = await open(pod, ct);
+            lastFailure = null;
+            await PortForward.RelayAsync(stream, socket, ct);
+        }
+        catch (ApiAnswerException e)
+        {
+            lastFailure = new(pod, e.Message);
+        }
+        catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
+        {
+            // The client has left, or the program is stopping.
+        }
+        finally
+        {
+            connections.TryRemove(client, out _);
+            client.Dispose();
+        }
+    }
+
+    private sealed record Failure(PodPort Pod, string Reason);
+}

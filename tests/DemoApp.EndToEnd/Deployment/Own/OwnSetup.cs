@@ -1,0 +1,27 @@
+using DemoApp.Cli;
+using DemoApp.Composition;
+using DemoApp.EndToEnd.Running;
+using DemoApp.Features.Operations.Setup;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.EndToEnd.Deployment.Own;
+
+/// <summary>Runs <c>demoapp --context …</c> and <c>demoapp check</c> inside the test process.</summary>
+internal static class OwnSetup
+{
+    /// <summary>The file is a setting, because KUBECONFIG would apply to every test in the process.</summary>
+    public static string[] Contexts(string kubeconfig) =>
+    [
+        "--context", "demo-clustera", "--context", "demo-clusterb",
+        $"--Clusters:0:Kubeconfig={kubeconfig}", $"--Clusters:1:Kubeconfig={kubeconfig}",
+    ];
+
+    public static DemoProgram Start(params string[] args) => DemoProgram.Host("1", [.. TargetFlags.Expand(args).Args, "--Report:Keep=none"]);
+
+    public static Task<SetupReport> CheckAsync(params string[] args)
+    {
+        string[] settings = ["--applicationName=DemoApp", .. TargetFlags.Expand(args).Args];
+        var start = new StartOptions(AppFolders.Find(Repository.Root), settings, Room: false) { IsCheck = true };
+        return Task.Run(() => CheckHost.CheckAsync(start, options => Program.Build(options)));
+    }
+}

@@ -1,0 +1,35 @@
+using Microsoft.Extensions.Configuration;
+using Xunit;
+
+namespace DemoApp.Tests.Cli;
+
+public sealed class TargetFlagsTests
+{
+    [Theory]
+    [InlineData("--context a --context=arn:aws:eks:eu:1:cluster/b", "1:Context", "arn:aws:eks:eu:1:cluster/b")]
+    [InlineData("check --context drill", "0:Context", "drill")]
+    [InlineData("--namespace shop --context a --context b", "1:Namespace", "shop")]
+    [InlineData("--Clusters:0:Namespace=own --context a --namespace shop", "0:Namespace", "own")]
+    [InlineData("--redis redis://:a=b@host,ssl=true", "0:Testdb", "redis://:a=b@host,ssl=true")]
+    public async Task Flag_BecomesASetting(string line, string key, string value)
+    {
+        var start = (await CommandRun.RunAsync(line.Split(' '))).Start!;
+
+        Assert.Equal(value, new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build()[$"Clusters:{key}"]);
+        Assert.Equal(line.StartsWith("check", StringComparison.Ordinal), start.IsCheck);
+    }
+
+    [Theory]
+    [InlineData("--context", "--context has no value")]
+    [InlineData("--redis --room", "--redis has no value")]
+    [InlineData("--context a --context a", "is given twice")]
+    [InlineData("--context a --redis host:1", "excludes --context")]
+    [InlineData("check --namespace shop", "only works with --context")]
+    public async Task Mistake_StartsNothing(string line, string error)
+    {
+        var run = await CommandRun.RunAsync(line.Split(' '));
+
+        Assert.Equal((1, null), (run.ExitCode, run.Start));
+        Assert.Contains(error, Assert.Single(run.Errors), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,67 @@
+using DemoApp.Kubernetes.Discovery;
+using Microsoft.Extensions.Configuration;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes.Discovery;
+
+public sealed class ClusterDiscoveryTests
+{
+    [Fact]
+    public void SeveralRecsOrDatabases_AreListedWithTheirSetting()
+    {
+        var entry = Entries("0:Context=east")[0];
+
+        Assert.Equal(
+            "Context east has several RedisEnterpriseClusters in namespace redis. Found a, b. Choose with --Clusters:0:Rec=a.",
+            ClusterDiscovery.ChooseRec(entry, [new("a", "redis"), new("b", "redis")]));
+        Assert.Equal(
+            "Context east has several databases in namespace redis. Found cart, testdb. Choose with --Clusters:0:Database=cart.",
+            ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)]));
+    }
+
+    [Theory]
+    [InlineData("cart", "cart")]
+    [InlineData("testdb", null)]
+    public void ChosenDatabase_TakesItsPasswordFromKubernetes_OnlyIfAResourceDescribesIt(string database, string? redb)
+    {
+        var entry = Entries($"0:Database={database}")[0];
+
+        Assert.Null(ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)]));
+        Assert.Equal((database, redb), (entry["Database"], entry["Redb"]));
+    }
+
+    [Fact]
+    public void Names_AreValidAndDistinct_ForAnyContexts()
+    {
+        var random = new Random(1);
+        for (var i = 0; i < 500; i++)
+        {
+            var entries = Entries("0:Rec=rec", "1:Rec=rec", $"0:Context={NextContext()}", $"1:Context={NextContext()}");
+
+            ClusterDiscovery.ChooseNames(entries);
+
+            Assert.All(entries, entry => Assert.Matches("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", entry["Name"]));
+            Assert.NotEqual(entries[0]["Name"], entries[1]["Name"]);
+        }
+
+        string NextContext() => random.GetString("aaaA1-_:/@. ü", random.Next(1, 100));
+    }
+
+    [Theory]
+    [InlineData("other", "rec other")]
+    [InlineData("rec", "east gke-shop-west")]
+    public void Names_ComeFromTheRecs_UnlessThoseCollide(string secondRec, string names)
+    {
+        var entries = Entries("0:Rec=rec", $"1:Rec={secondRec}", "0:Context=arn:aws:eks:eu:1:cluster/East", "1:Context=gke_shop_west");
+
+        ClusterDiscovery.ChooseNames(entries);
+
+        Assert.Equal(names, string.Join(' ', entries.Select(entry => entry["Name"])));
+    }
+
+    private static IConfigurationSection[] Entries(params string[] settings)
+    {
+        var configuration = new ConfigurationBuilder().AddCommandLine([.. settings.Select(setting => $"Clusters:{setting}")]).Build();
+        return [.. configuration.GetSection("Clusters").GetChildren()];
+    }
+}

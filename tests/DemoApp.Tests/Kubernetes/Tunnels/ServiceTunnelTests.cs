@@ -1,0 +1,50 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Net.WebSockets;
+using DemoApp.Kubernetes.Tunnels;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes.Tunnels;
+
+/// <summary>The test is the node's end of the WebSocket, so that it sees when the tunnel closes that.</summary>
+public sealed class ServiceTunnelTests
+{
+    [Theory(Timeout = 60_000)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Connection_CarriesOnlyData_AndIsClosedWithItsClientOrItsPod(bool podLeaves)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var node = new TcpListener(IPAddress.Loopback, 0);
+        node.Start();
+        using var toNode = new TcpClient();
+        await toNode.ConnectAsync((IPEndPoint)node.LocalEndpoint, ct);
+        using var accepted = await node.AcceptTcpClientAsync(ct);
+        using var pod = WebSocket.CreateFromStream(accepted.GetStream(), new() { IsServer = true });
+        using var tunnel = new ServiceTunnel((_, _) => Task.FromResult(WebSocket.CreateFromStream(toNode.GetStream(), new())));
+        tunnel.SetPods([new("rec-0", 11069)]);
+        _ = tunnel.RunAsync(ct);
+        using var client = new TcpClient();
+        await client.ConnectAsync(tunnel.Endpoint, ct);
+
+        var (sent, received) = (new byte[50_000], new byte[50_000]);
+        new Random(1).NextBytes(sent);
+        foreach (var message in (byte[][])[[0, 0x3d, 0x2b], [1, 0x3d, 0x2b], [0], [0, .. sent]])
+        {
+            await pod.SendAsync(message, WebSocketMessageType.Binary, endOfMessage: true, ct);
+        }
+        await client.GetStream().ReadExactlyAsync(received, ct);
+        if (podLeaves)
+        {
+            tunnel.SetPods([new("rec-1", 11069)]);
+        }
+        else
+        {
+            client.Close();
+        }
+
+        Assert.Equal(sent, received);
+        Assert.Equal(IPAddress.Loopback, tunnel.Endpoint.Address);
+        await Assert.ThrowsAsync<WebSocketException>(() => pod.ReceiveAsync(received, ct));
+    }
+}
