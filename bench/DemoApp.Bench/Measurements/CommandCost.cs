@@ -40,14 +40,14 @@ internal static class CommandCost
         var large = await TimeAllAsync(client, ct);
         return
         [
-            Worst("time of a command on ten times the data, highest", Commands),
-            Worst("time of a change within a string of ten times the size", StringPatches),
+            Worst("slowdown of a testdb command on ten times the data, worst command", Commands),
+            Worst("slowdown of an edit in a string of ten times the size", StringPatches),
         ];
 
         Figure Worst(string name, string[] commands)
         {
             var worst = commands.MaxBy(command => large[command] / small[command])!;
-            var note = $"`{worst}`: {large[worst]:0.0} to {small[worst]:0.0} µs";
+            var note = $"`{worst}`: {large[worst]:0.0} versus {small[worst]:0.0} µs";
             return Figure.WithoutLimit(name, large[worst] / small[worst], "×", note);
         }
     }

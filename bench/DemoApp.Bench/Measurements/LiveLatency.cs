@@ -35,7 +35,7 @@ internal static class LiveLatency
             await Task.WhenAny(change.ReachedAll, Runs.WaitAsync(SteadyLoad.TimeoutSeconds, ct));
             seconds.AddRange(n < WarmUpChanges ? [] : change.Seconds);
         }
-        return [Figure.AtMost($"a change reaches {Pages:N0} open pages, p99", seconds.Percentile(99), 0.25, "s")];
+        return [Figure.AtMost($"time until a change reaches {Pages:N0} open pages, p99", seconds.Percentile(99), 0.25, "s")];
     }
 
     private sealed class Change(string route)

@@ -35,8 +35,8 @@ internal static class MemoryUse
         return
         [
             Figure.WithoutLimit("memory of an idle lab", samples.Max(sample => sample.IdleMegabytes), "MB"),
-            Level("open files during a long outage", samples.Select(sample => sample.Files), ""),
-            Level("memory during a long outage", samples.Select(sample => sample.Megabytes), "MB"),
+            Level("open files during a long outage, growth", samples.Select(sample => sample.Files), ""),
+            Level("memory during a long outage, growth", samples.Select(sample => sample.Megabytes), "MB"),
         ];
     }
 
@@ -61,7 +61,7 @@ internal static class MemoryUse
         double[] quarters = [.. all.Chunk(all.Length / 4).Select(quarter => quarter.Median())];
         var growth = ((quarters[3] / quarters[1]) - 1) * 100;
         var medians = $"{string.Join(", ", quarters.Select(median => $"{median:0}"))} {unit}".TrimEnd();
-        return new(name, $"{growth:+0.0;-0.0;0} % ({medians})", $"level: ≤ +{MaxGrowthPercent} %", growth <= MaxGrowthPercent);
+        return new(name, $"{growth:+0.0;-0.0;0} % ({medians})", $"≤ +{MaxGrowthPercent} %", growth <= MaxGrowthPercent);
     }
 
     private readonly record struct Sample(double IdleMegabytes, double Megabytes, double Files);

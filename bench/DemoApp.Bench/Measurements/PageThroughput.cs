@@ -49,14 +49,14 @@ internal static class PageThroughput
         var (toNaive, toExpress, toBare) = (Compare(naive), Compare(express), Compare(withoutRedis));
         return
         [
-            Figure.AtLeast("pages a second, to the naive shop", toNaive.Ratio, 1.2, "×", toNaive.Note),
-            Figure.WithoutLimit("pages a second, to the Express shop", toExpress.Ratio, "×", toExpress.Note),
-            Figure.WithoutLimit("pages a second, to the same page without Redis", toBare.Ratio, "×", toBare.Note),
+            Figure.AtLeast("pages a second, DemoApp versus the naive shop", toNaive.Ratio, 1.2, "×", toNaive.Note),
+            Figure.WithoutLimit("pages a second, DemoApp versus the Express shop", toExpress.Ratio, "×", toExpress.Note),
+            Figure.WithoutLimit("pages a second, DemoApp versus the same page without Redis", toBare.Ratio, "×", toBare.Note),
         ];
 
         (double Ratio, string Note) Compare(ServerProcess peer) => Scripts
             .Select(script => (Ours: rates[(ours, script)].Median(), Theirs: rates[(peer, script)].Median()))
-            .Select(rate => (Ratio: rate.Ours / rate.Theirs, Note: $"{rate.Ours:N0} to {rate.Theirs:N0}"))
+            .Select(rate => (Ratio: rate.Ours / rate.Theirs, Note: $"{rate.Ours:N0} versus {rate.Theirs:N0}"))
             .MinBy(comparison => comparison.Ratio);
     }
 

@@ -48,7 +48,7 @@ internal static class ReturnTime
             Console.WriteLine($"  old connections {connections}: median {seconds.Median():0.000} s, p95 {seconds.Percentile(95):0.000} s");
             worst = Math.Max(worst, seconds.Percentile(95));
         }
-        return [Figure.AtMost("page back after the database returns, p95", worst, 0.1, "s")];
+        return [Figure.AtMost("time from the database's return to the first page, p95", worst, 0.1, "s")];
     }
 
     private static HttpRequestMessage Page(int site) => SteadyLoad.Get($"/sites/{Servers.SiteName(site)}");

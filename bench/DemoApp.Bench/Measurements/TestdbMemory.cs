@@ -25,7 +25,7 @@ internal static class TestdbMemory
         await Runs.WaitAsync(Runs.Size(5, quick: 0), ct);
         var after = lab.Server.ResidentMegabytes;
         return Figure.WithoutLimit(
-            $"memory for {Keys:N0} short keys, both clusters", after - before, "MB", $"from {before:0} to {after:0}");
+            $"memory for {Keys:N0} short keys, both clusters", after - before, "MB", $"{before:0} MB before, {after:0} MB after");
     }
 
     /// <summary>A refused write or a disconnect throws, which fails the measurement.</summary>
@@ -50,7 +50,7 @@ internal static class TestdbMemory
             }
         }
 
-        var name = $"memory in {CacheSeconds * PagesPerSecond * (double)PageBytes / 1e9:0.#} GB of cache turnover";
+        var name = $"memory during {CacheSeconds * PagesPerSecond * (double)PageBytes / 1e9:0.#} GB of expiring writes";
         return
         [
             Figure.WithoutLimit($"{name}, peak", megabytes.Max(), "MB", $"{watch.Elapsed.TotalSeconds:0} s, no disconnect"),

@@ -40,18 +40,18 @@ internal static class TestdbThroughput
             }
             // The first round warms up. The harmonic mean is all requests divided by all their time, pauses for snapshots included.
             rates.Add((command[0], 1 / rounds.Skip(1).Average(r => 1 / r.Ours), 1 / rounds.Skip(1).Average(r => 1 / r.Theirs)));
-            Console.WriteLine($"  {command[0]}: {rates[^1].Ours:0} to {rates[^1].Theirs:0} a second");
+            Console.WriteLine($"  {command[0]}: {rates[^1].Ours:0} versus {rates[^1].Theirs:0} a second");
         }
         var (name, ours, theirs) = rates.MinBy(rate => rate.Ours / rate.Theirs);
-        var note = $"{name}: {ours:N0} to {theirs:N0}";
+        var note = $"{name}: {ours:N0} versus {theirs:N0}";
         // The first of the three warms up.
         await PushTimeAsync(testdb, workers: 200, ct);
         var (few, many) = (await PushTimeAsync(testdb, workers: 200, ct), await PushTimeAsync(testdb, workers: 2000, ct));
         return
         [
-            Figure.WithoutLimit("testdb to redis-server, without pipelining", ours / theirs, "×", note),
+            Figure.WithoutLimit("commands a second, testdb versus redis-server", ours / theirs, "×", note),
             Figure.WithoutLimit(
-                "a push to testdb with 2,000 waiting workers, to one with 200", many / few, "×", $"{many:0} to {few:0} µs"),
+                "time of a push to testdb, with 2,000 versus 200 waiting workers", many / few, "×", $"{many:0} versus {few:0} µs"),
         ];
     }
 
