@@ -23,6 +23,7 @@ internal static class OtlpExport
     public static void AddTo(WebApplicationBuilder builder)
     {
         builder.Services.Configure<OpenTelemetryLoggerOptions>(o => (o.IncludeScopes, o.IncludeFormattedMessage) = (true, true));
+        builder.Services.AddSingleton<OtlpFailureLog>();
         builder.Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService(
                 "demoapp", serviceVersion: VersionInfo.Own.Version, serviceInstanceId: Environment.MachineName)

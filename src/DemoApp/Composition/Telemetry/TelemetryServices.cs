@@ -34,6 +34,8 @@ internal static class TelemetryServices
         // The exporter must listen before the instruments are created, or it misses the initial zeros of the counters.
         app.Services.GetRequiredService<PrometheusScraper>();
         app.Services.GetRequiredService<DemoAppMeter>();
+        // This listener is registered only with a collector, and listens from its creation.
+        app.Services.GetService<OtlpFailureLog>();
         app.UseMiddleware<RequestMeter>();
     }
 

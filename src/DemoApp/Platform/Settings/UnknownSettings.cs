@@ -35,7 +35,9 @@ internal static class UnknownSettings
         }
     }
 
-    private static bool IsOwn(string section) => !Framework.Contains(section, StringComparer.OrdinalIgnoreCase);
+    /// <summary>OpenTelemetry reads its <c>OTEL_…</c> variables from the configuration, so they also work as arguments.</summary>
+    private static bool IsOwn(string section) =>
+        !Framework.Contains(section, StringComparer.OrdinalIgnoreCase) && !section.StartsWith("OTEL_", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns the top-level keys of the command line.</summary>
     private static List<string> GetCommandLineKeys(IConfiguration configuration) => configuration is IConfigurationRoot root

@@ -32,6 +32,7 @@ public sealed class UnknownSettingsTests
     [InlineData("Environment", null)]
     [InlineData("Logging:LogLevel:Default", null)]
     [InlineData("urls", null)]
+    [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT", null)]
     public void Find_Typed_NamesWhatNothingReads(string name, string? sentence) =>
         Assert.Equal(sentence, UnknownSettings.Find(new ConfigurationBuilder().AddCommandLine([$"--{name}=1"]).Build(), SettingCatalog.All).SingleOrDefault());
 
