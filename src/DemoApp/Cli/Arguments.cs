@@ -60,6 +60,6 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
             return $"{word} has no value. Write --{name}=VALUE.";
         }
         var nearest = Spelling.FindNearest(name, [.. options.Where(o => o is ['-', '-', ..]).Select(o => o[2..]), .. settings]);
-        return $"{word} is neither an option nor a setting. {(nearest is null ? "--help lists them all." : $"Did you mean --{nearest}?")}";
+        return $"{word} is neither an option nor a setting. {(nearest is null ? "See demoapp --help." : $"Did you mean --{nearest}?")}";
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
+using System.CommandLine.Parsing;
 using DemoApp.Platform;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
@@ -16,6 +17,10 @@ internal static class Commands
         string[] args, IReadOnlyList<Setting> settings, Func<StartOptions, Task> serve, Func<AppTestOptions, Task<int>> test,
         TextWriter? output = null, TextWriter? error = null)
     {
+        if (args is ["help" or "--help" or "-h", TestCommand.CommandName, ..])
+        {
+            args = [TestCommand.CommandName, "--help"];
+        }
         if (args is [TestCommand.CommandName, .. var testArguments])
         {
             // This command takes no settings, and has exit codes of its own.
@@ -103,12 +108,16 @@ internal static class Commands
 
     private static int PrintVersion(ParseResult result) => result.Print($"{VersionInfo.Own}");
 
-    /// <summary>Replaces the library's help, which cannot list the settings.</summary>
+    /// <summary>Replaces the library's help, which knows neither the settings nor the flags that are short for them.</summary>
     private sealed class HelpAction(AppFolders folders) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
 
-        public override int Invoke(ParseResult parseResult) => parseResult.Print(Help.GetText(folders));
+        public override int Invoke(ParseResult parseResult)
+        {
+            var topic = parseResult.Tokens.FirstOrDefault(token => token.Type != TokenType.Option && token.Value != "help");
+            return parseResult.Print(Help.GetText(topic?.Value, folders));
+        }
     }
 }
 

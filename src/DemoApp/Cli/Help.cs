@@ -1,84 +1,94 @@
-using System.Text;
-using System.Text.RegularExpressions;
 using DemoApp.Platform;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Cli;
 
-/// <summary>Builds the text of <c>--help</c>: the commands, the folders, and the tables of docs/settings.md.</summary>
-internal static partial class Help
+/// <summary>The help texts. Each fits a terminal of 80 by 24 characters. <see cref="TestCommand"/> has its own help.</summary>
+internal static class Help
 {
-    private const int Width = 100;
-    private const string Indent = "      ";
+    private const string Drill = """
+        Usage: demoapp drill [N] [FLAGS]
 
-    public static string GetText(AppFolders folders)
+        Starts the simulated clusters, and breaks them without saying how. You find and
+        fix the fault with kubectl in a second terminal, and DemoApp checks your fix.
+        The page /drill has hints. An unfinished drill resumes at the next start.
+
+          N                 the number of an incident (default: the next unsolved one)
+          --list            lists the incidents and your best times
+          --room            lets a class submit diagnoses from their phones
+          --port PORT       listens on this port instead of 8080
+          --passcode TEXT   sets the presenter's passcode instead of generating it
+
+        Examples
+          demoapp drill
+          demoapp drill 3 --room
+        """;
+
+    private const string Check = """
+        Usage: demoapp check [FLAGS]
+
+        Checks whether the demo can run on your own clusters or your own Redis, and says
+        how to fix each problem. It breaks nothing, and ends within 30 seconds. Its only
+        change is one Redis key, which expires after a minute.
+
+          --context NAME     checks this kubeconfig context; repeat it for each cluster
+          --namespace NAME   the namespace of Redis Enterprise (default: redis)
+          --redis URL        checks one Redis or Valkey server, without Kubernetes
+
+        It takes the same settings as the demo; see demoapp help settings.
+        The exit code is 1 if a check has failed, and 0 otherwise.
+
+        Examples
+          demoapp check --context east --context west
+          demoapp check --redis redis://localhost:6379
+        """;
+
+    private const string Manifests = """
+        Usage: demoapp manifests [DIR] [--force]
+
+        Writes DemoApp's Kubernetes manifests to a folder: overlays that deploy DemoApp,
+        and network faults to try with kubectl apply. It changes no cluster.
+
+          DIR       the folder to write to (default: k8s)
+          --force   overwrites files that you have changed
+
+        Example
+          demoapp manifests deploy
+        """;
+
+    /// <param name="topic">A command or "settings". Anything else gets the overview.</param>
+    public static string GetText(string? topic, AppFolders folders) => topic switch
     {
-        var text = new StringBuilder($"""
-            DemoApp {VersionInfo.Own.Version}: the database outage you can click
+        "drill" => Drill,
+        "check" => Check,
+        ManifestsCommand.CommandName => Manifests,
+        "settings" => SettingsHelp.GetText(folders),
+        _ => GetOverview(folders),
+    };
 
-              demoapp                     starts the shop, the console, the stage and two simulated clusters
-              demoapp --room              also lets phones on the same network open the shop
-              demoapp --redis URL         runs on your own Redis or Valkey, without Kubernetes
-              demoapp --context A ...     runs on your own Redis Enterprise clusters, one --context each;
-                                          --namespace names their namespace (default: redis)
-              demoapp check ...           checks such a setup, with the same flags, and breaks nothing
-              demoapp drill [N]           starts the lab with a fault for you to find and fix with kubectl;
-                                          --list shows the incidents and your best times
-              demoapp test -- COMMAND     tests whether your application survives an outage; see test --help
-              demoapp manifests [DIR]     writes the Kubernetes manifests to DIR (default: k8s);
-                                          --force overwrites files that you changed
-              demoapp --help, --version
-            {(folders.IsCheckout ? "\n  In a checkout, demoapp is: dotnet run --project src/DemoApp --\n" : "")}
-            Data is kept in {folders.Data}
-            {(folders.IsCheckout ? "" : "Uninstalling removes everything except that folder.\n")}
-            Pass a setting as an argument (--Lab:Clusters=3), as an environment variable (Lab__Clusters=3), or
-            as JSON ("Lab": {"{"} "Clusters": 3 {"}"}) in {folders.Settings}
-            Arguments win, then environment variables. Write times as 200ms, 30s, 5m or 1h30m.
+    private static string GetOverview(AppFolders folders) => $"""
+        DemoApp {VersionInfo.Own.Version}: the database outage you can click
 
-            """);
-        var heading = "";
-        foreach (var line in ReadManual().Split('\n'))
-        {
-            if (line.StartsWith("## ", StringComparison.Ordinal))
-            {
-                heading = $"\n{line[3..]}\n";
-            }
-            else if (line.StartsWith("| `", StringComparison.Ordinal)
-                && CellSeparator().Split(line.Trim('|', ' ')) is [var names, var value, var description])
-            {
-                var defaults = value.Trim() is "none" or "" ? "" : $"   ({StripMarkdown(value)})";
-                text.Append(heading);
-                Wrap(text, StripMarkdown(names) + defaults, "  ", "    ");
-                Wrap(text, StripMarkdown(description), Indent, Indent);
-                heading = "";
-            }
-        }
-        return text.ToString();
-    }
+          demoapp [FLAGS]           starts the shop, the console and simulated clusters
+          demoapp drill [N]         hides a fault for you to find and fix with kubectl
+          demoapp test -- COMMAND   tests whether your own application survives outages
+          demoapp check [FLAGS]     checks your own clusters or Redis; breaks nothing
+          demoapp manifests [DIR]   writes the Kubernetes manifests to a folder
+          demoapp help COMMAND      explains a command; "help settings" lists settings
+          demoapp --version         prints the version
 
-    private static string ReadManual()
-    {
-        using var reader = new StreamReader(typeof(Help).Assembly.GetManifestResourceStream("DemoApp.settings.md")!);
-        return reader.ReadToEnd();
-    }
+          --room             lets phones on the same network open the shop
+          --port PORT        listens on this port instead of 8080
+          --passcode TEXT    sets the presenter's passcode instead of generating it
+          --redis URL        runs on your own Redis or Valkey, without Kubernetes
+          --context NAME     runs on a real Redis Enterprise cluster; repeat it for each
+          --namespace NAME   the namespace in those clusters (default: redis)
 
-    private static void Wrap(StringBuilder text, string paragraph, string firstIndent, string indent)
-    {
-        for (var margin = firstIndent; paragraph.Length > 0; margin = indent)
-        {
-            var room = Width - margin.Length;
-            var end = paragraph.Length > room && paragraph.LastIndexOf(' ', room) is > 0 and var space ? space : paragraph.Length;
-            text.Append(margin).Append(paragraph[..end].TrimEnd()).Append('\n');
-            paragraph = paragraph[end..].TrimStart();
-        }
-    }
+        Examples
+          demoapp --room --passcode my-passcode
+          demoapp test --url http://localhost:5000/cart -- npm start
 
-    /// <summary>Keeps the text of a link, unless the link stands alone in parentheses.</summary>
-    private static string StripMarkdown(string cell) => Markup().Replace(cell, "$1").Trim();
-
-    [GeneratedRegex(@"\s*(?<!\\)\|\s*")]
-    private static partial Regex CellSeparator();
-
-    [GeneratedRegex(@"\s*\(\[[^\]]*\]\([^)]*\)\)|\[([^\]]*)\]\([^)]*\)|[`*]")]
-    private static partial Regex Markup();
+        Scripts use the HTTP API, which http://localhost:8080/swagger describes.
+        Data is kept in {folders.Data}
+        """;
 }

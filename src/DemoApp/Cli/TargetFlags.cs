@@ -1,16 +1,29 @@
+using System.Globalization;
+
 namespace DemoApp.Cli;
 
-/// <summary>The flags that choose what DemoApp runs on instead of the lab. Each is short for settings of the section <c>Clusters</c>.</summary>
+/// <summary>The flags that are short for settings: what DemoApp runs on instead of the lab, its port, and its passcode.</summary>
 internal static class TargetFlags
 {
     private const string Context = "--context";
     private const string Namespace = "--namespace";
     private const string Redis = "--redis";
+    private const string Port = "--port";
+    private const string Passcode = "--passcode";
+
+    private static readonly Dictionary<string, string> ExampleValues = new(StringComparer.OrdinalIgnoreCase)
+    {
+        [Context] = "NAME",
+        [Namespace] = "NAME",
+        [Redis] = "redis://localhost:6379",
+        [Port] = "8081",
+        [Passcode] = "TEXT",
+    };
 
     /// <summary>Replaces the flags with their settings. These come first, so that explicit settings win.</summary>
     public static (string[] Args, List<string> Errors) Expand(IReadOnlyList<string> args)
     {
-        Dictionary<string, List<string>> values = new() { [Context] = [], [Namespace] = [], [Redis] = [] };
+        var values = ExampleValues.Keys.ToDictionary(flag => flag, _ => new List<string>(), ExampleValues.Comparer);
         List<string> others = [];
         List<string> errors = [];
         for (var i = 0; i < args.Count; i++)
@@ -30,12 +43,26 @@ internal static class TargetFlags
             }
             else
             {
-                errors.Add($"{parts[0]} has no value. Write {parts[0]} {(parts[0] == Redis ? "redis://localhost:6379" : "NAME")}.");
+                errors.Add($"{parts[0]} has no value. Write {parts[0]} {ExampleValues[parts[0]]}.");
             }
         }
 
         errors.AddRange(FindConflicts(values[Context], values[Namespace], values[Redis]));
-        return ([.. ToSettings(values[Context], values[Namespace], values[Redis]), .. others], errors);
+        var settings = ToSettings(values[Context], values[Namespace], values[Redis]).ToList();
+        settings.AddRange(values[Passcode].Select(passcode => $"--Presenter:Passcode={passcode}"));
+        foreach (var text in values[Port])
+        {
+            if (ushort.TryParse(text, CultureInfo.InvariantCulture, out var port))
+            {
+                // Kestrel cannot pick a free port for localhost, because that name stands for two addresses.
+                settings.Add(port == 0 ? "--Urls=http://127.0.0.1:0" : $"--Urls=http://localhost:{port}");
+            }
+            else
+            {
+                errors.Add($"{Port} is '{text}'. Use a number up to 65535, or 0 for a free port. For a whole address, use --Urls.");
+            }
+        }
+        return ([.. settings, .. others], errors);
     }
 
     private static IEnumerable<string> FindConflicts(List<string> contexts, List<string> namespaces, List<string> urls)

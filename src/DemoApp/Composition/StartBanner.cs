@@ -129,6 +129,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
         {
             yield return Row("Console", $"{Address}/admin");
         }
+        yield return Row("HTTP API", $"{Address}/swagger   (for scripts)");
         if (Phones.Count > 0)
         {
             yield return Row("Phones", Phones[0]);
@@ -177,12 +178,12 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
         var (user, password) = (LabAddresses.InitialRestApiUser, LabAddresses.InitialRestApiPassword);
         return
         [
-            Row("REST API", $"{string.Join(", ", urls)}   (for the lag-aware health check of Redis clients)"),
+            Row("Redis REST API", $"{string.Join(", ", urls)}   (simulated, for the health checks of Redis clients)"),
             Row("", $"user {user}, password {password}, unless you change the rec's Secret"),
             Row("", $"CA certificate {lab.CaFile}"),
         ];
     }
 
     public string Row(string label, string text) =>
-        label.PadRight(Clusters.Select(cluster => (cluster["Name"]?.Length ?? 0) + 2).Append(MinLabelWidth).Max()) + text;
+        $"{label} ".PadRight(Clusters.Select(cluster => (cluster["Name"]?.Length ?? 0) + 2).Append(MinLabelWidth).Max()) + text;
 }

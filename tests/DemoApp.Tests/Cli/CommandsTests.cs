@@ -51,8 +51,6 @@ public sealed class CommandsTests
 
     [Theory]
     [InlineData(true, "help")]
-    [InlineData(true, "help", "manifests")]
-    [InlineData(true, "manifests", "--help")]
     [InlineData(true, "-h")]
     [InlineData(true, "strat", "--rom", "-?")]
     [InlineData(true, "--Urls", "/?")]
@@ -65,7 +63,7 @@ public sealed class CommandsTests
 
         Assert.Equal((0, null), (run.ExitCode, run.Start));
         Assert.StartsWith("DemoApp ", run.Output, StringComparison.Ordinal);
-        Assert.Equal(isHelp, run.Output.Contains("Lab:Clusters", StringComparison.Ordinal));
+        Assert.Equal(isHelp, run.Output.Contains("--room", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -90,7 +88,7 @@ public sealed class CommandsTests
     [InlineData("--rom is neither an option nor a setting. Did you mean --room?", "--rom")]
     [InlineData("--Lab:Rest is neither an option nor a setting. Did you mean --Lab:Reset?", "--Lab:Rest")]
     [InlineData("--Lab:Pace has no value. Write --Lab:Pace=VALUE.", "--Lab:Pace", "--Urls=http://127.0.0.1:0")]
-    [InlineData("-p=80 is neither an option nor a setting. --help lists them all.", "-p=80")]
+    [InlineData("-p=80 is neither an option nor a setting. See demoapp --help.", "-p=80")]
     [InlineData("--force only works with the manifests command.", "--force")]
     public async Task Start_WithAnUnknownOption_NamesAndIgnoresIt(string message, params string[] words)
     {

@@ -10,33 +10,53 @@ public sealed class HelpTests
     private static readonly AppFolders Installed = new("/opt/demoapp", IsCheckout: false, "/home/anna/DemoApp");
 
     [Fact]
-    public void Help_NamesEverySetting_WithItsDefault_AndWithoutMarkdown()
+    public void Settings_AreAllNamed_WithDefaultAndRange_AndWithoutMarkdown()
     {
-        var help = Help.GetText(Installed);
+        var help = Help.GetText("settings", Installed);
 
-        Assert.All(SettingCatalog.All, setting => Assert.Contains(setting.Name.Split(':')[^1], help, StringComparison.Ordinal));
-        Assert.Contains(
-            "  Testdb:Deadline   (1s)\n      how long a request waits for testdb, retries included.", help, StringComparison.Ordinal);
-        Assert.DoesNotContain('`', help);
-        Assert.DoesNotContain("](", help, StringComparison.Ordinal);
+        Assert.All(SettingCatalog.All, setting => Assert.Contains($"\n  {setting.Name}\n", help, StringComparison.Ordinal));
+        Assert.Matches(@"  Lab:Clusters\n {6}\S.*\n {6}Default: 2\. Allowed: 2 to 8\n", help);
+        Assert.DoesNotMatch(@"`|\]\(|.{81}", help);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("drill")]
+    [InlineData("check")]
+    [InlineData("manifests")]
+    public void Help_FitsOneScreen(string? topic)
+    {
+        var lines = Help.GetText(topic, Installed).ReplaceLineEndings("\n").Split('\n');
+
+        Assert.InRange(lines.Length, 1, 24);
+        Assert.All(lines, line => Assert.InRange(line.Length, 0, 80));
+    }
+
+    [Theory]
+    [InlineData("drill")]
+    [InlineData("test")]
+    [InlineData("check")]
+    [InlineData("manifests")]
+    public async Task Command_IsInTheOverview_AndHasItsOwnHelp(string command)
+    {
+        var overview = await CommandRun.RunAsync("--help");
+        var byCommand = await CommandRun.RunAsync("help", command);
+        var byFlag = await CommandRun.RunAsync(command, "--help");
+
+        Assert.All([overview, byCommand, byFlag], run =>
+        {
+            Assert.Equal((0, null), (run.ExitCode, run.Start));
+            Assert.Contains($"demoapp {command} ", run.Output, StringComparison.Ordinal);
+        });
+        Assert.Equal(byCommand.Output, byFlag.Output);
+        Assert.NotEqual(overview.Output, byFlag.Output);
     }
 
     [Fact]
-    public void Help_WrapsEveryLine()
-    {
-        var lines = Help.GetText(Installed).Split('\n');
-
-        Assert.All(lines, line => Assert.InRange(line.Length, 0, 100));
-        Assert.All(lines, line => Assert.DoesNotMatch(@"^ {6}\S.* {6}", line));
-    }
+    public async Task HelpSettings_ListsTheSettings() =>
+        Assert.Contains("Testdb:Deadline", (await CommandRun.RunAsync("help", "settings")).Output, StringComparison.Ordinal);
 
     [Fact]
-    public void Help_NamesTheDataFolderAndTheCommands()
-    {
-        var help = Help.GetText(Installed);
-
-        Assert.Contains($"Data is kept in {Installed.Data}\n", help, StringComparison.Ordinal);
-        Assert.Contains("demoapp manifests [DIR]", help, StringComparison.Ordinal);
-        Assert.Contains("demoapp --room", help, StringComparison.Ordinal);
-    }
+    public void Overview_NamesTheApiAndTheDataFolder() =>
+        Assert.Matches($"(?s)/swagger.*Data is kept in {Installed.Data}", Help.GetText(null, Installed));
 }

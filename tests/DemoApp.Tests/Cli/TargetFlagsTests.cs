@@ -20,6 +20,22 @@ public sealed class TargetFlagsTests
     }
 
     [Theory]
+    [InlineData("--port 9000", "Urls", "http://localhost:9000")]
+    [InlineData("drill 3 --Port=0", "Urls", "http://127.0.0.1:0")]
+    [InlineData("--Urls=http://*:80 --port 9000", "Urls", "http://*:80")]
+    [InlineData("--passcode manifests --room", "Presenter:Passcode", "manifests")]
+    [InlineData("--passcode=-a=b-c-d", "Presenter:Passcode", "-a=b-c-d")]
+    public async Task PortOrPasscode_BecomesASetting(string line, string key, string value)
+    {
+        var start = (await CommandRun.RunAsync(line.Split(' '))).Start!;
+
+        Assert.Equal(value, new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build()[key]);
+    }
+
+    [Theory]
+    [InlineData("--port 70000", "--port is '70000'")]
+    [InlineData("--port localhost:80", "use --Urls")]
+    [InlineData("--passcode", "--passcode has no value")]
     [InlineData("--context", "--context has no value")]
     [InlineData("--redis --room", "--redis has no value")]
     [InlineData("--context a --context a", "is given twice")]

@@ -35,6 +35,7 @@ public sealed class StartBannerTests
               Stage          http://localhost:8080/stage   (for the projector)
               Shop           http://localhost:8080/
               Console        http://localhost:8080/admin
+              HTTP API       http://localhost:8080/swagger   (for scripts)
               Phones         http://192.168.1.23:8080/
                              if they are on another network, restart with --Stage:Address=http://10.8.0.6:8080/
               Passcode       abcd-efgh

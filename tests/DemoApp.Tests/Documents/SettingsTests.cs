@@ -45,7 +45,7 @@ public sealed class SettingsTests
             else
             {
                 // Such a setting is off, or gets its value at the start.
-                Assert.Matches(@"^ (none|detected|\d+; free ports)", row[2]);
+                Assert.Matches(@"^ (none|detected|\d+, or a free port)", row[2]);
             }
         }
     }
@@ -53,15 +53,9 @@ public sealed class SettingsTests
     [Fact]
     public void Manual_AndCatalog_NameTheSameSettings()
     {
-        var documented = new List<string>();
-        foreach (var name in Rows.Where(cells => cells[1].StartsWith(" `", StringComparison.Ordinal))
-            .SelectMany(cells => cells[1].Split('`').Where((_, n) => n % 2 == 1)))
-        {
-            // A name such as ":ClientId" belongs to the section of the name before it.
-            documented.Add(name is [':', ..] ? documented[^1][..documented[^1].LastIndexOf(':')] + name : name);
-        }
+        var documented = Rows.Where(cells => cells[1].StartsWith(" `", StringComparison.Ordinal)).Select(cells => cells[1].Trim(' ', '`'));
 
-        Assert.Equal(documented.Except(["appsettings.json"]).Order(), SettingCatalog.All.Select(setting => setting.Name).Order());
+        Assert.Equal(documented.Order(), SettingCatalog.All.Select(setting => setting.Name).Order());
     }
 
     private static string Text(object value) => value switch

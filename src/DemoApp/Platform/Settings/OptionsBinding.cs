@@ -95,7 +95,7 @@ internal static class OptionsBinding
             (bool, _) => "true or false",
             (Enum, _) when Enum.GetNames(property.PropertyType) is [.. var others, var last] =>
                 $"{string.Join(", ", others)} or {last}".ToLowerInvariant(),
-            _ => "a value that --help allows",
+            _ => "a value that 'demoapp help settings' allows",
         };
 
     private sealed class Validator<T>(Func<T, IEnumerable<string>> findErrors) : IValidateOptions<T> where T : class

@@ -56,5 +56,5 @@ internal static class UnknownSettings
 
     private static string Describe(string path, IReadOnlyList<string> known) =>
         Spelling.FindNearest(ZeroIndexes(path), known) is { } nearest
-            ? $"{path} is not a setting. Did you mean {nearest}?" : $"{path} is not a setting. --help lists them all.";
+            ? $"{path} is not a setting. Did you mean {nearest}?" : $"{path} is not a setting. See demoapp help settings.";
 }

@@ -12,7 +12,7 @@ public sealed class UnknownSettingsTests
     [InlineData("Tesdb:Deadline", "Did you mean Testdb:Deadline?")]
     [InlineData("Clusters:1:Kubeconfg", "Did you mean Clusters:0:Kubeconfig?")]
     [InlineData("Presenter:Oidc:ClientID2", "Did you mean Presenter:Oidc:ClientId?")]
-    [InlineData("Lab:Weather", "--help lists them all.")]
+    [InlineData("Lab:Weather", "See demoapp help settings.")]
     public void Find_SettingThatNothingReads_NamesItAndTheNearest(string name, string hint) =>
         Assert.Equal($"{name} is not a setting. {hint}", Assert.Single(Find(name)));
 
@@ -28,7 +28,7 @@ public sealed class UnknownSettingsTests
     /// <summary>What was typed was meant for this program, whatever section it names.</summary>
     [Theory]
     [InlineData("Urlz", "Urlz is not a setting. Did you mean Urls?")]
-    [InlineData("Weather:Today", "Weather:Today is not a setting. --help lists them all.")]
+    [InlineData("Weather:Today", "Weather:Today is not a setting. See demoapp help settings.")]
     [InlineData("Environment", null)]
     [InlineData("Logging:LogLevel:Default", null)]
     [InlineData("urls", null)]
