@@ -106,6 +106,8 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need firefox-esr firefox-esr
   need redis-server redis-server
   need redis-cli redis-tools
+  need curl curl
+  need jq jq
   need kubectl
   need prometheus prometheus
   need haproxy haproxy

@@ -22,8 +22,7 @@ async function getOperation(id: string): Promise<operations["getOperationsById"]
 
 async function run(body: Schemas["OperationRequest"]): Promise<void> {
   const { data, error } = await client.POST("/api/v1/operations", { body });
-  // With validateOnly the response would be a plan, which has no id.
-  assert.ok(data && "id" in data, JSON.stringify(error));
+  assert.ok(data, JSON.stringify(error));
   let operation = data;
   while (operation.status === "running") {
     await sleep(200);

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>Generates a TypeScript client from the OpenAPI document, and runs tests/js-openapi with it.</summary>
+/// <summary>Generates clients from the OpenAPI document, and runs tests/js-openapi and examples/api-client with them.</summary>
 [Collection(Labs.Clients)]
 public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shared)
 {
@@ -28,9 +28,22 @@ public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shar
         Assert.Matches(@"(?m)^# pass 1", output);
     }
 
-    private async Task<string> NodeAsync(params string[] arguments)
+    [Fact]
+    public async Task CSharpClient_GeneratedByNSwagAtItsDefaults_BreaksFederatesAndRepairs_AndFollowsTheHub()
+    {
+        var project = Path.Combine(Repository.Root, "examples", "api-client");
+
+        var output = await RunAsync("dotnet", "run", "--project", project, "--disable-build-servers");
+
+        Assert.Matches("(?ms)^break: Succeeded.*^federate: Succeeded.*^repair: Succeeded.*^unfederate: Succeeded.*^report: ", output);
+        Assert.Matches("(?ms)^demo-clustera is Broken.*^demo-clustera is Healthy", output);
+    }
+
+    private Task<string> NodeAsync(params string[] arguments) => RunAsync("node", arguments);
+
+    private async Task<string> RunAsync(string program, params string[] arguments)
     {
         Dictionary<string, string> environment = new() { ["DEMOAPP_URL"] = $"{Lab.Address}", ["DEMOAPP_PASSCODE"] = DemoProgram.Passcode };
-        return (await Tool.RunAsync("node", arguments, TimeSpan.FromMinutes(3), environment)).Succeeded().Output;
+        return (await Tool.RunAsync(program, arguments, TimeSpan.FromMinutes(3), environment)).Succeeded().Output;
     }
 }

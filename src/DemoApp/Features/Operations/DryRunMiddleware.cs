@@ -37,14 +37,15 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
         else
         {
             var detail = $"Nothing was done: '{name}' asks for a dry run, and this request has none. "
-                + "To get an operation's plan, use POST /api/v1/operations?validateOnly=true or the tool plan_operation.";
+                + "To get an operation's plan, use POST /api/v1/operations/plan or the tool plan_operation.";
             await TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest, title: "No dry run").ExecuteAsync(http);
         }
     }
 
     private static bool HasPlan(HttpRequest request) =>
         HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments(Operations, out var rest)
-        && $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries) is [] or [_, "UNDO"];
+        && $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
+            is [] or ["PLAN"] or [_, "UNDO"] or [_, "UNDO", "PLAN"];
 
     private static string? Find(IEnumerable<KeyValuePair<string, StringValues>> fields) =>
         fields.FirstOrDefault(field => field.Value.Any(value => DryRun.IsAskedBy(field.Key, value))).Key;

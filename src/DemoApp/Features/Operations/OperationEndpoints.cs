@@ -15,26 +15,31 @@ internal static class OperationEndpoints
 {
     private const string Address = "/api/v1/operations";
     private const string Key = "Idempotency-Key";
+    private const string ValidateOnly = "To get only the plan, add /plan to the path. ?validateOnly=true does the same.";
 
     public static void MapOperations(this IEndpointRouteBuilder app)
     {
         var all = app.MapGroup(Address).WithTags("Operations").AddEndpointFilter(RefusedAsync).ProducesProblem(503);
-        all.MapGet("/", List).Produces<OperationView[]>()
+        all.MapGet("/", List).Produces<OperationView[]>().ProducesProblem(403)
             .WithSummary("Lists the stored operations: a running story, then the newest first.");
         all.MapGet("/{id}", Find)
-            .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(404);
+            .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(403).ProducesProblem(404);
         all.MapGet("/stop", GetStop).Produces<OperationStopAnswer>()
             .WithSummary("Returns the emergency stop, or null if there is none.");
 
         var presenter = app.MapGroup(Address).WithTags("Operations").RequireAuthorization(Presenter.Policy).AddEndpointFilter(RefusedAsync)
             .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
         presenter.MapPost("/", PostAsync).Accepts<OperationRequest>("application/json")
-            .Produces<OperationView>(202).Produces<OperationPlan>().ProducesProblem(400)
-            .WithSummary("Starts an operation. With ?validateOnly=true, only returns its plan.");
+            .Produces<OperationView>(202).ProducesProblem(400)
+            .WithSummary("Starts an operation.").WithDescription(ValidateOnly);
+        presenter.MapPost("/plan", PlanAsync).Accepts<OperationRequest>("application/json").Produces<OperationPlan>().ProducesProblem(400)
+            .WithSummary("Returns what an operation would do, and whether it may start. Changes nothing.");
         presenter.MapPost("/{id}/cancel", CancelAsync).Produces<OperationView>().ProducesProblem(404)
             .WithSummary("Cancels an operation: no further steps run, but clusters finish what they have started.");
-        presenter.MapPost("/{id}/undo", UndoAsync).Produces<OperationView>(202).Produces<OperationPlan>().ProducesProblem(404)
-            .WithSummary("Starts the operation that undoes this one. With ?validateOnly=true, only returns its plan.");
+        presenter.MapPost("/{id}/undo", UndoAsync).Produces<OperationView>(202).ProducesProblem(404)
+            .WithSummary("Starts the operation that undoes this one.").WithDescription(ValidateOnly);
+        presenter.MapPost("/{id}/undo/plan", PlanUndoAsync).Produces<OperationPlan>().ProducesProblem(404)
+            .WithSummary("Returns the plan of the operation that would undo this one. Changes nothing.");
         presenter.MapPost("/stop", StopAsync).Accepts<OperationStopRequest>(isOptional: true, "application/json")
             .Produces<OperationStopAnswer>().ProducesProblem(400)
             .WithSummary($"Emergency stop: cancels running operations. Until it is lifted, only {OperationGuards.Healing} can start.");
@@ -52,6 +57,12 @@ internal static class OperationEndpoints
 
     private static IResult Found(string id, OperationView? view) =>
         TypedResults.Ok(view ?? throw new OperationRefusedException(OperationRefusal.Unknown(id)));
+
+    private static async Task<IResult> PlanAsync(HttpContext http, OperationEngine engine) =>
+        TypedResults.Ok(await engine.PlanAsync(await http.Request.BodyAsync<OperationRequest>(), Caller(http), http.RequestAborted));
+
+    private static async Task<IResult> PlanUndoAsync(string id, HttpContext http, OperationEngine engine) =>
+        TypedResults.Ok(await engine.PlanAsync(engine.Inverse(id), Caller(http), http.RequestAborted));
 
     private static async Task<IResult> PostAsync(
         HttpContext http, OperationEngine engine, bool? validateOnly, [FromHeader(Name = Key)] string? key) =>
@@ -126,6 +137,10 @@ internal static class OperationEndpoints
         if (refusal.Missing is { } missing)
         {
             more["missing"] = MissingRight.From(missing);
+        }
+        if (refusal.Confirm is { } cluster)
+        {
+            more["confirm"] = cluster;
         }
         return TypedResults.Problem(refusal.Detail, statusCode: refusal.Status, title: refusal.Title, extensions: more);
     }

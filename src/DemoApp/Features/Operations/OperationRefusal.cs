@@ -14,12 +14,12 @@ internal sealed record OperationRefusal(int Status, string Title, string Detail,
     public string? Risk { get; private init; }
 
     /// <summary>Asks for a cluster's name, unless it was typed.</summary>
-    /// <param name="action">Completes "To …, type its name".</param>
+    /// <param name="action">Completes "To …, confirm with its name".</param>
     public static OperationRefusal? Unconfirmed(string title, string risk, string cluster, string? typed, string action)
     {
         var mistake = string.IsNullOrEmpty(typed) ? "" : $"'{typed}' is not its name. ";
-        return typed == cluster ? null
-            : Conflict(title, $"{risk} {mistake}To {action}, type its name: {cluster}.") with { Confirm = cluster, Risk = risk };
+        var advice = $"To {action}, confirm with its name (\"confirm\": \"{cluster}\").";
+        return typed == cluster ? null : Conflict(title, $"{risk} {mistake}{advice}") with { Confirm = cluster, Risk = risk };
     }
 
     public static OperationRefusal Malformed(string detail) => new(400, "Malformed request", detail);

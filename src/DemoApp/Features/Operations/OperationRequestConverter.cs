@@ -87,7 +87,9 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
             throw OperationRefusedException.Malformed($"kind is missing. Example: {OperationKinds.All[0].Example(ExampleClusters)}.");
         }
 
-        return OperationKinds.Find(name) ?? throw OperationRefusedException.NotPossible(
+        // Some generated clients send the name of their enum's member, such as "Break".
+        var found = OperationKinds.All.FirstOrDefault(kind => kind.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return found ?? throw OperationRefusedException.NotPossible(
             $"There is no kind '{name}'. Use one of {string.Join(", ", OperationKinds.All)}.");
     }
 

@@ -50,7 +50,8 @@ internal static class ShopEndpoints
             .ProducesProblem(404).ProducesProblem(415).ProducesProblem(422).ProducesProblem(429).ProducesProblem(500).ProducesProblem(504)
             .WithSummary("Adds a product to the caller's cart, and returns the cart. A cookie identifies the caller.")
             .WithDescription($"Repeated with the same {RequestId.Header} header and body, it changes nothing and returns the current cart. "
-                + $"A cart remembers the keys of its latest {CartBase.Remembered} changes.");
+                + $"A cart remembers the keys of its latest {CartBase.Remembered} changes. The same key with another body is a new change. "
+                + "Each call without the cookie creates a cart, so wait for the first response before you send more.");
         return app;
     }
 }

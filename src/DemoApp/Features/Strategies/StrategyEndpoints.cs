@@ -21,7 +21,7 @@ internal static class StrategyEndpoints
         {
             http.Response.Headers.CacheControl = "no-store";
             return TypedResults.Ok(lab.View);
-        }).WithSummary(
+        }).ProducesProblem(403).WithSummary(
             "Returns the current or last comparison of the three routes and the client's defaults under the same light traffic.");
         group.MapPost("/{site}", StartAsync).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
             .WithSummary("Starts a comparison for a site, and ends the current one. A break starts one automatically.");

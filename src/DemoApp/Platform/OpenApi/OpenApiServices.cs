@@ -25,6 +25,7 @@ internal static class OpenApiServices
             options.SupportNonNullableReferenceTypes();
             options.SchemaFilter<NullabilityFilter>();
             options.OperationFilter<CommonResponsesFilter>();
+            options.OperationFilter<ValidateOnlyFilter>();
         });
 
     /// <summary>The UI gets a relative URL for the document, so that it also works under a path prefix.</summary>

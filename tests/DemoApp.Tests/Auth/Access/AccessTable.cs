@@ -86,6 +86,8 @@ internal static partial class AccessTable
         new("POST", "/api/v1/operations/{id}/next", Caller.Presenter, "/api/v1/operations/none/next", "{}"),
         new("POST", "/api/v1/operations/{id}/stage", Caller.Anonymous, "/api/v1/operations/none/stage", "{}"),
         new("POST", "/api/v1/operations/{id}/undo", Caller.Presenter, "/api/v1/operations/none/undo", "{}"),
+        new("POST", "/api/v1/operations/plan", Caller.Presenter, null, "{}"),
+        new("POST", "/api/v1/operations/{id}/undo/plan", Caller.Presenter, "/api/v1/operations/none/undo/plan", "{}"),
         new("POST", "/api/v1/operations/stop", Caller.Presenter, null, "{}"),
         new("DELETE", "/api/v1/operations/stop", Caller.Presenter),
         new("POST", "/api/v1/check", Caller.Presenter),

@@ -19,6 +19,8 @@ public sealed class DryRunTests
     [InlineData("POST", "/api/v1/operations", "?dry-run=server", Plan)]
     [InlineData("POST", "/api/v1/operations", "?validateOnly=false&validateOnly=1", Plan)]
     [InlineData("POST", "/api/v1/operations/1/undo", "?WhatIf", Plan)]
+    [InlineData("POST", "/api/v1/operations/plan", "?dryRun", Plan)]
+    [InlineData("POST", "/api/v1/operations/1/undo/plan", "?dryRun", Plan)]
     [InlineData("POST", "/api/v1/operations", "?validateOnly=false", "?validateOnly=false")]
     [InlineData("POST", "/api/v1/operations", "?dry-run=none&n=1", "?dry-run=none&n=1")]
     [InlineData("GET", "/api/v1/operations", "?dryRun", "?dryRun")]
