@@ -64,8 +64,18 @@ jobs:
             curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors --output page "http://127.0.0.1:8080/$page"
           done
 
+  failure-matrix:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - run: DEMOAPP_MATRIX=all ./test.sh FailureMatrix
+
   attach:
-    needs: start
+    needs: [start, failure-matrix]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

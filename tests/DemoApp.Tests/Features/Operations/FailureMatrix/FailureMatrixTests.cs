@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Xunit;
 
@@ -13,11 +12,8 @@ namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOutputHelper output)
     : IClassFixture<FailureMatrixTests.LabPool>
 {
-    private const int Seed = 1;
-    private const int SampleSize = 4;
     private const int ParallelLabs = 3;
 
-    private static readonly TimeSpan Budget = TimeSpan.FromMinutes(2);
     private static readonly string? Filter = Environment.GetEnvironmentVariable("DEMOAPP_MATRIX");
 
     public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name)];
@@ -25,58 +21,78 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
     [Theory]
     [InlineData("route")]
     [InlineData("stopped fault")]
-    public async Task Sample_OfTheMatrix_KeepsEveryPromise(string name) =>
-        await RunAsync(Scenario.Named(name), cells => cells.Take(SampleSize));
+    public Task Sample_OfTheMatrix_KeepsEveryPromise(string name) => RunAsync(name, cell => !cell.HasPeer, sampleSize: 3);
+
+    [Fact]
+    public Task Route_WithTwoLiveReplicas_KeepsEveryPromise() => RunAsync("route", cell => cell.HasPeer, sampleSize: 2);
 
     [FullTier]
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public async Task Operation_WithAFailureAtAnyCall_KeepsEveryPromise(string name)
+    public Task Operation_WithAFailureAtAnyCall_KeepsEveryPromise(string name) => Filter switch
     {
-        var (clock, share) = (Stopwatch.StartNew(), Budget / (Scenarios.Count + 4));
-        await RunAsync(Scenario.Named(name), cells => Filter switch
-        {
-            null => cells.TakeWhile((_, index) => index < ParallelLabs || clock.Elapsed < share),
-            "all" => cells,
-            _ => cells.Where(cell => Regex.IsMatch($"{name}: {cell}", Filter)),
-        });
-    }
+        null => RunAsync(name, _ => true, MatrixSample.SizeFor(name)),
+        "all" => RunAsync(name, _ => true),
+        _ => RunAsync(name, cell => Regex.IsMatch($"{name}: {cell}", Filter)),
+    };
 
-    private async Task RunAsync(Scenario scenario, Func<IEnumerable<Perturbation>, IEnumerable<Perturbation>> choose)
+    /// <summary>
+    /// A run may not make the call that its cell names, such as a renewal. Such a cell has not passed: a sample draws another in its
+    /// place, and a run of all cells is reported as skipped.
+    /// </summary>
+    private async Task RunAsync(string name, Func<Perturbation, bool> filter, int? sampleSize = null)
     {
-        var calls = (await labs.RunAsync(scenario, null)).Calls;
-        var cells = calls.SelectMany(call => Perturbation.At(call.Key, call.Value)).Where(scenario.Includes)
-            .OrderBy(cell => $"{cell}", StringComparer.Ordinal).ToArray();
-        new Random(Seed).Shuffle(cells);
+        var scenario = Scenario.Named(name);
+        var recorded = await labs.RunAsync(scenario, null);
+        var cells = MatrixSample.Order(
+            from call in recorded.Calls
+            from cell in Perturbation.At(call.Key, call.Value)
+            where scenario.Includes(cell) && filter(cell) && !(cell.HasPeer && recorded.CallsOfTimeLimit.Contains(cell.Call))
+            select cell);
+        var wanted = Math.Min(sampleSize ?? cells.Length, cells.Length);
+        var (pending, unreached) = (new ConcurrentQueue<Perturbation>(cells), new ConcurrentQueue<Perturbation>());
+        var failures = new ConcurrentQueue<string>();
+        var passed = 0;
 
-        var clock = Stopwatch.StartNew();
-        var (failures, runs) = (new ConcurrentQueue<string>(), 0);
-        var options = new ParallelOptions { MaxDegreeOfParallelism = ParallelLabs };
-        await Parallel.ForEachAsync(choose(cells), options, async (cell, _) =>
+        await Parallel.ForAsync(0, wanted, new ParallelOptions { MaxDegreeOfParallelism = ParallelLabs }, (_, _) => RunNextAsync());
+
+        labs.Count(passed, unreached.Count);
+        var summary = $"{name}, seed {MatrixSample.Seed}: {passed} of {cells.Length} cells passed. Not reached: [{string.Join("; ", unreached)}]";
+        output.WriteLine(summary);
+        Assert.True(failures.IsEmpty, $"{summary}\n{string.Join('\n', failures)}");
+        Assert.True(passed > 0 || wanted == 0, summary);
+        Assert.SkipWhen(passed < wanted, summary);
+
+        async ValueTask RunNextAsync()
         {
-            try
+            while (pending.TryDequeue(out var cell))
             {
-                Interlocked.Increment(ref runs);
-                if (!(await labs.RunAsync(scenario, cell)).HasStruck)
+                try
                 {
-                    output.WriteLine($"{scenario.Name}: {cell} was not reached");
+                    if ((await labs.RunAsync(scenario, cell)).HasStruck)
+                    {
+                        Interlocked.Increment(ref passed);
+                        return;
+                    }
+
+                    unreached.Enqueue(cell);
+                }
+                catch (Exception e)
+                {
+                    failures.Enqueue($"{name}: {cell}\n    {e.Message}");
+                    return;
                 }
             }
-            catch (Exception e)
-            {
-                failures.Enqueue($"{scenario.Name}: {cell}\n    {e.Message}");
-                output.WriteLine($"{scenario.Name}: {cell}\n    {e.Message}");
-            }
-        });
-
-        output.WriteLine($"{scenario.Name}: {calls.Count} calls, {runs} of {cells.Length} cells run in {clock.Elapsed.TotalSeconds:0} s");
-        Assert.True(failures.IsEmpty, string.Join('\n', failures));
+        }
     }
 
     /// <summary>Reuses the labs of runs that have passed. A run that fails leaves its lab in an unknown state.</summary>
     public sealed class LabPool : IAsyncDisposable
     {
         private readonly ConcurrentBag<TestLab> idle = [];
+        private (int Passed, int Unreached) total;
+
+        internal void Count(int passed, int unreached) => total = (total.Passed + passed, total.Unreached + unreached);
 
         internal async Task<Saboteur> RunAsync(Scenario scenario, Perturbation? perturbation)
         {
@@ -96,6 +112,8 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
 
         public async ValueTask DisposeAsync()
         {
+            // test.sh repeats this line, because the runner shows no output of tests that pass.
+            System.Console.WriteLine($"Failure matrix, seed {MatrixSample.Seed}: {total.Passed} cells passed, {total.Unreached} not reached");
             foreach (var lab in idle)
             {
                 await lab.DisposeAsync();

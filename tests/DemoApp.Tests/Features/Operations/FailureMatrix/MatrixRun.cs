@@ -31,17 +31,33 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
             await lab.UntilAsync("the outage", () => !Replica.State.Serves(Scenario.A));
         }
 
+        var peer = perturbation is { HasPeer: true } ? await lab.AddPeerAsync() : null;
         using var saboteur = new Saboteur(Replica, scenario, perturbation, lab.Clock);
         var undisturbed = Replica.Intercept;
         Replica.Intercept = saboteur.InterceptAsync;
         var start = Replica.Engine.StartAsync(scenario.Request, Presenter, null, saboteur.Caller);
         await lab.UntilAsync("a response", () => start.IsCompleted || Replica.IsDead);
+        if (peer is not null)
+        {
+            await PeerKeepsItsPromisesAsync(peer, saboteur);
+        }
+
         await UntilIdleAsync();
+        if (scenario.StopOutlastsLimit)
+        {
+            await TimeLimitWaitsForTheStopAsync(saboteur);
+        }
+
         await TimeLimitsActOnceAsync(saboteur);
         Replica.Intercept = undisturbed;
 
         OutcomeFitsTheMishap(start, saboteur);
         await StopHoldsAsync(saboteur);
+        if (scenario.StopOutlastsLimit)
+        {
+            await TimeLimitsActOnceAsync(saboteur);
+        }
+
         await WhatDidNotSucceedIsTakenBackAsync(saboteur);
         await LastClusterIsProtectedAsync();
         await ResetBringsEverythingBackAsync();
@@ -85,6 +101,39 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
             within: 1.5 * Lease);
     }
 
+    private async Task PeerKeepsItsPromisesAsync(PeerReplica peer, Saboteur saboteur)
+    {
+        var stalls = perturbation!.Mishap == Mishap.StallsBesidePeer;
+        await lab.UntilAsync("the call", () => saboteur.Interrupted is not null || !Replica.Log.Current.Any(view => view.IsRunning));
+        if (saboteur.Interrupted is not { } interrupted)
+        {
+            await peer.StopAsync();
+        }
+        else if (stalls)
+        {
+            await peer.LeavesTheOperationToItsOwnerAsync(interrupted);
+            await peer.StopAsync();
+            saboteur.EndStall();
+        }
+        else
+        {
+            await lab.UntilAsync("the death", () => Replica.IsDead);
+            await peer.CancelsWhatItTakesOverAsync(interrupted, scenario.Request.Kind);
+        }
+    }
+
+    private async Task TimeLimitWaitsForTheStopAsync(Saboteur saboteur)
+    {
+        await lab.UntilAsync(
+            "a database that waits for its repair",
+            () => Replica.State is var state && !state.Serves(Scenario.A) && state.Clusters[0].Rec is { IsUp: true, ClusterRecovery: false });
+        lab.Clock.SetUtcNow(new[] { saboteur.NewOperations(Replica).Last().TimeLimit!.At, lab.Clock.GetUtcNow() }.Max());
+
+        await lab.AdvanceAsync(Lease);
+
+        Assert.True(saboteur.NewOperations(Replica).Count() == 1, "The time limit has acted during the stop.");
+    }
+
     private async Task TimeLimitsActOnceAsync(Saboteur saboteur)
     {
         foreach (var id in saboteur.NewOperations(Replica).Where(view => view.TimeLimit is not null).Select(view => view.Id).ToArray())
@@ -110,7 +159,7 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
     /// <summary>Only a stop or a lasting failure may end an operation early. Whoever has left or died may have started none.</summary>
     private void OutcomeFitsTheMishap(Task<OperationView> start, Saboteur saboteur)
     {
-        var mayFail = saboteur.StoppedIn is not null || perturbation?.Mishap is Mishap.Fails or Mishap.AllRepliesLost;
+        var mayFail = saboteur.StoppedIn is not null || perturbation is { HasPeer: true } or { Mishap: Mishap.Fails or Mishap.AllRepliesLost };
         var mayBeLost = perturbation?.Mishap is Mishap.CallerLeaves or Mishap.ReplicaDies;
         var isRefused = start.Exception?.InnerException is OperationRefusedException;
         Assert.True(start.IsCompletedSuccessfully || mayBeLost || (isRefused && mayFail), $"The start failed. {start.Exception}");

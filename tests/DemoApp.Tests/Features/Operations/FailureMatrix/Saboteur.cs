@@ -14,6 +14,7 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
 
     private readonly CancellationTokenSource caller = new();
     private readonly string[] earlier = [.. replica.Log.Current.Select(view => view.Id)];
+    private readonly TaskCompletionSource resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long firstHit;
     private int hits;
     private int presses;
@@ -21,10 +22,16 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
     /// <summary>Each distinct call, with the phase in which it was first made.</summary>
     public ConcurrentDictionary<ApiCall, Phase> Calls { get; } = [];
 
+    /// <summary>Any live replica may act on a time limit, so these calls cannot be perturbed beside a peer.</summary>
+    public ConcurrentBag<ApiCall> CallsOfTimeLimit { get; } = [];
+
     public CancellationToken Caller => caller.Token;
 
     /// <summary>Whether the run has made the perturbed call. A renewal, for example, depends on how long the run takes.</summary>
     public bool HasStruck => hits > 0;
+
+    /// <summary>The operations that were running at the perturbed call; null before it.</summary>
+    public string[]? Interrupted { get; private set; }
 
     /// <summary>The response to the press of the stop; null before it.</summary>
     public OperationStop? Stop { get; private set; }
@@ -59,10 +66,21 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
         }
 
         Calls.TryAdd(call, phase);
+        if (operations.Any(view => view.TimeLimit is not null && !view.IsRunning))
+        {
+            CallsOfTimeLimit.Add(call);
+        }
+
         return call == perturbation?.Call ? await PerturbAsync(perturbation.Mishap, phase, send) : await send();
     }
 
-    public void Dispose() => caller.Dispose();
+    public void EndStall() => resumed.TrySetResult();
+
+    public void Dispose()
+    {
+        EndStall();
+        caller.Dispose();
+    }
 
     /// <summary>Watches, probes and discovery belong to no operation, and repeat until they succeed.</summary>
     private static bool IsObservation(HttpRequestMessage request) => request.Method == HttpMethod.Get
@@ -73,6 +91,7 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
     {
         var hit = Interlocked.Increment(ref hits);
         firstHit = hit == 1 ? clock.GetTimestamp() : firstHit;
+        Interrupted ??= [.. NewOperations(replica).Where(view => view.IsRunning).Select(view => view.Id)];
         var lasts = hit <= MinFailures || clock.GetElapsedTime(firstHit) < FailureDuration;
         switch (mishap)
         {
@@ -86,7 +105,10 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
                 var response = await send();
                 await caller.CancelAsync();
                 return response;
-            case Mishap.ReplicaDies when hit == 1:
+            case Mishap.StallsBesidePeer when hit == 1:
+                await replica.StallAsync(resumed.Task);
+                return await send();
+            case Mishap.ReplicaDies or Mishap.DiesAndPeerStops when hit == 1:
                 (await send()).Dispose();
                 replica.Kill();
                 throw new HttpRequestException(HttpRequestError.ConnectionError, "the replica is dead");

@@ -21,6 +21,9 @@ internal sealed record Scenario(string Name, OperationRequest Request)
     /// <summary>Whether the stop is pressed during the first change, so that the stop and the rollback make their calls.</summary>
     public bool IsStopped { get; init; }
 
+    /// <summary>Whether the time limit passes before the stop is lifted.</summary>
+    public bool StopOutlastsLimit { get; init; }
+
     /// <summary>Leaves out the calls that another scenario covers.</summary>
     public Func<ApiCall, bool> Covers { get; init; } = _ => true;
 
@@ -51,6 +54,12 @@ internal sealed record Scenario(string Name, OperationRequest Request)
         },
         new("reset after a break", ResetKind.Request) { Setup = [Break], Covers = call => call.IsChange },
         new("stopped break", new BreakRequest([A], TimeLimit: "3600", Then: "federate")) { IsStopped = true },
+        new("stopped break past its limit", new BreakRequest([A], TimeLimit: "120", Then: "repair"))
+        {
+            IsStopped = true,
+            StopOutlastsLimit = true,
+            Covers = _ => false,
+        },
         new("stopped fault", Fault) { IsStopped = true },
         new("stopped scale", new ScaleRequest(A, 5)) { IsStopped = true },
     ];
@@ -59,5 +68,5 @@ internal sealed record Scenario(string Name, OperationRequest Request)
 
     /// <summary>A scenario that is stopped anyway has no caller left, and gets no second stop.</summary>
     public bool Includes(Perturbation perturbation) =>
-        Covers(perturbation.Call) && !(IsStopped && perturbation.Mishap is Mishap.Stop or Mishap.CallerLeaves);
+        Covers(perturbation.Call) && !(IsStopped && (perturbation.HasPeer || perturbation.Mishap is Mishap.Stop or Mishap.CallerLeaves));
 }

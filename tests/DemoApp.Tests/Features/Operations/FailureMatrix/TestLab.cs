@@ -77,12 +77,31 @@ internal sealed class TestLab : IAsyncDisposable
         return replica;
     }
 
+    /// <summary>Starts a replica beside <see cref="Replica"/>, which stays the same.</summary>
+    public async Task<PeerReplica> AddPeerAsync()
+    {
+        var peer = await AddReplicaAsync();
+        replicas.Reverse();
+        return new(this, peer);
+    }
+
     /// <summary>Kills the last replica, and starts another.</summary>
     public async Task RestartAsync()
     {
-        await Replica.DisposeAsync();
-        replicas.Remove(Replica);
+        await RemoveAsync(Replica);
         await AddReplicaAsync();
+    }
+
+    public async Task RemoveAsync(TestReplica replica)
+    {
+        await replica.DisposeAsync();
+        replicas.Remove(replica);
+    }
+
+    public Task AdvanceAsync(TimeSpan duration)
+    {
+        var started = Clock.GetTimestamp();
+        return UntilAsync($"{duration} to pass", () => Clock.GetElapsedTime(started) >= duration);
     }
 
     /// <summary>Runs an operation, which has to succeed.</summary>

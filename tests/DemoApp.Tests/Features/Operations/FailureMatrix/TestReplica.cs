@@ -77,6 +77,14 @@ internal sealed class TestReplica : IAsyncDisposable
     /// <summary>No request of the replica reaches a cluster any more, so it cannot clean up, as after kill -9.</summary>
     public void Kill() => isDead = true;
 
+    /// <summary>Holds the current call back. It does not count as on its way, so the lab's clock goes on.</summary>
+    public async Task StallAsync(Task until)
+    {
+        Interlocked.Decrement(ref callsInFlight);
+        await until;
+        Interlocked.Increment(ref callsInFlight);
+    }
+
     public async ValueTask DisposeAsync()
     {
         Kill();
