@@ -2,7 +2,8 @@
 # Builds, runs the tests, and ends with "N passed, N failed".
 #   ./test.sh                 the quick tier: needs only the .NET SDK
 #   ./test.sh --all           both tiers and the linters; as root on Debian it installs the tools they need,
-#                             and with micromamba it installs Kubernetes, etcd and Redis 8 into .tools/
+#                             and with micromamba it installs kubectl, Kubernetes, etcd and Redis 8 into .tools/
+#   ./test.sh --coverage      the coverage of src/DemoApp by both tiers of tests/DemoApp.Tests
 #   ./test.sh Operations      both tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
 # test-output/ keeps the logs of the programs under test, and each result with its time as trx.
@@ -18,6 +19,12 @@ results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
 configuration=Debug tier=Full
+# One test runs all cells of a scenario, which takes longer than any other test may.
+max_seconds=300
+[ -z "${DEMOAPP_MATRIX:-}" ] || max_seconds=1200
+prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
+# The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
+export PATH=$prefix/kubectl:$PATH
 
 finish() {
   local tail=""
@@ -32,6 +39,15 @@ finish() {
 fail() { # what -> one failure that no test project counts
   echo "test.sh: $1" | tee -a "$results/failures.log"
   failed=$((failed + 1))
+}
+
+skip() { # number of tests, reason -> counts them as skipped; in the full tier with CI=true, as a failure
+  if [ "${CI:-}" = true ] && [ "$tier" = Full ]; then
+    fail "$2"
+  else
+    echo "$1 skipped: $2"
+    skipped=$((skipped + $1))
+  fi
 }
 
 need() { # program, Debian package -> there afterwards, or said why not
@@ -53,7 +69,7 @@ build() { # what to build
 javascript() {
   compgen -G 'tests/js/*.test.mjs' >/dev/null || return
   if ! command -v node >/dev/null; then
-    if [ "${CI:-}" = true ] && [ "$tier" = Full ]; then fail "node is missing, the tests of the browser's modules did not run"; else skipped=$((skipped + 1)); fi
+    skip "$(cat tests/js/*.test.mjs | grep -c '^test(')" "node is missing, so the tests of the browser's modules did not run"
     return
   fi
   node --test --test-reporter=tap tests/js/*.test.mjs >"$results/js.log" 2>&1
@@ -69,9 +85,10 @@ checks() { # the process id of tests/checks/run.sh -> counts as one test
   wait "$1"
   local code=$?
   if ! command -v shellcheck >/dev/null || ! command -v npm >/dev/null; then
-    if [ "${CI:-}" = true ]; then fail "shellcheck or npm is missing, the checks did not run"; else skipped=$((skipped + 1)); fi
+    skip 1 "shellcheck or npm is missing, so the linters did not run"
   elif [ "$code" = 0 ]; then
     passed=$((passed + 1))
+    [ -x "$prefix/bin/ruff" ] || skip 1 "Ruff is missing, so Python was not checked"
   else
     cat "$results/checks.log"
     fail "tests/checks/run.sh found the above"
@@ -88,12 +105,13 @@ clients() { # what the tests of other languages' clients need, from their lock f
 }
 
 conda_tools() { # servers that Debian lacks or has only in old versions; tests/CondaTools.cs finds them
-  local prefix=${DEMOAPP_TOOLS:-$PWD/.tools} packages=(kubernetes-server=1.34 etcd redis-server=8 redis-py=7.4 celery=5.6 rq=2.4 django=5.2 ruff mypy)
+  local packages=(kubernetes-client=1.34.3 kubernetes-server=1.34 etcd redis-server=8 redis-py=7.4 celery=5.6 rq=2.4 django=5.2 ruff mypy)
   [ "$(cat "$prefix/packages" 2>/dev/null)" = "${packages[*]}" ] && return
   command -v micromamba >/dev/null || { echo "test.sh: micromamba is missing; tests that need it skip, and fail where CI=true"; return; }
   local command=create
   [ -d "$prefix/conda-meta" ] && command=install
   if micromamba "$command" -q -y -p "$prefix" --override-channels -c conda-forge "${packages[@]}" >"$results/conda.log" 2>&1; then
+    mkdir -p "$prefix/kubectl" && ln -sf ../bin/kubectl "$prefix/kubectl/"
     echo "${packages[*]}" >"$prefix/packages"
   else
     tail -n 3 "$results/conda.log"
@@ -108,7 +126,6 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need redis-cli redis-tools
   need curl curl
   need jq jq
-  need kubectl
   need prometheus prometheus
   need haproxy haproxy
   need nginx nginx
@@ -120,6 +137,7 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need php php-cli
   php --ri redis >/dev/null 2>&1 || need php-redis php-redis
   conda_tools
+  need kubectl
   clients
 }
 
@@ -145,7 +163,7 @@ watchdog() { # process id, log. xunit names a test that has hung for five minute
 run() { # project, filters of xunit. Each project is a program; "dotnet test" would start three more around it.
   local project=$1
   shift
-  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning 300 "$@")
+  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning "$max_seconds" "$@")
   [ "$tier" = Full ] || command+=(-trait- Tier=Full)
   "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1 &
   local runner=$!
@@ -174,9 +192,10 @@ report() { # project
   if [ "$f" != 0 ] || [ "$code" != 0 ]; then
     grep -E -m 20 -A 60 '\[FAIL\]|Cleanup Failure|FATAL ERROR|Long Running Test|^Unhandled exception|^Process terminated' <<<"$log" \
       || tail -n 40 <<<"$log"
-  elif [ "$s" != 0 ]; then
-    grep -F -A 1 '[SKIP]' <<<"$log" | head -n 60
   fi
+  # xunit prints the reason on the line after each skipped test.
+  sed -n '/\[SKIP\]/{n;s/^ */skipped: /;p;}' <<<"$log" | sort | uniq -c
+  grep '^Failure matrix' <<<"$log"
   # A runner that died, or found nothing to run, must not pass in silence.
   [ "$code" = 0 ] || [ "$f" != 0 ] || fail "$1 ended with code $code"
   [ "$code" != 0 ] || [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"
@@ -241,8 +260,23 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   finish
 }
 
+coverage() { # Coverlet instruments the program in the test project's folder, runs the tests, and restores the program
+  local project=DemoApp.Tests
+  local folder=tests/$project/bin/$configuration/net10.0
+  build "tests/$project" || { fail "the build failed"; finish; }
+  echo "Running $project with Coverlet. This takes several minutes."
+  dotnet tool exec --yes coverlet.console@10.1.1 -- "$folder" --include '[DemoApp]*' --exclude-by-file '**/obj/**' --single-hit \
+    --exclude-assemblies-without-sources None --format cobertura --output test-output/coverage.xml \
+    --target dotnet --targetargs "$folder/$project.dll -noLogo -result-trx $results/$project.trx" >"$results/$project.log" 2>&1
+  echo $? >"$results/$project.exit"
+  report "$project"
+  grep -E '^\| (Module|DemoApp) ' "$results/$project.log" && echo "test-output/coverage.xml has each line, in Cobertura's format."
+  finish
+}
+
 case "${1:-}" in
   "") quick ;;
   --all) all ;;
+  --coverage) coverage ;;
   *) area "$1" ;;
 esac

@@ -21,7 +21,6 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           dotnet-version: 10.0.x
-      - uses: azure/setup-kubectl@v4
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./test.sh --all
@@ -35,7 +34,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [windows-latest, macos-latest]
+        # The Linux runner is not root, unlike the container above.
+        os: [ubuntu-latest, windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -45,3 +45,17 @@ jobs:
           dotnet-version: 10.0.x
       - run: ./test.sh
         shell: bash
+
+  image:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - run: docker build --tag demoapp --build-arg COMMIT="$GITHUB_SHA" .
+      - run: docker run --detach --name demoapp --publish 127.0.0.1:8080:8080 demoapp
+      - name: Open the shop
+        run: |
+          curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors --output page http://127.0.0.1:8080/
+          grep --quiet "Quorum Supply" page
+      - run: docker logs demoapp
+        if: failure()

@@ -68,7 +68,7 @@ internal sealed class RunningApi : IAsyncDisposable
     /// <summary>Runs kubectl; what it printed on both streams, and its exit code.</summary>
     public async Task<(int Exit, string Text)> KubectlAsync(string arguments, string? input = null, params (string Name, string Value)[] environment)
     {
-        var how = new ProcessStartInfo("kubectl") { RedirectStandardOutput = true, RedirectStandardError = true, RedirectStandardInput = true };
+        var how = new ProcessStartInfo(PathTools.Find("kubectl")) { RedirectStandardOutput = true, RedirectStandardError = true, RedirectStandardInput = true };
         foreach (var argument in (string[])["--kubeconfig", Kubeconfig, "--cache-dir", Path.Combine(directory.FullName, "cache"), .. arguments.Split(' ')])
         {
             how.ArgumentList.Add(argument);

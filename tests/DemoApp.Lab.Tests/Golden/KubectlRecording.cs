@@ -33,6 +33,7 @@ internal sealed partial record KubectlRecording(string Name, string Command, int
         text = Edit().Replace(text, "edit-<n>.yaml");
         text = LogPrefix().Replace(text, "E <log> ");
         text = EarlyMessage().Replace(text, "");
+        text = ClientText().Replace(text, "");
         text = Port().Replace(text, "127.0.0.1:<port>");
         return string.Join('\n', text.Split('\n').Select(line => Blanks().Replace(line, m => m.Index == 0 ? m.Value : " ").TrimEnd())).Trim('\n');
     }
@@ -63,6 +64,10 @@ internal sealed partial record KubectlRecording(string Name, string Command, int
 
     [GeneratedRegex(@"^E <log> websocket\.go:\d+\] Unknown stream id \d, discarding message\n", RegexOptions.Multiline)]
     private static partial Regex EarlyMessage();
+
+    /// <summary>This text depends on the version and the vendor of kubectl, and not on the server.</summary>
+    [GeneratedRegex(@"^(Client Version|Kustomize Version|(?i:warning): version difference).*\n|(?<=deleted) from \S+ namespace", RegexOptions.Multiline)]
+    private static partial Regex ClientText();
 
     [GeneratedRegex(@"127\.0\.0\.1:\d+")]
     private static partial Regex Port();

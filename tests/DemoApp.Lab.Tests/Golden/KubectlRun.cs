@@ -14,7 +14,7 @@ internal sealed class KubectlRun : IDisposable
     public KubectlRun(RunningApi api)
     {
         var script = Path.Combine(tools.FullName, "kubectl");
-        var real = Environment.GetEnvironmentVariable("PATH")!.Split(':').Select(p => Path.Combine(p, "kubectl")).First(File.Exists);
+        var real = PathTools.Find("kubectl");
         File.WriteAllText(script, $"#!/bin/sh\nexec {real} --kubeconfig {api.Kubeconfig} --cache-dir {Cache} $AS \"$@\"\n");
         if (!OperatingSystem.IsWindows())
         {

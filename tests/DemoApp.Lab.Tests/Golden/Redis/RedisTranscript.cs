@@ -26,7 +26,7 @@ internal sealed partial record RedisTranscript(string Name, IReadOnlyList<RedisL
     public async Task<IReadOnlyList<string>> RunAsync(params string[] server)
     {
         string[] protocol = Name.StartsWith("resp3", StringComparison.Ordinal) ? ["-3"] : [];
-        var start = new ProcessStartInfo("redis-cli", ["--no-raw", .. protocol, .. server])
+        var start = new ProcessStartInfo(PathTools.Find("redis-cli"), ["--no-raw", .. protocol, .. server])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
