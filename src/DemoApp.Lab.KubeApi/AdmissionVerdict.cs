@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace DemoApp.Lab.KubeApi;
 
-/// <summary>Judges a custom resource whose spec is created or changed, as a validating admission webhook does.</summary>
+/// <summary>Judges an object that is created, or whose spec or data is changed, as a validating admission webhook does.</summary>
 /// <param name="before">The stored object, or null when it is being created.</param>
 /// <param name="after">The object that would be stored.</param>
 public delegate AdmissionVerdict AdmissionHook(JsonObject? before, JsonObject after);

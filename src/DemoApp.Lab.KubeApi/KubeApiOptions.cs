@@ -45,8 +45,11 @@ public sealed record KubeApiOptions
     /// <summary>Listens at <see cref="Port"/> already, so that who comes before the server has started waits for it; null: it opens its own.</summary>
     public Socket? Listener { get; init; }
 
-    /// <summary>Null: every valid custom resource is accepted without a warning.</summary>
+    /// <summary>Null: every valid object is accepted without a warning.</summary>
     public AdmissionHook? AdmissionHook { get; init; }
+
+    /// <summary>Takes a kind and a namespace, and returns the warning for a list of them that is empty, or null.</summary>
+    public Func<string, string, string?>? ExplainEmptyList { get; init; }
 
     /// <summary>Receives what clients change. It runs under the store's lock, so it must be quick and must not throw.</summary>
     public Action<AuditEvent>? Audit { get; init; }

@@ -25,6 +25,10 @@ internal sealed class Reader(ApiCluster cluster)
         var selection = Selection.Of(http.Request, path);
         var (items, version) = Items(path, asked);
         var matching = items.Where(i => selection.Matches(i) && asked.Continue?.IsBefore(i, path.Namespace) != false).ToList();
+        if (items.Count == 0 && cluster.Options.ExplainEmptyList?.Invoke(path.Type.Kind, path.Namespace) is { } explanation)
+        {
+            http.Warn(explanation);
+        }
         var metadata = new JsonObject { ["resourceVersion"] = version.ToString(CultureInfo.InvariantCulture) };
         if (asked.Limit > 0 && matching.Count > asked.Limit)
         {

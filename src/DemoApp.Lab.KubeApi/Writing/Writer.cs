@@ -194,8 +194,8 @@ internal sealed class Writer(ApiCluster cluster)
 
     private void CallHook(HttpContext http, ResourceType type, JsonObject? before, JsonObject after)
     {
-        if (!type.IsCustom || cluster.Options.AdmissionHook is not { } hook
-            || (before is not null && JsonNode.DeepEquals(before["spec"], after["spec"])))
+        if (cluster.Options.AdmissionHook is not { } hook
+            || (before is not null && JsonNode.DeepEquals(before["spec"], after["spec"]) && JsonNode.DeepEquals(before["data"], after["data"])))
         {
             return;
         }

@@ -78,6 +78,17 @@ public sealed class WorkshopModulesTests(SharedLab shared) : SharedLabTests(shar
             .Succeeded().Error);
 
     [Theory]
+    [InlineData("""patch redb testdb --dry-run=server --type=merge -p {"spec":{"memorySize":"2GB"}}""", "its maximum, 1GB")]
+    [InlineData("""patch redb testdb --dry-run=server --type=merge -p {"spec":{"memorySize":"512"}}""", "Use a size from 1MB to 1GB")]
+    [InlineData("""patch rec demo-clustera --dry-run=server --type=merge -p {"spec":{"nodes":7}}""", "Use 3 or 5")]
+    [InlineData("""patch configmap demoapp-route --dry-run=server -p {"data":{"service":"other"}}""", "testdb-federated and group")]
+    [InlineData("set env deploy/demoapp --dry-run=server REDIS_HOST=other", "ignores its image, variables")]
+    [InlineData("run debug --rm -i --image=busybox -- sh", "kubectl exec -it")]
+    [InlineData("get pvc", "The lab has no volumes")]
+    public async Task Command_ThatTheLabCannotHonour_SaysSoAtOnce(string command, string explanation) =>
+        Assert.Contains(explanation, (await Lab.KubectlAsync(["-n", "redis", .. command.Split(' ')])).Error, StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("""{"action":"delay","direction":"both","delay":{"latency":"1ms"}""", "needs spec.target")]
     [InlineData("""{"action":"bandwidth","bandwidth":{"rate":"1mbps"}""", "limit")]
     public async Task FaultThatChaosMeshRefuses_IsRefused(string spec, string reason)

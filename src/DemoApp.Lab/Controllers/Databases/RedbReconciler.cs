@@ -37,7 +37,7 @@ internal sealed class RedbReconciler(ClusterContext cluster, Informers informers
         }
 
         var memorySize = database.Spec?.MemorySize;
-        var memory = memorySize is { Length: > 0 } ? MemorySize.Parse(memorySize) : host.DefaultMemory;
+        var memory = memorySize is { Length: > 0 } ? MemorySize.ParseUpToMax(memorySize) : host.DefaultMemory;
         host.Memory = memory ?? host.Memory;
         var (status, spec) = (ToStatus(phase), memory is null ? "Invalid" : "Valid");
         if (database.Status?.Status == status && database.Status.SpecStatus == spec)

@@ -33,6 +33,7 @@ internal sealed class OwnApi : IClusterApi
                 ViewerToken = authority.ViewerToken,
                 ServiceAccountKey = authority.ServiceAccountKey,
                 AdmissionHook = new LabAdmission(address.Name).Review,
+                ExplainEmptyList = LabAdmission.ExplainEmptyList,
                 Audit = audit.Add,
                 PodExec = containers.Exec,
                 PodLogs = containers.Logs,

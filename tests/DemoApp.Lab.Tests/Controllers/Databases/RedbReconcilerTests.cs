@@ -72,6 +72,10 @@ public sealed class RedbReconcilerTests
     [InlineData("0.5GB", 1L << 29)]
     [InlineData("1gb", 1L << 30)]
     [InlineData("2048KB", 2L << 20)]
+    [InlineData("512Mi", 1L << 29)]
+    [InlineData("512MiB", 1L << 29)]
+    [InlineData("1G", 1L << 30)]
+    [InlineData("1.2.3MB", null)]
     [InlineData("1025MB", null)]
     [InlineData("0.5MB", null)]
     [InlineData("-1GB", null)]
@@ -80,6 +84,9 @@ public sealed class RedbReconcilerTests
     [InlineData("99999999999999999999999999GB", null)]
     [InlineData("", null)]
     public void Size_Written_IsReadOrNone(string text, long? bytes) => Assert.Equal(bytes, MemorySize.Parse(text));
+
+    [Fact]
+    public void Size_AboveTheMaximum_IsTheMaximum() => Assert.Equal(1L << 30, MemorySize.ParseUpToMax("2GB"));
 
     [Theory]
     [InlineData(256L << 20, "256MB")]
