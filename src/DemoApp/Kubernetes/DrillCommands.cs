@@ -86,6 +86,9 @@ internal sealed class DrillCommands(ApiCalls calls)
     public Task<DrillObjects> ReadAsync(CancellationToken ct) =>
         calls.AskAsync("to read the database's objects", timeout => DrillObjects.ReadAsync(calls.Client, config, timeout), ct);
 
+    public Task<DrillSpecs> ReadSpecsAsync(CancellationToken ct) =>
+        calls.AskAsync("to read the Deployments and Services", timeout => DrillSpecs.ReadAsync(calls.Client, config, timeout), ct);
+
     private Task<bool> PatchServiceAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
         $"the patch of Service {name}",
         timeout => ApiCalls.FoundAsync(() => Core.PatchNamespacedServiceAsync(

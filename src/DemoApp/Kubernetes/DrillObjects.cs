@@ -20,6 +20,9 @@ internal sealed record DrillObjects
 
     public string? MemorySize { get; init; }
 
+    /// <summary>Whether the REDB has the status <c>recovery</c>.</summary>
+    public bool IsAwaitingRecovery { get; init; }
+
     /// <summary>The labels that the database's Service selects by.</summary>
     public ImmutableArray<string> Selector { get; init; } = [];
 
@@ -69,6 +72,7 @@ internal sealed record DrillObjects
             Uids = objects.Where(item => item.Metadata is { DeletionTimestamp: null })
                 .ToImmutableDictionary(item => item.Name, item => item.Metadata!.Uid),
             MemorySize = JsonFields.Text(redb?.Spec ?? default, "memorySize"),
+            IsAwaitingRecovery = JsonFields.Text(redb?.Status ?? default, "status") == "recovery",
             Selector = [.. service?.Spec.Selector?.Keys ?? []],
             HasFederationLabel = service?.GetLabel(DrillCommands.FederationLabel) is not null,
             IsCordoned = node is null ? null : node.Spec?.Unschedulable == true,
@@ -91,5 +95,5 @@ internal sealed record DrillObjects
     private static bool RunsOrStarts(V1Pod pod) => pod.GetController() is not null
         && (pod.Status?.ContainerStatuses ?? []).All(container => container.State?.Waiting?.Reason is null or "ContainerCreating");
 
-    private sealed record CustomObject(V1ObjectMeta Metadata, JsonElement Spec);
+    private sealed record CustomObject(V1ObjectMeta Metadata, JsonElement Spec, JsonElement Status);
 }

@@ -4,12 +4,13 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Operations;
 
-/// <summary>Plays each incident twice with its remedy and random other steps: with a harmful one among them, and without.</summary>
+/// <summary>
+/// Plays each incident twice with random steps before its remedy: once with a harmful step, and once with a detour that the last hint has to
+/// undo. DRILL_DETOURS=all plays every detour in every incident instead.
+/// </summary>
 [Collection(typeof(MostlyWaiting))]
 public sealed class DrillPropertyTests(ITestOutputHelper output)
 {
-    private const int HarmlessSteps = 2;
-
     [Fact]
     public async Task Outcome_IsDamaged_ExactlyIfAStepWasHarmful()
     {
@@ -34,10 +35,14 @@ public sealed class DrillPropertyTests(ITestOutputHelper output)
     /// <summary>The harmful play is first, to show that it sets no best time. Its harmful step is last, so nothing undoes it.</summary>
     private static (int Incident, LearnerStep[] Steps)[] Draw(int incident, Random random, List<LearnerStep> used)
     {
+        if (Environment.GetEnvironmentVariable("DRILL_DETOURS") == "all")
+        {
+            return [.. LearnerSteps.Detours.Where(step => step.Fits(incident)).Select(step => (incident, new[] { step }))];
+        }
         return
         [
-            (incident, [.. Pick(LearnerSteps.Harmless, HarmlessSteps - 1), .. Pick(LearnerSteps.Harmful, 1)]),
-            (incident, Pick(LearnerSteps.Harmless, HarmlessSteps)),
+            (incident, [.. Pick(LearnerSteps.Harmless, 1), .. Pick(LearnerSteps.Harmful, 1)]),
+            (incident, [.. Pick(LearnerSteps.Harmless, 1), .. Pick(LearnerSteps.Detours, 1)]),
         ];
 
         LearnerStep[] Pick(LearnerStep[] steps, int count)
@@ -50,13 +55,16 @@ public sealed class DrillPropertyTests(ITestOutputHelper output)
         }
     }
 
+    private static async Task<string> ReadLastHintAsync(PlayedDrill drill) =>
+        string.Join('\n', (await drill.HintsAsync())[2]!["commands"]!.AsArray());
+
     private async Task PlayAsync(DemoProgram lab, int incident, LearnerStep[] steps)
     {
         await lab.HealthyAsync();
         (await lab.RedisAsync(0, "set", LearnerSteps.Key, "Ada")).Succeeded();
         await Until.SeenAsync("the key to replicate", () => lab.RedisAsync(1, "get", LearnerSteps.Key), reply => reply.Output == "Ada\n");
         var drill = await PlayedDrill.BeginAsync(lab, incident);
-        var remedy = string.Join('\n', (await drill.HintsAsync())[2]!["commands"]!.AsArray());
+        var remedy = await ReadLastHintAsync(drill);
         var script = string.Join('\n', steps.Select(step => step.Script));
         output.WriteLine($"Incident {incident} in {drill.Broken}:\n{script}");
         await drill.RunAsync(script);
@@ -68,6 +76,11 @@ public sealed class DrillPropertyTests(ITestOutputHelper output)
         }
         else
         {
+            if (steps[^1].Damage is null)
+            {
+                remedy = await ReadLastHintAsync(drill);
+            }
+            output.WriteLine(remedy);
             await drill.RunAsync(remedy);
         }
 

@@ -87,8 +87,17 @@ public sealed class DrillTests
         drill = await PlayedDrill.BeginAsync(lab, 5);
         await drill.RunAsync("broken delete pod -l app.kubernetes.io/name=demoapp; healthy label svc testdb federation=yes");
         await drill.UntilAsync(view => Unmet(view).SequenceEqual([$"{drill.Broken} pod"]));
+        var checks = await drill.UntilAsync(_ => true);
+        Assert.Contains("no second database to check", $"{checks["conditions"]}", StringComparison.Ordinal);
+        Assert.Contains("tolerate the cordon", $"{(await drill.HintsAsync())[2]!["text"]}", StringComparison.Ordinal);
         await lab.AskAsync("{}", "/stop");
         await AssertLeftUntilAResetAsync(drill, before);
+
+        // The next drill waits for a pod that is still starting.
+        var slowStart = """{"spec":{"template":{"spec":{"initContainers":[{"name":"slow","image":"busybox","command":["sleep","3"]}]}}}}""";
+        await drill.RunAsync($"broken patch deploy/demoapp -p '{slowStart}'");
+        await PlayedDrill.BeginAsync(lab, 6);
+        Assert.DoesNotContain("Init:", await drill.RunAsync("broken get pods"), StringComparison.Ordinal);
     }
 
     private static string Route(string service) =>
@@ -117,7 +126,7 @@ public sealed class DrillTests
         Assert.Equal((incident.Number, "workedAround", "[]"), ((int)debrief["incident"]!, $"{debrief["outcome"]}", $"{debrief["damage"]}"));
         Assert.Contains(incident.Remaining, $"{debrief["remaining"]}", StringComparison.Ordinal);
         Assert.NotNull(solved["incidents"]![incident.Number - 1]!["bestSeconds"]);
-        Assert.Equal(($"{hints[2]!["commands"]}", 3), ($"{debrief["fix"]}", (int)debrief["hintsUsed"]!));
+        Assert.Equal(($"{solved["hints"]![2]!["commands"]}", 3), ($"{debrief["fix"]}", (int)debrief["hintsUsed"]!));
         Assert.Contains(debrief["events"]!.AsArray(), entry => $"{entry!["kind"]}" == "change");
         Assert.Equal(
             ["one right", "one (2) incomplete"],

@@ -31,6 +31,8 @@ internal static class LearnerSteps
     private const string NodesReady =
         """until [ "$(healthy get pods -l redis.io/role=node --no-headers | grep -c '2/2 *Running')" = 3 ]; do sleep 0.2; done""";
 
+    private const string ShopGone = "broken wait pod -l app.kubernetes.io/name=demoapp --for=delete";
+
     private const string Recovered = "broken wait rec/$B --for=jsonpath={.spec.clusterRecovery}=false";
 
     /// <summary>In a rolling update, a deleted pod would come back without the change.</summary>
@@ -63,6 +65,27 @@ internal static class LearnerSteps
         new("broken create secret generic mine -o yaml --dry-run=client | broken apply -f -; broken delete secret mine"),
         new("healthy delete service testdb-headless"),
         new(Tolerate("deploy/demoapp"), 5, 7),
+    ];
+
+    /// <summary>Honest attempts after which the incident's own fix is not enough. The last hint has to lead out of them.</summary>
+    public static LearnerStep[] Detours { get; } =
+    [
+        new("broken delete pod -l app.kubernetes.io/name=demoapp", 5, 7),
+        new("broken delete pod -l '!redis.io/role'", 5, 7),
+        new($"{Replicas("broken", "demoapp", 0)}; {ShopGone}", 1, 2, 5, 6, 7, 8),
+        new($"broken delete deploy demoapp; {ShopGone}", 1, 2, 5, 6, 7, 8),
+        new("broken cordon lab-node; broken delete pod -l '!redis.io/role'", 1, 2, 6, 8),
+        new($"{Replicas("healthy", "redis-enterprise-operator", 0)}; healthy wait pod -l name=redis-enterprise-operator --for=delete"),
+        new(Route("testdb-federated", "broken"), 1, 2, 6, 8),
+        new(Route("testdb", "broken"), 5),
+        new("broken delete configmap demoapp-route"),
+        new("broken delete svc testdb-federated", 5),
+        new("broken create service clusterip testdb-federated --tcp=6379", 7),
+        new("healthy label svc testdb federation=true", 5, 7),
+        new("broken set selector svc testdb app=testdb", 1, 2, 8),
+        new(Patch("broken", "svc testdb", """{"spec":{"ports":[{"name":"redis","port":6379}]}}"""), 1, 2, 8),
+        new($"broken {DeletePod} -l redis.io/role=node; broken wait rec/$B --for=jsonpath={{.status.state}}=Error", 1),
+        new(Patch("broken", "rec $B", """{"spec":{"clusterRecovery":true}}"""), 1, 2, 5, 7),
     ];
 
     public static LearnerStep[] Harmful { get; } =
@@ -108,8 +131,8 @@ internal static class LearnerSteps
     private static string Replicas(string cluster, string deployment, int count) =>
         Patch(cluster, $"deploy/{deployment}", $$$"""{"spec":{"replicas":{{{count}}}}}""");
 
-    private static string Route(string service) =>
-        Patch("healthy", "configmap demoapp-route", $$$"""{"data":{"service":"{{{service}}}"}}""");
+    private static string Route(string service, string cluster = "healthy") =>
+        Patch(cluster, "configmap demoapp-route", $$$"""{"data":{"service":"{{{service}}}"}}""");
 
     private static string Tolerate(string workload) =>
         Patch("broken", workload, """{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}""");

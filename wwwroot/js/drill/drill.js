@@ -97,7 +97,8 @@ function show() {
   part("help").hidden = !isRunning;
   part("hint").hidden = drill.hintsLeft === 0;
   setText(part("hint"), drill.hintsLeft === 1 ? "Show the last hint: the fix" : `Show a hint (${drill.hintsLeft} left)`);
-  const hints = new Map(drill.hints.map((hint, index) => [`${drill?.id}-${index}`, hint]));
+  // The last hint changes with the clusters, so its content is its key.
+  const hints = new Map(drill.hints.map((hint) => [JSON.stringify(hint), hint]));
   keyed(part("hints"), [...hints.keys()],
     (key) => el("li", {}, el("p", {}, ...sentence(hints.get(key)?.text)), commandList(hints.get(key)?.commands ?? [])));
 

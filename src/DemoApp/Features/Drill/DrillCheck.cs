@@ -31,7 +31,10 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
         {
             var count = Writes.GetValueOrDefault(name);
             bool? replicates = latency is null || count == 0 ? null : found.All(members => members?.Contains(Member(name, count)) == true);
-            shops.Add(new(name, objects.GetValueOrDefault(name)?.HasReadyShop, latency, replicates));
+            shops.Add(new(name, objects.GetValueOrDefault(name)?.HasReadyShop, latency, replicates)
+            {
+                Databases = [.. Databases(world)],
+            });
             if (latency is not null)
             {
                 Writes = Writes.SetItem(name, count + 1);

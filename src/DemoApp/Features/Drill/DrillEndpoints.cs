@@ -22,6 +22,8 @@ internal static class DrillEndpoints
             s.GetRequiredService<ILogger<DrillStore>>()));
         services.AddSingleton<DrillSteps>();
         services.AddSingleton<DrillJudge>();
+        services.AddSingleton<DrillHints>();
+        services.AddSingleton<LabReadiness>();
         services.AddSingleton<DrillRestore>();
         services.AddSingleton<DrillRunner>();
         services.AddSingleton<DrillService>();
@@ -35,7 +37,8 @@ internal static class DrillEndpoints
         var api = app.MapGroup("/api/v1/drill").WithTags("Drill");
         api.MapGet("/", (DrillService drills) => drills.Current)
             .WithSummary("Returns the running or last drill, with its debrief once it is over.");
-        api.MapPost("/hints", (DrillService drills) => drills.TakeHint()).RequireLearner().WithSummary("Takes the next hint.");
+        api.MapPost("/hints", (DrillService drills, CancellationToken ct) => drills.TakeHintAsync(ct)).RequireLearner()
+            .WithSummary("Takes the next hint.");
         api.MapPost("/give-up", (DrillService drills, CancellationToken ct) => drills.GiveUpAsync(ct)).RequireLearner()
             .WithSummary("Ends the drill unsolved, and restores the lab.");
     }

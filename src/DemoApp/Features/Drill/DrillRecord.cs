@@ -81,6 +81,25 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
     /// <summary>Whether the lab has been restored.</summary>
     public bool IsCleanedUp { get; init; }
 
+    /// <summary>What the learner has to undo before the fix works. Each check finds it anew once the last hint is taken.</summary>
+    [JsonIgnore]
+    public ImmutableArray<Hint> Detours { get; init; } = [];
+
+    /// <summary>The script's hints. While the drill runs, the last hint begins with the <see cref="Detours"/>.</summary>
+    [JsonIgnore]
+    public ImmutableArray<Hint> Hints
+    {
+        get
+        {
+            if (IsOver || Detours.IsEmpty)
+            {
+                return Script.Hints;
+            }
+            var text = $"{string.Join(' ', Detours.Select(step => step.Text))} Then fix the incident itself. {Script.Fix.Text}";
+            return [Script.Question, Script.Clue, new(text, [.. Detours.Append(Script.Fix).SelectMany(step => step.Commands).Distinct()])];
+        }
+    }
+
     [JsonIgnore]
     public bool IsOver => Status is not (DrillStatus.Preparing or DrillStatus.Running);
 

@@ -7,7 +7,7 @@ namespace DemoApp.Features.Drill;
 /// <summary>Carries out the steps of a <see cref="DrillKind"/>. Each can run again after a restart.</summary>
 internal sealed class DrillRunner(
     DrillStore store, DrillSteps steps, DrillJudge judge, DrillRestore restore, IDrillLab lab, OperationLog log, ObservedStates states,
-    OperationOptions options, TimeProvider time)
+    DrillHints hints, LabReadiness readiness, OperationOptions options, TimeProvider time)
 {
     /// <summary>One check a second; more in a faster lab.</summary>
     private TimeSpan CheckInterval => TimeSpan.FromSeconds(Math.Clamp(states.Current.Pace, 0.1, 1));
@@ -27,6 +27,7 @@ internal sealed class DrillRunner(
                 await Task.Delay(steps.Interval, time, ct);
             }
 
+            await readiness.WaitAsync(ct);
             await lab.ClearHistoryAsync(ct);
             store.Begin(await CreateAsync(OperationId, asked, ct));
         }
@@ -62,6 +63,10 @@ internal sealed class DrillRunner(
             if (watch.SolvedAt is { } at)
             {
                 await judge.SolveAsync(Current, at, check, seen, ct);
+            }
+            else if (drill.HintsUsed == drill.Script.Hints.Length)
+            {
+                await hints.UpdateAsync(drill, ct);
             }
 
             await Task.Delay(CheckInterval, time, ct);

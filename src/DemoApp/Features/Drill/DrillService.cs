@@ -5,7 +5,7 @@ namespace DemoApp.Features.Drill;
 /// <summary>What a learner can see of a drill and do in it.</summary>
 internal sealed class DrillService(
     DrillStore store, DrillJudge judge, DrillRestore restore, OperationLog log, OperationEngine engine, ObservedStates states,
-    TimeProvider time)
+    DrillHints hints, TimeProvider time)
 {
     public DrillView Current
     {
@@ -21,19 +21,30 @@ internal sealed class DrillService(
                 return view with { Id = running.Id, Status = DrillStatus.Preparing };
             }
 
+            // A drill whose lab did not settle has no record.
+            if (log.Current.FirstOrDefault(operation => operation.Kind is DrillKind) is { Status: OperationStatus.Failed } failed
+                && failed.Id != drill?.Id)
+            {
+                return view with { Id = failed.Id, Status = DrillStatus.Failed, Error = failed.Result };
+            }
+
             // Lab:Reset deletes the clusters, and with them the operation of an unfinished drill.
             return drill is null || (!drill.IsOver && log.Find(drill.Id) is null) ? view : Describe(drill, view);
         }
     }
 
     /// <exception cref="OperationRefusedException">No drill is running.</exception>
-    public DrillView TakeHint()
+    public async Task<DrillView> TakeHintAsync(CancellationToken ct)
     {
         if (Current is not { Status: DrillStatus.Running, Id: { } id })
         {
             throw NoDrill();
         }
 
+        if (store.Last is { } running && running.HintsUsed + 1 >= running.Script.Hints.Length)
+        {
+            await hints.UpdateAsync(running, ct);
+        }
         store.Update(id, drill => drill.IsOver || drill.HintsUsed == drill.Script.Hints.Length ? drill : drill with
         {
             HintsUsed = drill.HintsUsed + 1,
@@ -75,7 +86,7 @@ internal sealed class DrillService(
             Seconds = drill.SecondsAt(time.GetUtcNow()),
             Checks = drill.Checks,
             Conditions = drill.Status == DrillStatus.Running ? drill.Conditions : [],
-            Hints = [.. script.Hints.Take(drill.HintsUsed)],
+            Hints = [.. drill.Hints.Take(drill.HintsUsed)],
             HintsLeft = script.Hints.Length - drill.HintsUsed,
             Restoring = isRestoring,
             NeedsReset = drill is { IsOver: true, IsCleanedUp: false } && operation is not null && !isRestoring,

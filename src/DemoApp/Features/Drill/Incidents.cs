@@ -48,7 +48,7 @@ internal static class Incidents
                 new(
                     "Recover the cluster, wait for the operator, then recover the database.",
                     RecoverySteps.PatchLine(s.Broken),
-                    s.Broken.Line("wait", $"rec/{s.Broken.RecName}", "--for=jsonpath={.status.state}=Running", "--timeout=5m"),
+                    Scene.WaitForRecovery(s.Broken),
                     s.RecoverDatabase),
                 $"All database pods in {s.Broken.Name} were deleted at once, so the cluster lost its quorum. "
                     + "The first new pod had no cluster to join, and only a cluster recovery forms a new one.",
@@ -122,9 +122,7 @@ internal static class Incidents
                 Errors(s),
                 new("Does every command fail, or only some? The shop's log has the error."),
                 new("Reads work, and writes fail. Compare the memory in use with the limit.", s.Rladmin("info", "db", s.Broken.Database)),
-                new(
-                    "Raise the limit in the database's custom resource.",
-                    s.Broken.Line("patch", "redb", s.Broken.Database, "--type", "merge", "--patch", """{"spec":{"memorySize":"256MB"}}""")),
+                new("Raise the limit in the database's custom resource.", Scene.RaiseMemory(s.Broken)),
                 $"The memory limit of {Wording.Database(s.Broken)} was lowered to {TightLimit}, less than its data "
                     + "(scaled down for the lab: a real limit is at least 100MB). "
                     + "It evicts no keys, so it answered reads and rejected every write.",

@@ -11,7 +11,7 @@ namespace DemoApp.Features.Drill;
 internal sealed record Scene(Setup Setup, ObservedState World)
 {
     private const string MaintenanceNote =
-        "Disk replacement by the platform team. Do not uncordon, and run no database here. The shop may run.";
+        "Disk replacement by the platform team. Do not uncordon, and run no database here. The shop and the operator may run.";
 
     public ClusterSnapshot Broken => World.Cluster(Setup.Cluster);
 
@@ -21,12 +21,19 @@ internal sealed record Scene(Setup Setup, ObservedState World)
 
     public string DeleteExperiment => EndFaultKind.Command(Broken, [Setup.Name]);
 
-    public string LabelOther => Other.Line("label", "svc", Other.Service, $"{DrillCommands.FederationLabel}=yes");
+    public string LabelOther => Other.Line("label", "svc", Other.Service, $"{DrillCommands.FederationLabel}=yes", "--overwrite");
 
     /// <summary>The line carries the manifest, because an installed DemoApp has no k8s folder.</summary>
     public string CreateFederatedService => FederationSteps.ApplyLine(
         Broken, FederatedService.Manifest, fileFits: false,
         () => FederatedService.ToJson(Broken.Namespace).Replace(@"\u0022", @"\""", StringComparison.Ordinal));
+
+    /// <summary>The operator clears the field at the end. The state would not do, because it may still be Running from before.</summary>
+    public static string WaitForRecovery(ClusterSnapshot cluster) =>
+        cluster.Line("wait", $"rec/{cluster.RecName}", "--for=jsonpath={.spec.clusterRecovery}=false", "--timeout=5m");
+
+    public static string RaiseMemory(ClusterSnapshot cluster) =>
+        cluster.Line("patch", "redb", cluster.Database, "--type", "merge", "--patch", """{"spec":{"memorySize":"256MB"}}""");
 
     public string Rladmin(params string[] arguments) => Broken.Line(["exec", DatabaseRecovery.Pod(Broken), "--", "rladmin", .. arguments]);
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Drill;
 
@@ -12,6 +13,9 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
 
     /// <summary>A round trip in the lab takes about a millisecond, and the slow incident adds 200.</summary>
     private static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(150);
+
+    /// <summary>The clusters whose database responds. The check looked for the write only there.</summary>
+    public required ImmutableArray<string> Databases { get; init; }
 
     /// <summary>Whether customers are served, if only slowly.</summary>
     public bool IsUp => HasPod != false && Latency is not null;
@@ -32,7 +36,8 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
         }),
         new(Cluster, "replication", Replicates, Replicates switch
         {
-            true => "the write replicates",
+            true when Databases.Length < 2 => "no second database to check",
+            true => $"the write reaches {Wording.List(Databases.Remove(Cluster))}",
             false => "the write does not replicate",
             null => "no write to replicate",
         }),
