@@ -70,7 +70,7 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
         }
         if (IsInMaintenance)
         {
-            text += " It needs no disk, so let it tolerate the cordon.";
+            text += " The maintenance note on the node allows it to run, so let it tolerate the cordon.";
             commands.Add(cluster.Line("patch", target, "--type", "json", "--patch", TolerateCordon));
         }
         return new(text, [.. commands, cluster.Line("rollout", "status", target, "--timeout=2m")]);
