@@ -9,7 +9,7 @@ if (args.Contains("--resilient"))
 else
 {
     var redis = await ConnectionMultiplexer.ConnectAsync(app.Configuration.GetConnectionString("redis") ?? "127.0.0.1:11069");
-    app.MapGet("/cart", async () =>
+    app.MapMethods("/cart", ["POST", "GET"], async () =>
     {
         try
         {

@@ -3,7 +3,7 @@ using Polly.RateLimiting;
 using Polly.Timeout;
 using StackExchange.Redis;
 
-internal static class Resilient
+internal static partial class Resilient
 {
     // A call passes the strategies from top to bottom.
     private static readonly ResiliencePipeline<long> Pipeline = new ResiliencePipelineBuilder<long>()
@@ -18,10 +18,14 @@ internal static class Resilient
     /// <param name="urls">The members of an Active-Active database, the nearest first. With one, hedging is a retry.</param>
     public static async Task MapResilientCartAsync(this WebApplication app, string[] urls)
     {
-        var members = urls.Select(url => new Member(new Uri(url).Authority)).ToArray();
+        var members = urls.Select(url => new Member(CreateOptions(new Uri(url), app.Configuration["REDIS_CA_FILE"]))).ToArray();
         await Task.WhenAny(members.Select(member => member.Connection));
 
-        app.MapGet("/cart", async (HttpRequest request) =>
+        app.MapPost("/cart", AddToCartAsync);
+        // GET is only here for older callers. Leave it out, because browsers and proxies repeat a GET whenever they like.
+        app.MapGet("/cart", AddToCartAsync);
+
+        async Task<IResult> AddToCartAsync(HttpRequest request)
         {
             // The id is chosen outside of the pipeline, so every attempt makes the same write.
             var id = request.Headers["Idempotency-Key"].FirstOrDefault() ?? Guid.NewGuid().ToString();
@@ -36,35 +40,74 @@ internal static class Resilient
                 });
                 return Results.Ok(new { kettles });
             }
-            catch (RateLimiterRejectedException)
+            catch (Exception error) when (GetStatus(error) is { } status)
             {
-                return Results.StatusCode(StatusCodes.Status429TooManyRequests);
+                LogFailure(app.Logger, status, error.Message);
+                return Results.StatusCode(status);
             }
-            catch (Exception error) when (error is TimeoutRejectedException or RedisTimeoutException)
-            {
-                return Results.StatusCode(StatusCodes.Status504GatewayTimeout);
-            }
-            catch (Exception error) when (error is RedisException or ObjectDisposedException)
-            {
-                return Results.StatusCode(StatusCodes.Status500InternalServerError);
-            }
-        });
+        }
     }
+
+    private static int? GetStatus(Exception error) => error switch
+    {
+        RateLimiterRejectedException => StatusCodes.Status429TooManyRequests,
+        TimeoutRejectedException or RedisTimeoutException => StatusCodes.Status504GatewayTimeout,
+        RedisException or RedisCommandException or ObjectDisposedException => StatusCodes.Status500InternalServerError,
+        _ => null,
+    };
+
+    [LoggerMessage(LogLevel.Warning, "The cart answered {Status}: {Reason}")]
+    private static partial void LogFailure(ILogger logger, int status, string reason);
 
     // A write may run twice, and in both databases. INCR would count it twice; a set has each id once.
     private static async Task<long> AddKettleAsync(IDatabase redis, string id)
     {
         var added = redis.SetAddAsync("kettles", id);
+        // Redis deletes a cart that nobody has changed for a day.
+        var expiry = redis.KeyExpireAsync("kettles", TimeSpan.FromDays(1));
         var count = redis.SetLengthAsync("kettles");
-        await Task.WhenAll(added, count);
+        await Task.WhenAll(added, expiry, count);
         return await count;
     }
 
-    private sealed class Member(string address)
+    private static ConfigurationOptions CreateOptions(Uri url, string? caFile)
+    {
+        ushort database = 0;
+        var hasValidPath = url.AbsolutePath is "/" || ushort.TryParse(url.AbsolutePath.TrimStart('/'), out database);
+        if (!hasValidPath || url is not { Scheme: "redis" or "rediss", Host: not "", Query: "", Fragment: "" })
+        {
+            // The message leaves the URL out, because it may contain a password.
+            throw new FormatException("A Redis URL must be redis[s]://[USER:PASSWORD@]HOST[:PORT][/DATABASE], with nothing after that.");
+        }
+        var credentials = url.UserInfo.Split(':', 2).Select(Uri.UnescapeDataString).ToArray();
+        var options = new ConfigurationOptions
+        {
+            EndPoints = { { url.IdnHost, url.IsDefaultPort ? 6379 : url.Port } },
+            Ssl = url.Scheme is "rediss",
+            User = credentials is [not "", _] ? credentials[0] : null,
+            Password = credentials[^1],
+            DefaultDatabase = database,
+            // The service also starts while Redis is down.
+            AbortOnConnectFail = false,
+            // While there is no connection, a command fails at once. By default it is queued, and may run after its request has failed.
+            BacklogPolicy = BacklogPolicy.FailFast,
+            // The client replaces a connection that has been silent for four times this long.
+            AsyncTimeout = 400,
+            // By default the delays start at 2.5 s and grow.
+            ReconnectRetryPolicy = new LinearRetry(500),
+        };
+        if (caFile is not null)
+        {
+            options.TrustIssuer(caFile);
+        }
+        return options;
+    }
+
+    private sealed class Member(ConfigurationOptions options)
     {
         private readonly Lock gate = new();
 
-        public Task<ConnectionMultiplexer> Connection { get; private set; } = ConnectAsync(address);
+        public Task<ConnectionMultiplexer> Connection { get; private set; } = ConnectionMultiplexer.ConnectAsync(options);
 
         public async Task<T> RunAsync<T>(Func<IDatabase, Task<T>> commands)
         {
@@ -74,14 +117,14 @@ internal static class Resilient
             {
                 return await commands(redis.GetDatabase());
             }
-            catch (RedisServerException error) when (error.Message.StartsWith("READONLY", StringComparison.Ordinal))
+            catch (Exception error) when (LeadsToReplica(redis, error))
             {
-                // After a failover, an open connection may lead to a replica. One of the failed requests replaces it.
+                // After a failover, a connection may lead to a replica. One of the failed requests replaces it.
                 lock (gate)
                 {
                     if (Connection == connection)
                     {
-                        Connection = ConnectAsync(address);
+                        Connection = ConnectionMultiplexer.ConnectAsync(options);
                         _ = redis.CloseAsync();
                     }
                 }
@@ -89,16 +132,8 @@ internal static class Resilient
             }
         }
 
-        private static Task<ConnectionMultiplexer> ConnectAsync(string address) => ConnectionMultiplexer.ConnectAsync(address, options =>
-        {
-            // The service also starts while Redis is down.
-            options.AbortOnConnectFail = false;
-            // While there is no connection, a command fails at once. By default it is queued, and may run after its request has failed.
-            options.BacklogPolicy = BacklogPolicy.FailFast;
-            // The client replaces a connection that has been silent for four times this long.
-            options.AsyncTimeout = 400;
-            // By default the delays start at 2.5 s and grow.
-            options.ReconnectRetryPolicy = new LinearRetry(500);
-        });
+        // A client that knows its server to be a replica refuses writes by itself, so it never gets READONLY.
+        private static bool LeadsToReplica(ConnectionMultiplexer redis, Exception error) =>
+            error.Message.StartsWith("READONLY", StringComparison.Ordinal) || redis.GetServers().Any(server => server.IsReplica);
     }
 }

@@ -38,7 +38,7 @@ else:
 
 
 class Cart(BaseHTTPRequestHandler):
-    def do_GET(self) -> None:
+    def do_POST(self) -> None:
         if self.path != "/cart":
             self.send_error(HTTPStatus.NOT_FOUND)
             return
@@ -54,6 +54,10 @@ class Cart(BaseHTTPRequestHandler):
         self.send_response(HTTPStatus.OK)
         self.end_headers()
         self.wfile.write(json.dumps({"kettles": kettles}).encode())
+
+    def do_GET(self) -> None:
+        """Serves older callers. A write belongs in a POST."""
+        self.do_POST()
 
 
 ThreadingHTTPServer(("127.0.0.1", int(os.environ.get("PORT", "5000"))), Cart).serve_forever()

@@ -63,6 +63,13 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
             RunsOnlyByName = true,
             KeepsMaster = true,
         },
+        new("demotion", "the primary becomes a replica, and its address moves 2 s later",
+            _ => [(ProxyMode.Demoted, 2 * Second), (ProxyMode.ReadOnly, default)])
+        {
+            RunsOnlyByName = true,
+            IsPermanent = true,
+            CountsFromLastStep = true,
+        },
         CreateFailover("master-down", "the master refuses all connections, and the Sentinels promote the replica", ProxyMode.Refusing),
         CreateFailover("master-hangs", "open and new connections to the master stay silent", ProxyMode.Hung),
         CreateFailover("sentinel-hangs", "the first Sentinel is silent, and then the master goes down", ProxyMode.Refusing) with
@@ -85,6 +92,9 @@ internal sealed record Scenario(string Name, string Description, Func<AppTestOpt
     /// Whether the last step lasts, so that the application must recover during the fault. Its time then counts from the start.
     /// </summary>
     public bool IsPermanent { get; private init; }
+
+    /// <summary>Whether a permanent fault leaves no way to recover before its last step, so that the time counts from there.</summary>
+    public bool CountsFromLastStep { get; private init; }
 
     public bool UsesOutageOption { get; private init; }
 

@@ -137,6 +137,10 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         var check = new CheckCommand(Options.CheckDuring, "--check-during", "The check during the fault").RunAsync(lab, scenario, ct);
         var failover = scenario.FailsOver ? await lab.Sentinel!.WaitForFailoverAsync(hitAt, scenario.IsSwitchover, ct) : null;
         await Task.WhenAll(PlayStepsAsync(), check);
+        if (scenario.CountsFromLastStep)
+        {
+            return (lab.First.History[^1].At, null, await check);
+        }
         if (scenario.IsPermanent)
         {
             return (failover?.SwitchedAt ?? hitAt, failover, await check);

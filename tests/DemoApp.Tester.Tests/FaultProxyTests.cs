@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Servers;
 using DemoApp.Tester.Wire;
@@ -77,6 +78,37 @@ public sealed class FaultProxyTests : IAsyncLifetime
         Assert.Equal([ServerStates.Unblocked], await blocked.AskAsync(2));
         await real.AskAsync(1, $"REPLICAOF 127.0.0.1 {FreePort.Next()}");
         Assert.Equal(await real.AskAsync(commands.Length, commands), emulated);
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Demotion_AnswersAsTwoRealServersDo(int protocol)
+    {
+        var replicaPort = FreePort.Next();
+        var directory = Path.Combine(folder.FullName, "replica");
+        await using var replica = new ServerProcess(CondaTools.Find("redis-server"), replicaPort, directory, TimeProvider.System)
+        {
+            Options = ["--replicaof", "127.0.0.1", $"{serverPort}"],
+        };
+        await replica.StartAsync(Ct);
+        using Client realReplica = await Client.ConnectAsync(replicaPort), realPrimary = await Client.ConnectAsync(serverPort);
+        var asReplica = await AskForRoleAsync(realReplica);
+
+        await proxy.SetModeAsync(ProxyMode.Demoted, Ct);
+        using var early = await Client.ConnectAsync(proxy.Port);
+        Assert.Equal(asReplica, await AskForRoleAsync(early));
+
+        await proxy.SetModeAsync(ProxyMode.ReadOnly, Ct);
+        using var late = await Client.ConnectAsync(proxy.Port);
+        Assert.Equal(asReplica, await AskForRoleAsync(early));
+        Assert.Equal(await AskForRoleAsync(realPrimary), await AskForRoleAsync(late));
+
+        async Task<string[]> AskForRoleAsync(Client client)
+        {
+            var replies = await client.AskAsync(4, $"HELLO {protocol}", "INFO replication", "ROLE", "SET k 1");
+            return [.. replies.Select(reply => Regex.Match(reply, @"role[ :]\w+|^(master|slave|OK|READONLY)").Value)];
+        }
     }
 
     [Theory]

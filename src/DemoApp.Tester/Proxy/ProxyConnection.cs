@@ -19,7 +19,8 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
     private readonly CancellationTokenSource stop = new();
     private readonly Stream client = proxy.Certificate is null ? new NetworkStream(socket) : new SslStream(new NetworkStream(socket));
     private readonly bool isSilent = proxy.Mode is ProxyMode.Silent or ProxyMode.Hung;
-    private volatile bool isDead, isReplica, isUnblocked;
+    private volatile bool isReplica = proxy.Mode == ProxyMode.Demoted;
+    private volatile bool isDead, isUnblocked;
 
     /// <summary>The first command of a Sentinel or a replica that is connected. Their traffic is not the application's.</summary>
     private volatile RedisCommand? peer;
@@ -66,7 +67,8 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
     /// <summary>Applies a change of the proxy's mode to this connection. A silent one hangs up.</summary>
     public void Enter(ProxyMode mode)
     {
-        isReplica = mode == ProxyMode.ReadOnly;
+        var wasReplica = isReplica;
+        isReplica = mode is ProxyMode.ReadOnly or ProxyMode.Demoted;
         try
         {
             if (mode == ProxyMode.Refusing || isDead)
@@ -91,7 +93,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                 proxy.DropPackets(socket);
                 Stop();
             }
-            else if (isReplica && conversation.IsBlocked)
+            else if (isReplica && !wasReplica && conversation.IsBlocked)
             {
                 // Redis disconnects blocked clients when it becomes a replica.
                 isUnblocked = true;
@@ -252,7 +254,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
                 {
                     null => null,
                     { Error: { } error } => RespValue.EncodeError(error.Text),
-                    _ => ServerStates.Rewrite(request.Command, reply, proxy.Mode == ProxyMode.Loading, isReplica),
+                    _ => ServerStates.Rewrite(request.Command, reply, frame, proxy.Mode == ProxyMode.Loading, isReplica),
                 };
                 if (proxy.Mode == ProxyMode.Slow && request?.SentAt + SlowDelay - log.Now is { Ticks: > 0 } delay)
                 {

@@ -23,6 +23,9 @@ internal enum ProxyMode
     /// <summary>The connections that are open when the mode begins reach a replica.</summary>
     ReadOnly,
 
+    /// <summary>Open and new connections reach a replica, because the address still leads to the former primary.</summary>
+    Demoted,
+
     /// <summary>Commands that need memory get the error OOM.</summary>
     OutOfMemory,
 

@@ -6,12 +6,12 @@ namespace DemoApp.Tests.Documents;
 public sealed class PipelineDocumentTests
 {
     [Fact]
-    public void Example_InTheManual_IsTheWholeFile_AndFits120Lines()
+    public void Example_InTheManual_IsTheWholeFile_AndFits160Lines()
     {
         var example = Read("examples/csharp/Resilient.cs");
 
         Assert.Equal(example, Read("docs/writes.md").Split("```csharp\n")[1].Split("```")[0]);
-        Assert.InRange(example.Count('\n'), 1, 120);
+        Assert.InRange(example.Count('\n'), 1, 160);
     }
 
     private static string Read(string path) =>
