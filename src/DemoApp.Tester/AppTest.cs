@@ -1,12 +1,11 @@
 using System.Net;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
-using DemoApp.Tester.Sentinel;
 using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
 
-/// <summary>Learns what the application does, and plays each scenario. It restarts an application that has not recovered.</summary>
+/// <summary>Learns what the application does, and plays each scenario. Each scenario gets new processes.</summary>
 internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 {
     private AppTestOptions Options => lab.Options;
@@ -22,7 +21,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         }
         catch (AppTestException e) when (!ct.IsCancellationRequested)
         {
-            report.Error = string.Join('\n', [e.Message, .. application.Process is { } process ? await process.DescribeOutputAsync() : []]);
+            report.Error = string.Join('\n', [e.Message, .. await application.DescribeOutputAsync()]);
         }
     }
 
@@ -36,12 +35,19 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         }
         if (Options.Attaches)
         {
-            var what = Options.UsesSentinel ? $"ask for the master {SentinelGroup.MasterName}" : "use Redis";
+            var what = Options.UsesSentinel ? $"ask for the master {Options.MasterName}" : "use Redis";
             var trust = Options.UsesTls ? $", with the certificate authority in {lab.Variables[TlsTrust.FileVariable]}" : "";
             output.WriteLine($"Waiting for the application to {what} at {Options.Listen}:{lab.Port}{trust}");
             return;
         }
-        output.WriteLine($"Starting {string.Join(' ', Options.Command)}");
+        if (Options.Command is not [])
+        {
+            output.WriteLine($"Starting {string.Join(' ', Options.Command)}");
+        }
+        foreach (var (index, worker) in Options.Workers.Index())
+        {
+            output.WriteLine($"Starting worker {index + 1}: {worker}");
+        }
         await application.StartAsync(ct);
     }
 
@@ -49,43 +55,52 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
     {
         var (learner, runner) = (new Learner(lab, application, output), new ScenarioRunner(lab, application));
         var baseline = report.Baseline = await learner.LearnAsync(ct);
-        report.Remarks.AddRange(learner.DescribeProbes());
+        report.Remarks.AddRange(learner.DescribeStart());
         TextReport.WriteBaseline(report, output);
 
         Observation? last = null;
         foreach (var (index, scenario) in Options.Scenarios.Index())
         {
-            var gaps = runner.FindGaps(scenario, baseline);
-            if (gaps is [] && last is not null && !scenario.StartsApplication && !await runner.WaitForRecoveryAsync(last, ct))
-            {
-                if (Options.Attaches)
-                {
-                    gaps = [$"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone."];
-                }
-                else
-                {
-                    await RestartAsync(application, ct);
-                    baseline = await learner.WaitForSameWorkAsync(baseline, ct);
-                }
-            }
             output.WriteLine($"[{index + 1}/{Options.Scenarios.Count}] {scenario.Name}: {scenario.Description}");
-            var result = gaps is [] ? await runner.RunAsync(scenario, baseline, ct) : new(scenario, null) { Gaps = gaps };
+            var result = await RunScenarioAsync(scenario);
             learner.CheckRefusals();
             // Ctrl-C in a terminal also ends the application, which is no failure of its own.
             ct.ThrowIfCancellationRequested();
             report.Results.Add(result);
-            if (result.Seen is { } seen)
+            last = result.Seen ?? last;
+        }
+
+        async Task<ScenarioResult> RunScenarioAsync(Scenario scenario)
+        {
+            if (runner.FindGaps(scenario, baseline) is [_, ..] gaps)
             {
-                (last, baseline) = (seen, GapRules.Remember(baseline, seen));
+                return new(scenario, null) { Gaps = gaps };
             }
+            if (last is null || scenario.StartsApplication)
+            {
+                return await runner.RunAsync(scenario, baseline, ct);
+            }
+            if (!Options.Attaches)
+            {
+                await RestartAsync(application, ct);
+                return await runner.RunAsync(scenario, await learner.WaitForSameWorkAsync(baseline, ct), ct);
+            }
+            if (await runner.WaitForRecoveryAsync(last, ct))
+            {
+                return await runner.RunAsync(scenario, baseline, ct);
+            }
+            var gap = $"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone.";
+            return new(scenario, null) { Gaps = [gap] };
         }
     }
 
+    /// <summary>A fault leaves traces in a client, such as a grown pool, a longer retry delay or another order of its servers.</summary>
     private async Task RestartAsync(Application application, CancellationToken ct)
     {
-        var exit = application.ExitCode is { } code ? $"It exited with code {code}. " : "";
-        output.WriteLine($"{exit}Restarting it for the next scenario");
+        // A request that is cut off could leave a lock behind, which the new process would wait for.
+        await application.Load.StopAsync(ScenarioRunner.RunUp);
         await application.DisposeAsync();
+        await (lab.Sentinel?.HealAsync(ct) ?? Task.CompletedTask);
         await application.StartAsync(ct);
     }
 }

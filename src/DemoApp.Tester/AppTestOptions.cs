@@ -6,11 +6,25 @@ using DemoApp.Tester.Servers;
 namespace DemoApp.Tester;
 
 /// <summary>What <c>demoapp test</c> was asked to do.</summary>
-/// <param name="Command">The program that starts the application, and its arguments; empty to attach to a running one.</param>
+/// <param name="Command">The program that starts the application, and its arguments; empty if the test starts no such program.</param>
 internal sealed record AppTestOptions(IReadOnlyList<string> Command)
 {
+    public const string DefaultMasterName = "mymaster";
+
+    /// <summary>The lab has this many ports left for workers.</summary>
+    public const int MaxWorkers = 7;
+
     /// <summary>Whether somebody else starts and stops the application.</summary>
-    public bool Attaches => Command is [];
+    public bool Attaches => Command is [] && Workers is [];
+
+    /// <summary>The shell commands of the workers that the test starts and supervises. Their numbers start at 1.</summary>
+    public IReadOnlyList<string> Workers { get; init; } = [];
+
+    /// <summary>The Redis commands that need not come back, as the output names them.</summary>
+    public IReadOnlyList<string> Ignored { get; init; } = [];
+
+    /// <summary>The name under which the Sentinels monitor the master.</summary>
+    public string MasterName { get; init; } = DefaultMasterName;
 
     /// <summary>Tells two services apart in the reports.</summary>
     public string? Name { get; init; }
@@ -71,6 +85,9 @@ internal sealed record AppTestOptions(IReadOnlyList<string> Command)
     public string? JUnitFile { get; init; }
 
     public string? ReportFile { get; init; }
+
+    /// <summary>Begins a sentence about a worker.</summary>
+    public string NameWorker(int number) => Workers.Count > 1 && number > 0 ? $"Worker {number}" : "The worker";
 }
 
 /// <summary>The test could not be run, so there is no verdict. The message tells the user what to do.</summary>

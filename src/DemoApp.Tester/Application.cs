@@ -1,16 +1,19 @@
 using System.Net.Sockets;
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Requests;
 
 namespace DemoApp.Tester;
 
-/// <summary>The application under test: its process, and the requests to it.</summary>
+/// <summary>The application under test: its process, its workers, and the requests to it.</summary>
 internal sealed class Application(TestLab lab) : IAsyncDisposable
 {
     /// <summary>How long a port may stay taken, for example by the copy that was just stopped.</summary>
     private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Null before the first start, and for an application that the test only attaches to.</summary>
+    private List<WorkerSupervisor> workers = [];
+
+    /// <summary>Null before the first start, and without a command after <c>--</c>.</summary>
     public ChildProcess? Process { get; private set; }
 
     /// <summary>Each process gets a new one, without the cookies of the last.</summary>
@@ -21,7 +24,9 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
     /// <summary>Null unless its process has exited.</summary>
     public int? ExitCode => Process?.ExitCode;
 
-    /// <summary>Starts the process. The caller stops the previous one first.</summary>
+    public IReadOnlyList<WorkerExit> WorkerExits => [.. workers.SelectMany(worker => worker.Exits)];
+
+    /// <summary>Starts the processes. The caller stops the previous ones first.</summary>
     /// <exception cref="AppTestException">It cannot be started, or its port is taken.</exception>
     public async Task StartAsync(CancellationToken ct)
     {
@@ -35,12 +40,22 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
         }
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);
-        Process = lab.Start(lab.Options.Command);
+        Process = lab.Options.Command is [] ? null : lab.Start(lab.Options.Command);
+        workers = [.. Enumerable.Range(1, lab.Options.Workers.Count).Select(number => new WorkerSupervisor(lab, number))];
+    }
+
+    /// <summary>Returns the last lines of the command and of each worker.</summary>
+    public async Task<string[]> DescribeOutputAsync()
+    {
+        var output = Process is null ? [] : await Process.DescribeOutputAsync();
+        return [.. output, .. workers.SelectMany(worker => worker.DescribeOutput())];
     }
 
     public async ValueTask DisposeAsync()
     {
         await Load.DisposeAsync();
+        await Task.WhenAll(workers.Select(worker => worker.DisposeAsync().AsTask()));
+        workers = [];
         await (Process?.DisposeAsync() ?? default);
         Process = null;
     }

@@ -16,7 +16,7 @@ internal sealed record CheckCommand(string? Command, string Option, string Subje
         {
             return new([], []);
         }
-        await using var process = lab.Start(OperatingSystem.IsWindows() ? [Command] : ["/bin/sh", "-c", Command], scenario);
+        await using var process = lab.Start(TestLab.InShell(Command), scenario);
         await lab.WaitAsync(() => process.ExitCode is not null, lab.Options.StartTimeout, ct);
         if (process.ExitCode is 0)
         {

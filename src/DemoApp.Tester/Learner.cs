@@ -8,7 +8,11 @@ namespace DemoApp.Tester;
 /// <summary>Waits until the application works on a healthy Redis, and learns what it does there.</summary>
 internal sealed class Learner(TestLab lab, Application application, TextWriter output)
 {
-    private bool hasNamedObstacle;
+    /// <summary>After this time the user is told what the test waits for, because a process behind a shell may have crashed.</summary>
+    private static readonly TimeSpan NoticeDelay = TimeSpan.FromSeconds(10);
+
+    private bool hasNamedObstacle, hasNamedProblem, isRestarted;
+    private TimeSpan urlsServedAt;
 
     private AppTestOptions Options => lab.Options;
 
@@ -16,16 +20,19 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
     private IReadOnlyList<Exchange> Exchanges => lab.Log.Read(application.StartedAt);
 
+    private WorkerStartup Workers => new(Options, Exchanges, application.WorkerExits, urlsServedAt);
+
     /// <exception cref="AppTestException">The application does not work, so nothing can be judged.</exception>
     public async Task<Baseline> LearnAsync(CancellationToken ct)
     {
         var servedAt = await StartRequestsAsync(ct);
         var watch = new Watch(Options, servedAt, lab.Server.Name);
         await WaitAsync(FindProblem, ct);
-        return watch.Baseline;
+        return watch.Baseline with { DeclaredWorkers = [.. Workers.Measure(application.StartedAt)] };
 
         string? FindProblem()
         {
+            Workers.CheckExits();
             var problem = watch.FindProblem(Exchanges, application.Load.Read(servedAt), Now);
             application.Load.IsPaused = watch.PausesRequests;
             return problem;
@@ -36,6 +43,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <exception cref="AppTestException">It does not.</exception>
     public async Task<Baseline> WaitForSameWorkAsync(Baseline earlier, CancellationToken ct)
     {
+        isRestarted = true;
         var servedAt = await StartRequestsAsync(ct);
         // A start may take any time, so no pause in it exceeds a limit.
         var patientLab = lab with { Options = Options with { BackWithin = Options.StartTimeout } };
@@ -51,7 +59,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             {
                 return status.NeedsPause ? Watch.StillWatching : null;
             }
-            return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work as it did before.";
+            return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work yet as it did before.";
         }
     }
 
@@ -64,22 +72,32 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         }
     }
 
-    /// <summary>Returns a line about the refused commands that the application did without, if there are any.</summary>
-    public IEnumerable<string> DescribeProbes()
+    /// <summary>Returns remarks on refused probes, on the workers' exits, and on each <c>--ignore</c> that matches nothing.</summary>
+    public IEnumerable<string> DescribeStart()
     {
         if (Exchanges.Where(Refusals.IsRefused).Select(Refusals.GetName).Distinct().ToList() is [_, ..] refused)
         {
             yield return $"At connect, {lab.Server.Name} refused {string.Join(", ", refused)}. The client went on without that.";
         }
+        foreach (var line in WorkerExit.Describe(application.WorkerExits, Options))
+        {
+            yield return line;
+        }
+        foreach (var name in Options.Ignored.Where(name => !Exchanges.Any(exchange => exchange.Activity.HasName(name))))
+        {
+            yield return $"--ignore '{name}' matches no command so far. Write a command and its key, such as 'INCR rooms:*'.";
+        }
     }
 
-    /// <returns>When every URL had served.</returns>
+    /// <returns>When every URL had served, and every worker had fetched.</returns>
     private async Task<TimeSpan> StartRequestsAsync(CancellationToken ct)
     {
         foreach (var url in Options.Requests.Urls)
         {
             await WaitUntilServedAsync(url, ct);
         }
+        urlsServedAt = Now;
+        await WaitAsync(() => Workers.FindProblem(), ct);
         application.Load.Start();
         return Now;
     }
@@ -122,25 +140,44 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         bool IsReady()
         {
             var tls = lab.Log.TlsProblem?.At >= application.StartedAt ? lab.Log.TlsProblem : null;
-            if (Mismatches.Find(Exchanges, tls, application.ExitCode is null ? Now : TimeSpan.MaxValue) is { } mismatch)
+            var (exchanges, now) = (Exchanges, application.ExitCode is null ? Now : TimeSpan.MaxValue);
+            var mismatch = Mismatches.FindUnexpectedPassword(exchanges, Options, now) ?? Mismatches.Find(exchanges, tls, now)
+                ?? Mismatches.FindOtherMaster(exchanges, Options, lab.Log.RequestedMaster, now);
+            if (mismatch is not null)
             {
                 throw new AppTestException(mismatch);
             }
             CheckRefusals();
             if (application.ExitCode is { } code)
             {
-                throw new AppTestException($"The command exited with code {code} before the test began. It must keep running.{LastError}");
+                var when = isRestarted ? "after its restart for the next scenario" : "before the test began";
+                throw new AppTestException($"The command exited with code {code} {when}. It must keep running.{LastError}");
             }
             CheckObstacle();
             try
             {
                 problem = findProblem();
+                NameProblem(problem);
                 return problem is null;
             }
             catch (AppTestException e) when (!HasConnected)
             {
                 throw Explain(e.Message);
             }
+        }
+    }
+
+    private void NameProblem(string? problem)
+    {
+        if (hasNamedProblem || problem is null or Watch.StillWatching || Now - application.StartedAt < NoticeDelay)
+        {
+            return;
+        }
+        hasNamedProblem = true;
+        output.WriteLine($"Still waiting, for up to {Wording.Format(Options.StartTimeout)}. {OutputTail.ToPlainText(problem)}");
+        if (urlsServedAt < application.StartedAt)
+        {
+            Array.ForEach(OutputTail.Quote("The command's", application.Process?.GetOutput() ?? []), output.WriteLine);
         }
     }
 

@@ -25,6 +25,7 @@ internal sealed class Observer(
             Modes = [.. lab.First.History.Where(step => step.At >= beganAt)],
             Library = ClientLibrary.Find(lab.Log.Library),
             ExitCode = application.ExitCode,
+            WorkerExits = [.. application.WorkerExits.Where(exit => exit.At >= beganAt)],
             PausedAt = pausedAt,
             Failover = Failover,
         };

@@ -82,27 +82,22 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         {
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
+        var exits = WorkerExit.Describe(application.WorkerExits.Where(exit => exit.At >= beganAt), Options);
         return result with
         {
             Failures = [.. result.Failures, .. checkDuring.Failures, .. checkAfter.Failures],
-            Remarks = [.. result.Remarks, .. remarks, .. checkDuring.Output, .. checkAfter.Output],
+            Remarks = [.. result.Remarks, .. remarks, .. exits, .. checkDuring.Output, .. checkAfter.Output],
         };
     }
 
-    /// <returns>Whether the application is ready for another fault.</returns>
+    /// <returns>Whether an attached application is ready for another fault.</returns>
     public async Task<bool> WaitForRecoveryAsync(Observation last, CancellationToken ct)
     {
         await (lab.Sentinel?.HealAsync(ct) ?? Task.CompletedTask);
-        if (!Options.Attaches && !RecoveryRules.IsWorthWaiting(last))
-        {
-            return false;
-        }
         application.Load.Start();
         var (observer, endedAt) = (new Observer(lab, application, last.Scenario, last.Baseline, last.BeganAt, last.ReturnedAt), Now);
         var timeout = Options.BackWithin + RecoveryRules.GetWindow(last.Baseline);
-        return await lab.WaitAsync(() => HasExited || HasRecovered(), timeout, ct) && !HasExited;
-
-        bool HasRecovered() => RecoveryRules.HasRecovered(observer.Observe(), endedAt);
+        return await lab.WaitAsync(() => RecoveryRules.HasRecovered(observer.Observe(), endedAt), timeout, ct);
     }
 
     /// <summary>A refused connection leaves no trace, so the address accepts the first one. The fault counts from then.</summary>
@@ -174,12 +169,12 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     /// <summary>Resumes the requests, and finds the processes of a worker's application that outlive a job.</summary>
     private async Task<HashSet<int>> FindLastingProcessesAsync(Baseline baseline, CancellationToken ct)
     {
-        var process = baseline.Workers.Any() ? application.Process : null;
+        var process = baseline.Workers.Any() && Options.Workers is [] ? application.Process : null;
         var before = process?.FindFamily() ?? [];
         if (application.Load.IsPaused || process is not null)
         {
             application.Load.Start();
-            await Task.Delay(RunUp, lab.Time, ct);
+            await Task.Delay(RunUp + baseline.Latency, lab.Time, ct);
         }
         before.IntersectWith(process?.FindFamily() ?? []);
         return before;

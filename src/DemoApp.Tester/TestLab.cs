@@ -28,30 +28,37 @@ internal sealed record TestLab(
     /// <summary>Where a program on this machine reaches the proxies.</summary>
     public string Host => $"{(Options.Listen.Equals(IPAddress.Any) ? IPAddress.Loopback : Options.Listen)}";
 
+    public static string[] InShell(string command) => OperatingSystem.IsWindows() ? [command] : ["/bin/sh", "-c", command];
+
     /// <summary>Starts a command with the lab's addresses in its environment.</summary>
     /// <param name="scenario">The scenario of a check; null for the application.</param>
-    public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null)
+    /// <param name="worker">The number of a <c>--worker</c>, which gets its own port if the proxy has one for it.</param>
+    public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null, int worker = 0)
     {
-        var url = Options.Redis ?? new(Host, Port);
+        var port = worker > 0 && Proxies[0].WorkerPorts is not [] ? Proxies[0].WorkerPorts[worker - 1] : Port;
+        var ports = Proxies.Skip(1).Select(proxy => proxy.Port).Prepend(port);
+        var url = Options.Redis ?? new(Host, port);
         var environment = new Dictionary<string, string?>(Variables!)
         {
-            ["REDIS_URL"] = url.ToProxyUrl(Host, Port, Options.UsesTls),
+            ["REDIS_URL"] = url.ToProxyUrl(Host, port, Options.UsesTls),
             ["REDIS_HOST"] = Host,
-            ["REDIS_PORT"] = $"{Port}",
+            ["REDIS_PORT"] = $"{port}",
             ["REDIS_USERNAME"] = url.User,
             ["REDIS_PASSWORD"] = url.Password,
-            ["REDIS_URLS"] = string.Join(',', Proxies.Select(proxy => url.ToProxyUrl(Host, proxy.Port, Options.UsesTls))),
-            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, Port, Options.UsesTls),
+            ["REDIS_URLS"] = string.Join(',', ports.Select(clusterPort => url.ToProxyUrl(Host, clusterPort, Options.UsesTls))),
+            ["ConnectionStrings__redis"] = url.ToConnectionString(Host, port, Options.UsesTls),
             ["DEMOAPP_SCENARIO"] = scenario?.Name,
         };
         if (Sentinel is not null)
         {
             var sentinels = string.Join(',', Proxies.Select(proxy => $"{Host}:{proxy.Port}"));
             environment["REDIS_SENTINELS"] = sentinels;
-            environment["REDIS_SENTINEL_MASTER"] = SentinelGroup.MasterName;
-            environment["ConnectionStrings__redis"] = $"{sentinels},serviceName={SentinelGroup.MasterName}";
+            environment["REDIS_SENTINEL_MASTER"] = Options.MasterName;
+            environment["ConnectionStrings__redis"] = $"{sentinels},serviceName={Options.MasterName}";
         }
-        return new(command, environment, adoptsOrphans: scenario is null, Time) { Secret = url.Password };
+        // An orphan does not tell whose it is, so the restart of a worker must leave those of the main command alone.
+        var adoptsOrphans = scenario is null && (worker == 0 || Options.Command is []);
+        return new(command, environment, adoptsOrphans, Time) { Secret = url.Password };
     }
 
     /// <returns>Whether the condition came true before the timeout.</returns>

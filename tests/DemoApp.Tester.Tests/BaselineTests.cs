@@ -104,6 +104,20 @@ public sealed class BaselineTests
         Assert.Equal("SET job", Baseline.Learn([.. exchanges], requests, From, Now).Urls[0].CountedWrite!.Name);
     }
 
+    [Theory]
+    [InlineData("LLEN", true)]
+    [InlineData("LRANGE", false)]
+    public void Queue_IsUnread_UnlessSomethingReadsItsElements(string command, bool isUnread)
+    {
+        var push = Command("jobs", 0) with { Activity = new(ActivityKind.Command, "LPUSH", "jobs"), IsPush = true };
+        var read = Command("jobs", 0) with { Activity = new(ActivityKind.Command, command, "jobs"), IsWrite = false };
+        var steady = new Baseline([new(push.Activity) { IsPrompted = true }], []);
+
+        var baseline = new OwnWork(steady, [push, read], From, Now, Now, default).Complete([]);
+
+        Assert.Equal(isUnread ? [push.Activity] : [], baseline.UnreadPushes);
+    }
+
     // Each character is a command on one connection: it works (+), is refused (x), or is a refused part of the handshake (h).
     [Theory]
     [InlineData("h", false)]
@@ -183,6 +197,34 @@ public sealed class BaselineTests
             $"{string.Concat(Enumerable.Repeat("old\n", 50))}\e[2J\e]0;title\a\e[31mError\e[0m\b 𠮷\r\n{new string('x', 1_000_000)}"));
 
         Assert.Equal([.. Enumerable.Repeat("old", 18), "Error 𠮷", new string('x', 400) + "…"], tail.GetLines());
+    }
+
+    [Fact]
+    public async Task Output_WithALongStackTrace_KeepsItsException()
+    {
+        var tail = new OutputTail();
+        var frames = Enumerable.Repeat("/gems/redis/client.rb:398:in `establish_connection'", 50).ToList();
+
+        await tail.ReadAsync(new StringReader(string.Join('\n', ["rake aborted!", "Redis::CannotConnectError: refused", .. frames])));
+
+        Assert.Equal(["Redis::CannotConnectError: refused", "…", .. frames[..20]], tail.GetLines());
+    }
+
+    [Theory]
+    [InlineData("set", "SET", true)]
+    [InlineData("SET room:17", "SET", true)]
+    [InlineData("SET ro*", "SET", true)]
+    [InlineData("SET room", "SET", false)]
+    [InlineData("SET", "SETEX", false)]
+    [InlineData("script 63a257ff", "script 63a257ff", true)]
+    [InlineData("script 63a257ff", "script 11a257ff", false)]
+    public void Command_ThatIsIgnored_IsNoWork(string name, string command, bool isIgnored)
+    {
+        var log = new WireLog(TimeProvider.System) { Ignored = [name] };
+
+        log.Begin(new(Activity.Create(ActivityKind.Command, command, "room:5"), 0, 1, default));
+
+        Assert.Equal(isIgnored, !Assert.Single(log.Read(default)).IsWork);
     }
 
     private static Baseline Learn(IEnumerable<Exchange> exchanges) => Baseline.Learn([.. exchanges], [], From, Now);

@@ -15,7 +15,7 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("busy-worker", "PASS")]
-    [InlineData("busy-worker broken", @"FAIL.*\n +The worker stopped taking jobs \(BLPOP jobs\)\. Its loop has ended[^\n]*\n\n")]
+    [InlineData("busy-worker broken", @"FAIL.*\n +The worker stopped taking jobs \(BLPOP jobs\)\.\n +After a connection error[^\n]*\n\n")]
     public Task TakesJobsAgain_WorkerWithABacklog_NeedNotBlock(string app, string result) => AssertAsync(result, app, "outage");
 
     [Theory]
@@ -25,7 +25,7 @@ public sealed class RecordedRuleTests
 
     [Fact]
     public Task Unlearned_RarerWork_IsListed() =>
-        AssertAsync("PASS[^\n]*; not judged: DEL expired\n.*Seen, not judged.*--learn", "rare-cleanup", "outage", Url);
+        AssertAsync("PASS(?!.*not judged).*too rare to be checked.*--learn:\n  DEL expired", "rare-cleanup", "outage", Url);
 
     [Fact]
     public Task AlwaysFailing_Read_IsNoBasis() =>
@@ -33,7 +33,7 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("consumer-group", "PASS")]
-    [InlineData("consumer-group broken", "FAIL.*taking jobs. XREADGROUP orders now gets NOGROUP. On NOGROUP, create the group")]
+    [InlineData("consumer-group broken", "FAIL.*taking jobs. XREADGROUP orders now gets NOGROUP.\n +On NOGROUP, create the group")]
     public Task ReadsAgain_AfterDataLoss_NeedsItsGroup(string app, string result) => AssertAsync(result, app, "data-loss");
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("sleeper", "PASS  outage  longest wait unknown")]
-    [InlineData("sleeper broken", @"FAIL  outage  longest wait 2\.\d s\+.*A command took longer than 2.0 s. In your Redis client, use a")]
+    [InlineData("sleeper broken", @"FAIL  outage  longest wait 2\.\d s\+.*A command took longer than 2.0 s.\n +A call to Redis must time")]
     public Task WaitedUntilItClosed_SleepAfterATimeout_IsNoWait(string app, string result) => AssertAsync(result, app, "outage");
 
     [Theory]
@@ -53,8 +53,8 @@ public sealed class RecordedRuleTests
     [InlineData("outbox", UrlWithId, "PASS.*Written although the request failed: (19|20|21) requests(?!.*twice)")]
     [InlineData("outbox broken", UrlWithId, "PASS.*Written twice: (19|20|21) requests")]
     [InlineData("store", Url, "PASS(?!.*RPUSH)")]
-    [InlineData("store broken", Url, "PASS.*Writes are missing: Redis got RPUSH jobs at least (18|19|20|21) ×")]
-    [InlineData("outbox", Url, "PASS.*Redis got RPUSH jobs (19|20|21) × more often than requests succeeded")]
+    [InlineData("store broken", Url, "PASS.*Writes are missing: at least (18|19|20|21) requests succeeded without RPUSH jobs")]
+    [InlineData("outbox", Url, @"PASS.*Redis got (19|20|21) more writes \(RPUSH jobs\) than there were successful requests")]
     public Task Writes_AreComparedWithTheRequests(string app, string url, string result) => AssertAsync(result, app, "outage", url);
 
     [Theory]
@@ -72,19 +72,9 @@ public sealed class RecordedRuleTests
 
     [Theory]
     [InlineData("store", "out-of-memory", @"PASS.*during the fault: .*1[456] × 503")]
-    [InlineData("store", "readonly", "FAIL.*RPUSH jobs before the fault, and now gets READONLY. On READONLY, close the connection")]
+    [InlineData("store", "readonly", "FAIL.*RPUSH jobs before the fault, and now gets READONLY.\n +The client must replace each")]
     public Task SucceedsAgain_RefusedWrite_MustWorkAgain(string app, string scenario, string result) =>
         AssertAsync(result, app, scenario, Url);
-
-    [Theory]
-    [InlineData("busy-worker", true)]
-    [InlineData("idle-worker", false)]
-    public async Task HasEndedBackoff_OnlyIfAReadHasReturned(string app, bool hasRecovered)
-    {
-        var result = Assert.Single((await ReplayAsync(app, "outage", null, mustServe: false)).Results);
-
-        Assert.Equal((Verdict.Passed, hasRecovered), (result.Verdict, RecoveryRules.HasRecovered(result.Seen!, result.Seen!.Now)));
-    }
 
     private static async Task AssertAsync(string pattern, string app, string scenario, string? url = null, bool mustServe = false)
     {

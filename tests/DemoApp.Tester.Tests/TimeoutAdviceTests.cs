@@ -13,14 +13,12 @@ public sealed class TimeoutAdviceTests
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(3);
 
     [Theory]
-    [InlineData("redis-py", 3, 3, 1.0, "a request makes 3 calls of 1.0 s each. Use a timeout of 500 ms.")]
-    [InlineData("redis-py", 5, 5, 1.0, "a request makes 5 calls of 1.0 s each. Use a timeout of 300 ms.")]
-    [InlineData("ioredis", 2, 2, 1.01, "a request makes 2 calls of 1.0 s each. Use a timeout of 750 ms.")]
-    [InlineData("SE.Redis", 2, 2, 1.01, "a request makes 2 calls of 1.0 s each. No shorter timeout will do.")]
-    [InlineData("redis-py", 1, 4, 0.6, "A timeout of 0.6 s acts already, but a request of 1 call waited 4 times as long. Turn the")]
-    [InlineData("ioredis", 1, 1, 2.5, "In ioredis, use commandTimeout: 1000.")]
-    [InlineData("ioredis", 3, 3, 60, "use commandTimeout: 1000. A request makes 3 calls. If it goes on after an error, shorten the")]
-    public void Advice_FitsTheCallsAndTheTimeoutThatWereSeen(string library, int calls, int attempts, double seconds, string advice)
+    [InlineData("redis-py", 3, 1.0, "has a timeout already: it gave up on Redis after about 1.0 s.[^=]*$")]
+    [InlineData("redis-py", 4, 0.6, "has a timeout already: it gave up on Redis after about 0.6 s.[^=]*$")]
+    [InlineData("ioredis", 2, 1.01, "has a timeout already: it gave up on Redis after about 2.0 s.[^:]*$")]
+    [InlineData("ioredis", 3, 60, "In ioredis, use commandTimeout: 1000. A framework on top may spell that differently.$")]
+    [InlineData("jedis", 1, 60, "^A call to Redis must time out sooner, and the request must handle that error.$")]
+    public void Advice_NamesATimeout_OnlyIfNoneWasSeen(string library, int attempts, double seconds, string advice)
     {
         var (client, timeout) = (ClientLibrary.Find(library), TimeSpan.FromSeconds(seconds));
         var requests = Enumerable.Range(0, 15).Select(i => TimeSpan.FromSeconds(0.2 * i))
@@ -37,11 +35,11 @@ public sealed class TimeoutAdviceTests
                 EndedAt = at + timeout,
             });
         var seen = new Observation(
-            Scenario.All[0], new(["app"]) { Requests = new(["url"]) }, new([], [new("url", [200]) { Calls = calls }]),
+            Scenario.All[0], new(["app"]) { Requests = new(["url"]) }, new([], [new("url", [200])]),
             TimeSpan.Zero, Silence, Silence, [.. abandoned], requests);
 
         var given = new Advice(seen with { Library = client, Modes = [(TimeSpan.Zero, ProxyMode.Silent)] }).ForLongWait();
 
-        Assert.Contains(advice, given, StringComparison.Ordinal);
+        Assert.Matches(advice, given);
     }
 }

@@ -102,7 +102,8 @@ public sealed class VerdictTests
     }
 
     [Theory]
-    [InlineData("|....*", "In StackExchange.Redis, use ReconnectRetryPolicy = new LinearRetry(500).")]
+    [InlineData("|....*", "use ReconnectRetryPolicy = new LinearRetry(500). A framework on top may spell that differently.")]
+    [InlineData("|...*", "A request took longer than 2.0 s.")]
     [InlineData("|*", "A request took longer than 2.0 s.")]
     public void LongWait_AfterTheReturn_IsNoMatterOfTimeouts(string commands, string ending)
     {
@@ -111,21 +112,56 @@ public sealed class VerdictTests
         Assert.EndsWith(ending, Assert.Single(Decide(seen).Failures), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void DeadConnection_OfStackExchangeRedis_AlsoNeedsShortRetryDelays()
+    [Theory]
+    [InlineData("SE.Redis", "and reconnect at once.$")]
+    [InlineData("ioredis", "In ioredis, use socketTimeout: 1000.")]
+    public void DeadConnection_DespiteATimeout_IsNotToldThatTimeoutAgain(string library, string advice)
     {
-        var seen = Observe("++|tttttttttttttt", (Incr, "|?"));
-        seen = seen with { Library = ClientLibrary.Find("SE.Redis"), Modes = [(seen.BeganAt, ProxyMode.DeadConnections)] };
+        var seen = Observe("tttttt|tttttttttttttt", (Incr, "|?"));
+        seen = seen with { Library = ClientLibrary.Find(library), Modes = [(seen.BeganAt, ProxyMode.DeadConnections)] };
 
-        Assert.Contains(
-            "use syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500).",
-            string.Join('\n', Decide(seen).Failures), StringComparison.Ordinal);
+        Assert.Matches(advice, Assert.Single(Decide(seen).Failures));
+    }
+
+    [Theory]
+    [InlineData("ioredis", "bull:mail:marker", false, true)]
+    [InlineData("ioredis", "bull:mail:marker", true, false)]
+    [InlineData("redis-py", "bull:mail:marker", false, false)]
+    [InlineData("ioredis", "jobs", false, false)]
+    [InlineData("ioredis", "jobs", true, false)]
+    public void Setting_BesideAWorker_IsNamedOnlyWhereItWasProved(string library, string queue, bool usesSentinel, bool isNamed)
+    {
+        var seen = Observe("+?....|+++", (Jobs with { Activity = new(ActivityKind.BlockingRead, "BZPOPMIN", queue) }, "|?"));
+        seen = seen with { Library = ClientLibrary.Find(library), Options = seen.Options with { UsesSentinel = usesSentinel } };
+
+        Assert.Equal(isNamed, Assert.Single(Decide(seen).Failures).Contains(", use ", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Command_ThatAloneStaysAway_IsToldOfIgnore()
+    {
+        var seats = new Expectation(new(ActivityKind.Command, "SET", "seats")) { IsPrompted = true };
+
+        var result = Decide(Observe("++|++++++++++++++++", (seats, "|*"), (Incr, "|")));
+
+        Assert.EndsWith("add --ignore 'INCR visits'.", Assert.Single(result.Failures), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("|.?", Verdict.Passed)]
+    [InlineData("|", Verdict.Failed)]
+    internal void DeclaredWorkers_OnOneQueue_MustEachFetchAgain(string second, Verdict verdict)
+    {
+        Assert.Equal(verdict, Decide(Observe(null, (CreateWorker(1), "|.*"), (CreateWorker(2), second))).Verdict);
+
+        static Expectation CreateWorker(int number) =>
+            Jobs with { Activity = Jobs.Activity with { Worker = number }, IsOwn = true, Queues = ["jobs"] };
     }
 
     [Theory]
     [InlineData("+?....|+++", false, "In ioredis, use commandTimeout: 1000.")]
-    [InlineData("+t?...|+++", false, "A timeout acts already: one request ended after 1.0 s.")]
-    [InlineData("+?....|+++", true, "BLPOP jobs blocks for 10.0 s, so the timeout of its connection must be longer.")]
+    [InlineData("+t?...|+++", false, "it gave up on Redis after about 1.0 s.")]
+    [InlineData("+?....|+++", true, "Keep that short timeout off the connection that blocks in BLPOP.")]
     public void Advice_FitsWhatWasSeen(string requests, bool blocks, string advice)
     {
         var seen = Observe(requests, blocks ? [(Jobs, "|?")] : []) with { Library = ClientLibrary.Find("ioredis") };

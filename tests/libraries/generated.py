@@ -66,14 +66,16 @@ def listen(client: Redis) -> None:
 def work() -> None:
     time.sleep(APP["startDelay"])
     client, had_failed = connect(1 + (WAIT if APP["blocks"] else 0)), False
+    faults = 0
     while True:
         has_failed = True
         with contextlib.suppress(RedisError):
             (listen if FETCH == "Subscription" else take_job)(client)
             has_failed = False
         shows_defect = had_failed and not has_failed if APP["resends"] else has_failed
+        faults += has_failed and not had_failed
         had_failed = has_failed
-        if shows_defect and DEFECT == "Exits":
+        if (shows_defect and DEFECT == "Exits") or (APP["wearsOut"] and faults > 1):
             return
         if shows_defect and DEFECT in ("Hangs", "PausesTooLong"):
             time.sleep(3600 if DEFECT == "Hangs" else APP["pause"])
@@ -108,7 +110,8 @@ with connect(30).pipeline(transaction=False) as backlog:
         backlog.xgroup_create("jobs", "workers", mkstream=True)
     for _ in range(APP["backlog"]):
         enqueue(backlog, "old")
-    backlog.execute()
+    # After a restart, the group exists already.
+    backlog.execute(raise_on_error=False)
 threading.Thread(target=beat, daemon=True).start()
 if APP["hasUrl"]:
     threading.Thread(target=work, daemon=True).start()

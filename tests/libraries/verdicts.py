@@ -88,11 +88,6 @@ def rare_cleanup():
     serve(push)
 
 
-def idle_worker():
-    jobs = connect(None)
-    repeat(lambda: jobs.blpop("jobs", 60), 0)
-
-
 def wrong_type():
     client.set("mail", "text")
     start(repeat, lambda: client.blpop("mail", 1), 0)

@@ -3,17 +3,15 @@ using System.Collections.Immutable;
 namespace DemoApp.Tester.Clients;
 
 /// <summary>
-/// A client library and the settings that get it through an outage. The clients in tests/libraries run with exactly these settings;
-/// docs/your-app.md cites the sources for the libraries that the tests cannot run.
+/// A client library and the settings that get it through an outage. The clients in tests/libraries run with exactly these settings.
+/// For a library that the tests do not run, it describes the behaviour that is needed.
 /// </summary>
 /// <param name="Reported">The prefix of the name that the library sends with CLIENT SETINFO.</param>
 /// <param name="Name">The display name.</param>
 /// <param name="Timeout">Limits how long a request waits.</param>
 /// <param name="Reconnect">Makes it reconnect soon after the database returns.</param>
 /// <param name="DeadConnections">Makes it replace a connection that never responds.</param>
-/// <param name="Failover">Its client for several databases; null if it has none.</param>
-internal sealed record ClientLibrary(
-    string Reported, string Name, string Timeout, string Reconnect, string DeadConnections, string? Failover)
+internal sealed record ClientLibrary(string Reported, string Name, string Timeout, string Reconnect, string DeadConnections)
 {
     private const string NodeSocketTimeout = "pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 }";
 
@@ -21,8 +19,10 @@ internal sealed record ClientLibrary(
         "", "your Redis client",
         Timeout: "a connect and read timeout of 1 s, without retries",
         Reconnect: "automatic reconnects, at most 250 ms apart",
-        DeadConnections: "a read timeout of 1 s that closes the connection",
-        Failover: null);
+        DeadConnections: "a read timeout of 1 s that closes the connection")
+    {
+        IsProved = false,
+    };
 
     public static readonly ImmutableArray<ClientLibrary> All =
     [
@@ -32,21 +32,18 @@ internal sealed record ClientLibrary(
         new("SE.Redis", "StackExchange.Redis",
             Timeout: "syncTimeout=400,asyncTimeout=400",
             Reconnect: "ReconnectRetryPolicy = new LinearRetry(500)",
-            DeadConnections: "syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
-            Failover: "ConnectionMultiplexer.ConnectGroupAsync")
+            DeadConnections: "syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)")
         {
             Multiplexes = true,
             Subscriber = "protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry(500)",
             ColdStart = "abortConnect=false",
-            MinTimeout = TimeSpan.FromSeconds(1),
             // It blocks threads of the pool while it switches to the new master, which stalls all requests on a small machine.
             Sentinel = new("syncTimeout=400,asyncTimeout=400,abortConnect=false with ThreadPool.SetMinThreads(32, 32)", null, null, null),
         },
         new("ioredis", "ioredis",
             Timeout: "commandTimeout: 1000",
             Reconnect: "retryStrategy: () => 250",
-            DeadConnections: "socketTimeout: 1000",
-            Failover: null)
+            DeadConnections: "socketTimeout: 1000")
         {
             Multiplexes = true,
             ReadOnly = "reconnectOnError: (error) => error.message.startsWith(\"READONLY\")",
@@ -58,8 +55,7 @@ internal sealed record ClientLibrary(
         new("node-redis", "node-redis",
             Timeout: $"commandOptions: {{ timeout: 1000, rejectInFlight: true }}, {NodeSocketTimeout}",
             Reconnect: "socket: { reconnectStrategy: 250 }",
-            DeadConnections: $"createClientPool({{ {NodeSocketTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})",
-            Failover: "createMultiDbClient")
+            DeadConnections: $"createClientPool({{ {NodeSocketTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})")
         {
             Multiplexes = true,
             Sentinel = new(null, null, "sentinelClientOptions: { pingInterval: 500, socket: { socketTimeout: 1000 } }", null),
@@ -67,8 +63,7 @@ internal sealed record ClientLibrary(
         new("redis-py", "redis-py",
             Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
             Reconnect: "retry=Retry(NoBackoff(), 0)",
-            DeadConnections: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
-            Failover: "MultiDBClient")
+            DeadConnections: "socket_timeout=1, retry=Retry(NoBackoff(), 0)")
         {
             Sentinel = new(
                 Timeout: "socket_timeout=1, retry=Retry(NoBackoff(), 0)",
@@ -76,30 +71,18 @@ internal sealed record ClientLibrary(
                 HungSentinel: """sentinel_kwargs={"socket_timeout": 0.3, "retry": Retry(NoBackoff(), 0)}""",
                 Switchover: null),
         },
-        new("jedis", "Jedis",
-            Timeout: "timeoutMillis(1000)",
-            Reconnect: "a pool (RedisClient or JedisPooled) instead of a single Jedis",
-            DeadConnections: "a pool (RedisClient or JedisPooled) with timeoutMillis(1000)",
-            Failover: "MultiDbClient"),
-        new("Lettuce", "Lettuce",
-            Timeout: "RedisURI.setTimeout(Duration.ofSeconds(1))",
-            Reconnect: "ClientResources with reconnectDelay(Delay.constant(Duration.ofMillis(250)))",
-            DeadConnections: "SocketOptions with a tcpUserTimeout of 2 s, and Netty's epoll transport",
-            Failover: "MultiDbClient") { Multiplexes = true },
-        new("go-redis", "go-redis",
-            Timeout: "ReadTimeout: time.Second, MaxRetries: -1",
-            Reconnect: "ReadTimeout: time.Second, MaxRetries: -1",
-            DeadConnections: "ReadTimeout: time.Second, MaxRetries: -1",
-            Failover: null),
+        Unknown with { Reported = "jedis", Name = "Jedis" },
+        Unknown with { Reported = "Lettuce", Name = "Lettuce", Multiplexes = true },
+        Unknown with { Reported = "go-redis", Name = "go-redis" },
     ];
 
     /// <summary>Whether it queues requests for a shared connection, so that a caller's wait can differ from what testdb sees.</summary>
     public bool Multiplexes { get; private init; }
 
-    /// <summary>A shorter timeout is not advised: the client checks it no more often, or a healthy call may exceed it.</summary>
-    public TimeSpan MinTimeout { get; private init; } = TimeSpan.FromMilliseconds(100);
+    /// <summary>Whether the tests run this library with these settings.</summary>
+    public bool IsProved { get; private init; } = true;
 
-    public SentinelSettings Sentinel { get; private init; } = SentinelSettings.Unknown;
+    public SentinelSettings? Sentinel { get; private init; }
 
     /// <summary>Makes a subscriber replace a connection that never responds; null if it has no such setting.</summary>
     public string? Subscriber { get; private init; }

@@ -8,11 +8,4 @@ namespace DemoApp.Tester.Clients;
 /// <param name="HungMaster">Makes it leave a master that never responds.</param>
 /// <param name="HungSentinel">Makes it ask the next Sentinel.</param>
 /// <param name="Switchover">Makes it leave a master that lives, when the Sentinels name another.</param>
-internal sealed record SentinelSettings(string? Timeout, string? HungMaster, string? HungSentinel, string? Switchover)
-{
-    public static readonly SentinelSettings Unknown = new(
-        Timeout: "a connect and read timeout of 1 s, without retries",
-        HungMaster: "a read timeout that closes the connection, and ask the Sentinels for each new one",
-        HungSentinel: "a timeout of 300 ms for the Sentinels",
-        Switchover: "a subscription to +switch-master that closes the connections");
-}
+internal sealed record SentinelSettings(string? Timeout, string? HungMaster, string? HungSentinel, string? Switchover);

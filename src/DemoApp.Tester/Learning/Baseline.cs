@@ -21,6 +21,17 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
     /// <summary>Work that looks like a worker's, and was too rare or too late to be learned. No scenario passes beside it.</summary>
     public IReadOnlyList<Activity> PossibleWorkers { get; init; } = [];
 
+    public IReadOnlyList<DeclaredWorker> DeclaredWorkers { get; init; } = [];
+
+    /// <summary>The commands with which the requests fill a list or a stream that nothing reads.</summary>
+    public IReadOnlyList<Activity> UnreadPushes { get; init; } = [];
+
+    /// <summary>Whether it sends commands to the Sentinels' replica, which is node 1 until the first failover.</summary>
+    public bool ReadsFromReplica { get; init; }
+
+    /// <inheritdoc cref="UrlBaseline.Latency"/>
+    public TimeSpan Latency => Urls.Select(url => url.Latency).DefaultIfEmpty().Max();
+
     public IEnumerable<Expectation> Workers => Expectations.Where(expected => expected.IsWorker);
 
     /// <summary>Learns what was steady between <paramref name="from"/> and <paramref name="now"/>, and rare work of any time.</summary>
@@ -32,7 +43,7 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
         var byUrl = requests.Where(request => request.StartedAt >= from).GroupBy(request => request.Url)
             .Where(ofUrl => ofUrl.Any(request => request.Succeeded)).ToList();
         var expectations = new WorkRules(from, now).Learn(applied.FindAll(exchange => exchange.IsWork))
-            .ConvertAll(expected => expected with { IsPrompted = expected.Kind == ActivityKind.Command && KeepsUpWithAUrl(expected) });
+            .ConvertAll(expected => expected with { IsPrompted = MayServeRequests(expected) && KeepsUpWithAUrl(expected) });
         var urls = byUrl.ConvertAll(ofUrl => UrlBaseline.Learn([.. ofUrl], watched, expectations));
         if (urls.Exists(url => url.OnlyPings))
         {
@@ -43,10 +54,13 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
         var writes = watched.Where(exchange => exchange.IsWrite && prompted.Exists(expected => expected.Matches(exchange)));
         return new(expectations, urls)
         {
+            ReadsFromReplica = applied.Exists(exchange => exchange is { Node: 1, Activity.Kind: ActivityKind.Command }),
             WrittenKeys = [.. writes.Select(write => write.Activity.Target).Distinct()],
             WritesPerToken = CountTokenWrites(applied).GroupBy(count => count.Key.Command, count => count.Value)
                 .ToDictionary(byCommand => byCommand.Key, byCommand => byCommand.Max()),
         };
+
+        static bool MayServeRequests(Expectation expected) => expected.Activity is { Kind: ActivityKind.Command, Worker: 0 };
 
         // The rate tells more than the timing, because a busy machine separates a command from the request that caused it.
         bool KeepsUpWithAUrl(Expectation expected) =>
@@ -72,7 +86,8 @@ internal sealed record Baseline(IReadOnlyList<Expectation> Expectations, IReadOn
     /// <summary>Notes the fetches that no worker explains. Beside a worker, only those from a queue that the requests fill count.</summary>
     public Baseline WithPossibleWorkers(IEnumerable<Exchange> exchanges) => With(exchanges
         .Where(exchange => exchange is { IsFetch: true, WasApplied: true } && !Workers.Any(worker => worker.IsSameJob(exchange)))
-        .Where(fetch => !Workers.Any() || fetch.Queues.Any(WrittenKeys.Contains)));
+        .Where(fetch => !Workers.Any(worker => !fetch.IsFromWorker || worker.AcceptsSender(fetch.Activity.Worker))
+            || fetch.Queues.Any(WrittenKeys.Contains)));
 
     /// <summary>Notes the rare reads of what the requests write, because a worker may also poll without popping.</summary>
     public Baseline WithPossibleReaders(IReadOnlyList<RequestSample> requests) => Workers.Any() ? this : With(Unlearned

@@ -75,7 +75,7 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
             return exchange.Taken is not [];
         }
         var (kind, command, target) = exchange.Activity;
-        if (kind != Kind || command != Activity.Command)
+        if (kind != Kind || command != Activity.Command || !HasSender(exchange))
         {
             return false;
         }
@@ -94,5 +94,20 @@ internal sealed record Expectation(Activity Activity, bool IsPrefix = false)
     }
 
     /// <summary>Whether the exchange is this work, or takes jobs from the same queue in another way.</summary>
-    public bool IsSameJob(Exchange exchange) => Matches(exchange) || (exchange.IsFetch && exchange.Queues.Any(Queues.Contains));
+    public bool IsSameJob(Exchange exchange) =>
+        Matches(exchange) || (exchange.IsFetch && exchange.Queues.Any(Queues.Contains) && HasSender(exchange));
+
+    /// <summary>Each <c>--worker</c> must fetch and subscribe again itself, but any of them may get the jobs.</summary>
+    /// <param name="worker">See <see cref="Activity.Worker"/>.</param>
+    public bool AcceptsSender(int worker)
+    {
+        if (worker == Activity.Worker || Kind == ActivityKind.Delivery)
+        {
+            return true;
+        }
+        return worker > 0 && Activity.Worker > 0 && !IsWorker && !Activity.IsLasting;
+    }
+
+    /// <summary>The second cluster has one port for all, so the sender is unknown there.</summary>
+    private bool HasSender(Exchange exchange) => exchange.Cluster > 0 || AcceptsSender(exchange.Activity.Worker);
 }

@@ -42,6 +42,55 @@ internal static class Mismatches
         return null;
     }
 
+    /// <summary>Some clients go on without their password, so a refusal counts only if its sender has got no further.</summary>
+    public static string? FindUnexpectedPassword(IReadOnlyList<Exchange> exchanges, AppTestOptions options, TimeSpan now)
+    {
+        if (options.Redis?.Password is not null)
+        {
+            return null;
+        }
+        foreach (var sent in exchanges.GroupBy(exchange => exchange.Activity.Worker))
+        {
+            var refusals = sent.Where(exchange => exchange is { Activity.Command: "AUTH", Error: not null } or { ErrorCode: "WRONGPASS" });
+            if (refusals.FirstOrDefault() is not { } first || now - first.SentAt < Grace
+                || sent.Any(exchange => exchange is { IsWork: true, WasApplied: true }))
+            {
+                continue;
+            }
+            var hasGoneOn = sent.Any(exchange => exchange.Connection == first.Connection
+                && exchange is { Succeeded: true, Activity.Command: not ("CLIENT" or "HELLO" or "SELECT" or "QUIT") });
+            if (!hasGoneOn)
+            {
+                return "The application sends a password, but this Redis has none and refuses it. Let the application take its credentials "
+                    + "from REDIS_URL or REDIS_PASSWORD, or test on a server that has the password: --redis redis://:PASSWORD@HOST:PORT";
+            }
+        }
+        return null;
+    }
+
+    /// <summary>Finds a client that asks the Sentinels, and never gets to a master.</summary>
+    /// <param name="requested">The name that it asked for; null if it only lists all masters, as redis-py does.</param>
+    public static string? FindOtherMaster(IReadOnlyList<Exchange> exchanges, AppTestOptions options, string? requested, TimeSpan now)
+    {
+        var questions = exchanges.Where(exchange => exchange is { IsToSentinel: true, Activity.Command: "SENTINEL" }).ToList();
+        if (questions is [] || now - questions[0].SentAt < Grace || requested == options.MasterName
+            || exchanges.Any(exchange => !exchange.IsToSentinel))
+        {
+            return null;
+        }
+        if (requested is not null)
+        {
+            return $"The application asks for the master {requested}, but the Sentinels call it {options.MasterName}. "
+                + $"Add --master-name {requested}.";
+        }
+        if (questions[^1].SentAt - questions[0].SentAt < Grace || !exchanges.All(IsSentinelCommand))
+        {
+            return null;
+        }
+        return $"The application keeps listing the masters, and does not connect to {options.MasterName}. "
+            + "If it expects another name, add --master-name NAME.";
+    }
+
     private static bool IsSentinelCommand(Exchange exchange) => exchange.Activity.Command
         is "SENTINEL" or "AUTH" or "HELLO" or "CLIENT" or "PING" or "INFO" or "ROLE" or "SUBSCRIBE" or "PSUBSCRIBE" or "QUIT";
 }

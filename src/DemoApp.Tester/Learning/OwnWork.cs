@@ -45,9 +45,24 @@ internal sealed class OwnWork(
             Expectations = [.. learned.OrderBy(expected => expected.Kind).ThenBy(expected => expected.Name, StringComparer.Ordinal)],
             Urls = [.. steady.Urls.Select(url => url with { IsDelivered = followed.Contains(url.Url) })],
         };
-        baseline = baseline with { Unlearned = [.. baseline.FindUnlearned(exchanges)] };
+        baseline = baseline with { Unlearned = [.. baseline.FindUnlearned(exchanges)], UnreadPushes = [.. FindUnreadPushes()] };
         var fetches = work.Where(exchange => exchange.IsFetch && exchange.SentAt >= quietFrom).Concat(baseline.Unlearned);
         return baseline.WithPossibleWorkers(fetches).WithPossibleReaders(requests);
+    }
+
+    /// <summary>A library may move a job through several keys, so a job that was taken from any queue counts.</summary>
+    private IEnumerable<Activity> FindUnreadPushes()
+    {
+        var pushes = work.Where(exchange => exchange.IsPush && steady.IsPrompted(exchange)).Select(push => push.Activity).ToHashSet();
+        var others = work.FindAll(exchange => !pushes.Contains(exchange.Activity) || IsOwn(exchange));
+        if (others.Exists(exchange => exchange.GotJob))
+        {
+            return [];
+        }
+        // A list that is read or trimmed may be a feed. Its length does not count, because producers ask for that too.
+        var reads = others.Where(exchange => exchange.Activity.Command is "LRANGE" or "LINDEX" or "LTRIM" or "XRANGE" or "XREVRANGE");
+        var readKeys = reads.Select(read => read.Activity.Target).Concat(others.SelectMany(fetch => fetch.Queues)).ToHashSet();
+        return pushes.Where(push => !readKeys.Contains(push.Target));
     }
 
     private List<Fetches> GroupFetches()

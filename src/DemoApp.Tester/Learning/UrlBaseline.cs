@@ -7,6 +7,9 @@ namespace DemoApp.Tester.Learning;
 /// <param name="Statuses">The statuses that it answered with.</param>
 internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
 {
+    /// <summary>The limits have room for a page that is faster than this.</summary>
+    private static readonly TimeSpan MinLatency = TimeSpan.FromSeconds(0.5);
+
     /// <summary>Whether most of its requests cause a command, be it only PING.</summary>
     public bool UsesRedis { get; init; } = true;
 
@@ -18,8 +21,11 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
     /// <summary>Whether its <c>{id}</c> comes back out of Redis, in a job or a message.</summary>
     public bool IsDelivered { get; init; }
 
-    /// <summary>How many commands each request sends at least.</summary>
-    public int Calls { get; init; } = 1;
+    /// <summary>Whether each <c>{id}</c> is written only to a key of its own, after a read of that key, as a cache does.</summary>
+    public bool ReadsBeforeWriting { get; init; }
+
+    /// <summary>How long a slow page takes while Redis is healthy; zero for a fast one.</summary>
+    public TimeSpan Latency { get; init; }
 
     /// <summary>The first write that each request causes exactly once; null if there is none.</summary>
     public Expectation? CountedWrite { get; init; }
@@ -30,22 +36,29 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
 
     public bool IsAccepted(RequestSample request) => IsServed(request) || request.Status is >= 200 and < 300;
 
+    /// <summary>Returns the time of a slow page's fastest response, so that a hiccup does not count.</summary>
+    public static TimeSpan FindLatency(IEnumerable<RequestSample> requests)
+    {
+        var fastest = requests.Where(request => request.Succeeded).Min(request => request.EndedAt - request.StartedAt);
+        return fastest >= MinLatency ? fastest.Value : TimeSpan.Zero;
+    }
+
     /// <param name="requests">The URL's requests in the watch. At least one has succeeded.</param>
     /// <param name="exchanges">What got no error, in the order in which it was sent.</param>
     public static UrlBaseline Learn(List<RequestSample> requests, List<Exchange> exchanges, List<Expectation> expectations)
     {
         var served = requests.FindAll(request => request.Succeeded);
-        var commands = exchanges.FindAll(exchange => exchange.Activity.Kind == ActivityKind.Command);
+        var commands = exchanges.FindAll(exchange => exchange.Activity is { Kind: ActivityKind.Command, Worker: 0 });
         var sendsCommands = MostCause(served, commands);
         var pings = MostCause(served, exchanges.FindAll(exchange => exchange.Activity.Command is "PING"));
         var tokens = exchanges.SelectMany(exchange => exchange.Tokens).ToHashSet();
-        var watched = exchanges.FindAll(exchange => exchange.SentAt >= requests[0].StartedAt);
+        var watched = exchanges.FindAll(exchange => exchange.SentAt >= requests[0].StartedAt && !exchange.IsFromWorker);
         return new(served[0].Url, [.. served.Select(request => request.Status!.Value).Distinct().Order()])
         {
             UsesRedis = sendsCommands || pings,
             OnlyPings = pings && !sendsCommands,
-            Calls = Math.Max(1, served.Min(request => commands
-                .Where(command => command.SentAt >= request.StartedAt && command.SentAt <= request.EndedAt).Sum(command => command.Count))),
+            Latency = FindLatency(served),
+            ReadsBeforeWriting = served.TrueForAll(request => ReadsFirst(request, exchanges)),
             // The writes of the latest requests may still be in a queue of the application's.
             WritesTokens = served.Take((served.Count + 1) / 2).All(request => tokens.Contains(request.Number)),
             // A worker's commands may follow each request too, but later and less closely than the request's own.
@@ -55,6 +68,14 @@ internal sealed record UrlBaseline(string Url, IReadOnlyList<int> Statuses)
                 .ThenBy(expected => watched.FindIndex(expected.Matches))
                 .FirstOrDefault(),
         };
+    }
+
+    private static bool ReadsFirst(RequestSample request, List<Exchange> exchanges)
+    {
+        var reads = exchanges.FindAll(read => read is { IsWrite: false, IsWork: true, Tokens: [] } && IsCausedBy(read, request));
+        return exchanges.Where(write => write.Tokens.Contains(request.Number)).All(write =>
+            write.Activity.Target.Contains('*', StringComparison.Ordinal)
+            && reads.Exists(read => read.Activity.Target == write.Activity.Target && read.SentAt <= write.SentAt));
     }
 
     private static bool IsWrittenOnce(List<RequestSample> requests, List<Exchange> writes) =>

@@ -7,7 +7,7 @@ namespace DemoApp.Tester.Learning;
 /// Decides when the application has been watched for long enough, and whether it gives a basis for a verdict. It first watches with
 /// requests, and then without.
 /// </summary>
-/// <param name="servedAt">When every URL had served.</param>
+/// <param name="servedAt">When every URL had served, and every declared worker had fetched.</param>
 /// <param name="server">The server's name in messages.</param>
 internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string server)
 {
@@ -39,6 +39,8 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     /// <summary>How long to wait for the next round of work that was seen once.</summary>
     private TimeSpan MaxSleep => 2 * options.Learn;
 
+    private TimeSpan MaxRequestTime => new[] { options.Learn, options.MaxWait }.Max();
+
     /// <param name="exchanges">All since the application's start, in the order in which they were sent.</param>
     /// <returns>Why the watch must go on; null when it is complete.</returns>
     /// <exception cref="AppTestException">Watching for longer would not help.</exception>
@@ -55,8 +57,8 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
                 "The application does not use the first cluster, which gets the faults. Let it prefer the first address of REDIS_URLS.");
         }
 
-        var readyAt = HasUrls ? servedAt : work[0].SentAt;
-        var isOverdue = now - readyAt > MaxRounds * options.Learn;
+        var readyAt = HasUrls ? servedAt : new[] { servedAt, work[0].SentAt }.Max();
+        var isOverdue = now - readyAt > MaxRounds * GetLength(requests);
         var consuming = work.FindAll(exchange => exchange.IsFetch || exchange.Activity.IsLasting);
         if (pausedAt is { } pause && !isOverdue && HasNewWork(consuming, pause))
         {
@@ -69,7 +71,7 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
             {
                 return problem;
             }
-            watchedFrom ??= now - options.Learn;
+            watchedFrom ??= now - GetLength(requests);
             pausedAt = HasUrls ? now : null;
         }
 
@@ -101,10 +103,11 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
     private string? LearnSteadyWork(
         IReadOnlyList<Exchange> exchanges, IReadOnlyList<RequestSample> requests, TimeSpan readyAt, TimeSpan now, bool isOverdue)
     {
-        var (work, from) = (exchanges.Where(exchange => exchange.IsWork).ToList(), now - options.Learn);
+        var (work, from) = (exchanges.Where(exchange => exchange.IsWork).ToList(), now - GetLength(requests));
         if (FindFailedRequest(requests, from) is { } failed)
         {
-            return Retry($"{failed.Url} fails without any fault: {failed.Outcome}.");
+            var outcome = failed.Succeeded ? $"it took {Wording.Format(failed.GetWait(now))}, more than --max-wait" : failed.Outcome;
+            return Retry($"{failed.Url} fails without any fault: {outcome}.");
         }
         if (from < readyAt || (!isOverdue && HasNewWork(work, from)))
         {
@@ -133,9 +136,13 @@ internal sealed class Watch(AppTestOptions options, TimeSpan servedAt, string se
         string Retry(string problem) => isOverdue ? throw new AppTestException(problem) : problem;
     }
 
+    /// <summary>A slow page is watched for longer, so that as many of its requests begin and end within the watch.</summary>
+    private TimeSpan GetLength(IEnumerable<RequestSample> requests) => options.Learn + requests.GroupBy(request => request.Url)
+        .Select(ofUrl => ofUrl.All(request => request.IsOpen) ? options.MaxWait : UrlBaseline.FindLatency(ofUrl)).DefaultIfEmpty().Max();
+
     private RequestSample? FindFailedRequest(IEnumerable<RequestSample> requests, TimeSpan from) => requests
         .Where(request => request.LastedUntil(from))
-        .FirstOrDefault(request => request is { IsOpen: false, Succeeded: false } || request.StartedAt < from - options.Learn);
+        .FirstOrDefault(request => request is { IsOpen: false, Succeeded: false } || request.StartedAt < from - MaxRequestTime);
 
     /// <summary>A worker beside a web server may start later than the URL serves, so anything new restarts the watch.</summary>
     private static bool HasNewWork(List<Exchange> work, TimeSpan from) => work

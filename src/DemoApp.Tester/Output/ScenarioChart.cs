@@ -47,6 +47,10 @@ internal sealed class ScenarioChart(Observation seen, IReadOnlyList<Recovery> re
         if (recovery.Expectation is { } expected)
         {
             var name = expected.Kind == ActivityKind.Subscription ? $"{expected.Activity.Command} {expected.Name}" : expected.Name;
+            if (expected.Activity.Worker > 0)
+            {
+                name = $"worker {expected.Activity.Worker}: {name}";
+            }
             return new ChartRow(name, outcome, recovery.IsLate, [.. seen.Exchanges.Where(expected.Matches).Select(ToMark).Distinct()]);
         }
         var url = recovery.Url!;

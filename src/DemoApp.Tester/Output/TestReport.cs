@@ -52,7 +52,7 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
             var activities = later.Union(Baseline?.Unlearned.Select(exchange => exchange.Activity) ?? []);
             var names = activities.GroupBy(activity => activity.Command).Select(Describe).ToList();
             var lines = names.Chunk(NamesPerLine).Select(line => $"  {string.Join(", ", line)}");
-            return names is [] ? [] : lines.Prepend("Seen, not judged, because it was not steady. A longer --learn includes what recurs:");
+            return names is [] ? [] : lines.Prepend("These commands were too rare to be checked. If they recur, raise --learn:");
         }
     }
 
@@ -71,12 +71,13 @@ internal sealed class TestReport(AppTestOptions options, DateTimeOffset startedA
         var baseline = Baseline ?? new([], []);
         var others = baseline.Expectations.Where(expected => !expected.IsWorker && expected.Kind != ActivityKind.Delivery).ToList();
         var lists = others.GroupBy(expected => GetVerb(expected.Kind), expected => expected.Name)
-            .SelectMany(names => names.Chunk(NamesPerLine).Select(line => $"{names.Key} {string.Join(", ", line)}"));
+            .SelectMany(names => names.Distinct().Chunk(NamesPerLine).Select(line => $"{names.Key} {string.Join(", ", line)}"));
         if (isBrief && others.Count > NamesPerLine)
         {
             lists = [$"sends {others.Count} other commands, which must also work again (--verbose lists them)"];
         }
-        return [.. baseline.Urls.Select(Describe), .. baseline.Workers.Select(Describe), .. lists];
+        var starts = baseline.DeclaredWorkers.Select(worker => $"needs {Wording.Format(worker.StartTime)} to start worker {worker.Number}");
+        return [.. baseline.Urls.Select(Describe), .. starts, .. baseline.Workers.Select(Describe).Distinct(), .. lists];
     }
 
     private static string Describe(Expectation worker) => worker.BlocksFor >= Expectation.MinBlock

@@ -27,11 +27,16 @@ internal static class TextReport
                 var details = report.IsBrief ? [] : result.Details;
                 foreach (var line in result.Failures.Concat(details).Concat(result.Gaps).Concat(result.Remarks))
                 {
-                    output.WriteLine($"      {line}");
+                    output.WriteLine($"      {line.ReplaceLineEndings($"{output.NewLine}        ")}");
                 }
             }
             output.WriteLine();
-            foreach (var line in (report.IsBrief ? [] : report.NotJudged).Append(report.Totals))
+            var rare = report.NotJudged;
+            if (report.IsBrief && rare.Any())
+            {
+                rare = ["Some commands were too rare to be checked. --verbose lists them."];
+            }
+            foreach (var line in rare.Append(report.Totals))
             {
                 output.WriteLine(line);
             }

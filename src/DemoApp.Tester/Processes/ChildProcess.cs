@@ -54,14 +54,22 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     /// <summary>Returns the last lines of its output under a heading, or nothing if it printed nothing.</summary>
     /// <param name="whose">Begins the heading.</param>
-    public async Task<string[]> DescribeOutputAsync(string whose = "The command's")
+    public async Task<string[]> DescribeOutputAsync(string whose = "The command's") => OutputTail.Quote(whose, await ReadOutputAsync());
+
+    public async Task<string[]> ReadOutputAsync()
     {
         if (process.HasExited)
         {
             // The last lines may still be in the pipe, and a child may keep the pipe open for good.
             await Task.WhenAny(reading, Task.Delay(TimeSpan.FromSeconds(1), time));
         }
-        return output.GetLines() is [_, ..] lines ? [$"{whose} last output:", .. lines.Select(line => $"  | {Mask(line)}")] : [];
+        return GetOutput();
+    }
+
+    /// <summary>Returns the last lines without waiting for the pipe. It also works after the process was disposed.</summary>
+    public string[] GetOutput()
+    {
+        return [.. output.GetLines().Select(Mask)];
 
         string Mask(string line) => Secret is null ? line
             : line.Replace(Secret, "***", StringComparison.Ordinal).Replace(Uri.EscapeDataString(Secret), "***", StringComparison.Ordinal);

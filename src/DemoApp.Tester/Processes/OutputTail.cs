@@ -10,8 +10,18 @@ internal sealed partial class OutputTail
 
     private readonly Queue<StringBuilder> lines = new();
 
+    /// <summary>A long stack trace pushes out the line that names its exception, so the last such line is kept.</summary>
+    private string? droppedError;
+
     /// <summary>Removes terminal escape sequences, and the characters that a terminal would act on or that XML forbids.</summary>
     public static string ToPlainText(string text) => Unprintable().Replace(text, "");
+
+    /// <summary>Puts the lines under a heading, unless there are none.</summary>
+    /// <param name="whose">Begins the heading.</param>
+    public static string[] Quote(string whose, string[] lines) =>
+        lines is [] ? [] : [$"{whose} last output:", .. lines.Select(line => $"  | {line}")];
+
+    public static bool NamesException(string line) => ErrorLine().IsMatch(line);
 
     /// <summary>Reads until the stream ends. It does not wait for the end of a line, which may never come.</summary>
     public async Task ReadAsync(TextReader reader)
@@ -34,19 +44,30 @@ internal sealed partial class OutputTail
     {
         lock (lines)
         {
-            return [.. lines.Select(line => ToPlainText($"{line}") + (line.Length == MaxLineLength ? "…" : "")).Where(line => line != "")];
+            string[] tail = [.. lines.Select(Format).Where(line => line != "")];
+            return droppedError is null || tail.Any(NamesException) ? tail : [droppedError, "…", .. tail];
         }
     }
+
+    private static string Format(StringBuilder line) => ToPlainText($"{line}") + (line.Length == MaxLineLength ? "…" : "");
 
     private StringBuilder Append(StringBuilder? line, char letter)
     {
         if (line is null)
         {
             lines.Enqueue(line = new());
-            _ = lines.Count > MaxLines && lines.TryDequeue(out _);
+            var dropped = lines.Count > MaxLines ? Format(lines.Dequeue()) : "";
+            if (NamesException(dropped))
+            {
+                droppedError = dropped;
+            }
         }
         return line.Length < MaxLineLength ? line.Append(letter) : line;
     }
+
+    /// <summary>Matches a line that names an exception, and is not indented as the frames of a stack trace are.</summary>
+    [GeneratedRegex(@"^(?!\s).*(Error|Exception)\b|^panic:")]
+    private static partial Regex ErrorLine();
 
     /// <summary>Matches CSI, OSC and other escape sequences of ECMA-48, control characters, and half a surrogate pair.</summary>
     [GeneratedRegex(

@@ -17,7 +17,7 @@ internal sealed class FaultProxy(
     private readonly Lock gate = new();
     private readonly Dictionary<ProxyConnection, Task> connections = [];
     private readonly List<(TimeSpan At, ProxyMode Mode)> history = [];
-    private Socket? listener;
+    private volatile Socket[] listeners = [];
 
     public int Cluster => cluster;
 
@@ -28,6 +28,9 @@ internal sealed class FaultProxy(
     public SslStreamCertificateContext? Certificate { get; init; }
 
     public int Port => address.Port;
+
+    /// <summary>A further port for each <c>--worker</c>. It has the same faults, and tells whose commands arrive there.</summary>
+    public IReadOnlyList<int> WorkerPorts { get; init; } = [];
 
     public ScriptCache Scripts => scripts;
 
@@ -51,23 +54,27 @@ internal sealed class FaultProxy(
     /// <exception cref="AppTestException">Another program keeps the port.</exception>
     public async Task SetModeAsync(ProxyMode mode, CancellationToken ct = default)
     {
-        var opened = mode != ProxyMode.Refusing && listener is null ? await ListenAsync(ct) : null;
+        Socket[] opened = [];
+        if (mode != ProxyMode.Refusing && listeners is [])
+        {
+            opened = listeners = await Task.WhenAll(WorkerPorts.Prepend(Port).Select(port => ListenAsync(new(address.Address, port), ct)));
+        }
         lock (gate)
         {
             Mode = mode;
             history.Add((log.Now, mode));
             if (mode == ProxyMode.Refusing)
             {
-                CloseListener();
+                CloseListeners();
             }
             foreach (var connection in connections.Keys)
             {
                 connection.Enter(mode);
             }
         }
-        if (opened is not null)
+        foreach (var (worker, listener) in opened.Index())
         {
-            _ = AcceptAsync(listener = opened);
+            _ = AcceptAsync(listener, worker);
         }
     }
 
@@ -88,26 +95,29 @@ internal sealed class FaultProxy(
         }
     }
 
-    private void CloseListener()
+    private void CloseListeners()
     {
-        var closing = listener;
-        listener = null;
-        if (OperatingSystem.IsLinux())
+        var closing = listeners;
+        listeners = [];
+        foreach (var listener in closing)
         {
-            // A program that is being started at this moment has a copy of the socket, and would keep the port open.
-            closing?.Shutdown(SocketShutdown.Both);
+            if (OperatingSystem.IsLinux())
+            {
+                // A program that is being started at this moment has a copy of the socket, and would keep the port open.
+                listener.Shutdown(SocketShutdown.Both);
+            }
+            listener.Dispose();
         }
-        closing?.Dispose();
     }
 
-    private async Task<Socket> ListenAsync(CancellationToken ct)
+    private async Task<Socket> ListenAsync(IPEndPoint endpoint, CancellationToken ct)
     {
         for (var deadline = log.Now + PortTimeout; ; await Task.Delay(RetryDelay, time, ct))
         {
             var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
             try
             {
-                socket.Bind(address);
+                socket.Bind(endpoint);
                 socket.Listen();
                 return socket;
             }
@@ -118,19 +128,19 @@ internal sealed class FaultProxy(
                 {
                     var hint = e.SocketErrorCode == SocketError.AddressNotAvailable
                         ? "--listen needs an address of this machine." : "Stop the other program, or set another --port.";
-                    throw new AppTestException($"Cannot listen on {address}: {e.Message}. {hint}");
+                    throw new AppTestException($"Cannot listen on {endpoint}: {e.Message}. {hint}");
                 }
             }
         }
     }
 
-    private async Task AcceptAsync(Socket socket)
+    private async Task AcceptAsync(Socket socket, int worker)
     {
-        while (listener == socket)
+        while (listeners.Contains(socket))
         {
             try
             {
-                Add(await socket.AcceptAsync());
+                Add(await socket.AcceptAsync(), worker);
             }
             catch (Exception e) when (e is SocketException or ObjectDisposedException or IOException)
             {
@@ -140,7 +150,7 @@ internal sealed class FaultProxy(
         }
     }
 
-    private void Add(Socket socket)
+    private void Add(Socket socket, int worker)
     {
         lock (gate)
         {
@@ -151,7 +161,7 @@ internal sealed class FaultProxy(
             }
             socket.NoDelay = true;
             AcceptedAt = log.Now;
-            var connection = new ProxyConnection(socket, this, log, time);
+            var connection = new ProxyConnection(socket, worker, this, log, time);
             connections.Add(connection, Task.Run(() => RunAsync(connection)));
         }
     }

@@ -8,14 +8,14 @@ using DemoApp.Tester.Wire;
 namespace DemoApp.Tester.Proxy;
 
 /// <summary>Forwards one client's requests and the server's replies, with the faults of its proxy.</summary>
-internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog log, TimeProvider time) : IDisposable
+internal sealed class ProxyConnection(Socket socket, int worker, FaultProxy proxy, WireLog log, TimeProvider time) : IDisposable
 {
     /// <summary>The first byte of a TLS handshake, with which no RESP request begins.</summary>
     private const byte TlsHandshake = 0x16;
 
     private static readonly TimeSpan SlowDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly Conversation conversation = new(log, proxy.Cluster, proxy.Node);
+    private readonly Conversation conversation = new(log, proxy.Cluster, proxy.Node, worker);
     private readonly CancellationTokenSource stop = new();
     private readonly Stream client = proxy.Certificate is null ? new NetworkStream(socket) : new SslStream(new NetworkStream(socket));
     private readonly bool isSilent = proxy.Mode is ProxyMode.Silent or ProxyMode.Hung;
@@ -210,7 +210,7 @@ internal sealed class ProxyConnection(Socket socket, FaultProxy proxy, WireLog l
         var error = FindError(command);
         var isWrite = scripts.MayHave(command, CommandFlags.Write);
         var tokens = isWrite || command.Name is "PUBLISH" or "SPUBLISH" ? RequestToken.Find(frame) : [];
-        conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error));
+        conversation.OnRequest(command, new(!isSilent, isWrite, scripts.Pops(command), tokens, error, scripts.Pushes(command)));
 
         if (error is { OnlyIfScriptWrites: false })
         {

@@ -65,8 +65,13 @@ internal sealed partial class ScriptCache(CommandFlags flags)
     }
 
     /// <summary>Whether it runs a script whose source names a command that takes an element from a queue.</summary>
-    public bool Pops(RedisCommand command) =>
-        command.RunsWritableScript && sources.TryGetValue(command.Digest ?? "", out var source) && source.Words.Any(RedisCommand.IsPop);
+    public bool Pops(RedisCommand command) => RunsScriptWith(command, RedisCommand.IsPop);
+
+    /// <inheritdoc cref="Exchange.IsPush"/>
+    public bool Pushes(RedisCommand command) => RedisCommand.IsPush(command.Name) || RunsScriptWith(command, RedisCommand.IsPush);
+
+    private bool RunsScriptWith(RedisCommand command, Func<string, bool> isWanted) =>
+        command.RunsWritableScript && sources.TryGetValue(command.Digest ?? "", out var source) && source.Words.Any(isWanted);
 
     private static string[] FindQuotedWords(string script) =>
         [.. QuotedWord().Matches(script).Select(word => word.Groups[1].Value.ToUpperInvariant()).Distinct()];

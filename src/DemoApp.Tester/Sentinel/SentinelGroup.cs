@@ -16,7 +16,6 @@ internal sealed class SentinelGroup(
     string program, IReadOnlyList<int> ports, string directory, Func<Socket, bool> tryDropPackets, WireLog log, TimeProvider time)
     : IAsyncDisposable
 {
-    public const string MasterName = "mymaster";
     private const int SentinelCount = 3, Quorum = 2;
 
     /// <summary>It outlasts the 30 s for which a Sentinel stays passive after its process was held up.</summary>
@@ -30,6 +29,8 @@ internal sealed class SentinelGroup(
     private readonly CancellationTokenSource stop = new();
     private Task listening = Task.CompletedTask;
     private int masterIndex;
+
+    public required string MasterName { get; init; }
 
     public IRedisServer Server => nodes[0].Server;
 

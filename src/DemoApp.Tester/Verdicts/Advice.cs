@@ -1,37 +1,38 @@
-using DemoApp.Tester.Clients;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Wire;
+using static DemoApp.Tester.Wording;
 
 namespace DemoApp.Tester.Verdicts;
 
-/// <summary>Chooses the advice for the cause that was observed. It gives none where the wire shows no cause.</summary>
+/// <summary>
+/// Says what the wire shows of a failure's cause, then the behaviour that is needed, and last a proved setting if there is one.
+/// It gives no advice where the wire shows no cause.
+/// </summary>
 internal sealed class Advice(Observation seen)
 {
-    private const string Supervisor = "Many workers exit on a connection error by design, and rely on a supervisor to start them again. "
-        + "To test with one, run the worker in a loop: sh -c 'while :; do WORKER; sleep 1; done'";
+    private const string Supervisor = "Many workers exit on a connection error by design, and rely on a supervisor. "
+        + "Start the worker with --worker COMMAND, and the test restarts it.";
 
-    private readonly TimeoutRules timeouts = new(seen);
-    private readonly Framework? framework = Framework.Find(seen.Baseline);
+    /// <summary>A client with short retry delays may still need this long, because some check their timers once a second.</summary>
+    private static readonly TimeSpan PromptReconnect = TimeSpan.FromSeconds(2);
 
-    private ClientLibrary Library => seen.Library;
+    private readonly TimeSpan? timeout = new TimeoutRules(seen).Find();
+    private readonly ProvedSettings settings = new(seen);
 
     private bool AreConnectionsDead => seen.Had(ProxyMode.DeadConnections);
 
     private bool WasUnreachable => AreConnectionsDead || seen.Had(ProxyMode.Refusing) || seen.Had(ProxyMode.Silent);
 
-    /// <summary>Whether nothing reached Redis in the first second after its return.</summary>
-    private bool ReconnectedLate => WasUnreachable && !seen.Exchanges.Any(exchange => exchange.IsForwarded
-        && exchange.SentAt >= seen.ReturnedAt && exchange.SentAt < seen.ReturnedAt + Expectation.MinStreak);
+    private string HungSentinel => Say("The client must give up on a silent Sentinel quickly, and ask the next.", settings.HungSentinel);
 
     public string? ForExit()
     {
-        if (seen.Baseline.Workers.Any())
+        if (seen.Baseline.Workers.Any() && seen.Options.Workers is [])
         {
             return Supervisor;
         }
-        return seen.Scenario.StartsApplication
-            ? Use(Library.ColdStart) ?? "Retry the first connection, or connect when Redis is first needed." : null;
+        return seen.Scenario.StartsApplication ? Say("It must start without Redis, and connect later.", settings.ColdStart) : null;
     }
 
     public string? ForWorker(Recovery late)
@@ -44,45 +45,39 @@ internal sealed class Advice(Observation seen)
         {
             return ForLateReturn(late);
         }
-        if (framework is not null)
+        if (AreConnectionsDead)
         {
-            // If the rest of the application reconnected at once, its retry delays are short already.
-            return AreConnectionsDead || ReconnectedLate || late.After is not null ? ForLateReturn(late) : null;
+            return ForDeadWorker(late);
         }
-        var blocksFor = seen.Baseline.Workers.Max(worker => worker.BlocksFor);
-        // A worker that came back has a timeout, and only a long block makes that late.
-        if (AreConnectionsDead && (late.After is null || blocksFor > seen.BackWithin / 2))
+        if (late.After is null)
         {
-            return blocksFor >= Expectation.MinStreak ? ForDeadConnection(ActivityKind.BlockingRead)
-                : "Only a timeout detects a dead connection. The worker's needs a read timeout, after which the worker reconnects.";
+            return "After a connection error, a worker must fetch again, or exit so that it is restarted.";
         }
-        return late.After is null ? "Its loop has ended, hangs or sleeps. It must go on after a connection error, or exit and be restarted."
-            : "Shorten the delay with which it retries after a connection error.";
+        return ForReconnect() ?? "After a connection error, it must try again sooner.";
     }
 
     public string? ForLongWait()
     {
-        if (seen.Failover is not null)
-        {
-            return new FailoverAdvice(seen).ForLongWait();
-        }
-        if (!WasUnreachable)
+        if (!WasUnreachable && seen.Failover is null)
         {
             return null;
         }
         if (!WaitedDuringTheFault())
         {
-            return ReconnectedLate ? ForReconnect() : null;
+            return ForReconnect();
         }
-        if (timeouts.Explain() is { } explanation)
+        if (timeout is { } known)
         {
-            return explanation;
+            var advice = $"The application has a timeout already: it gave up on Redis after about {Format(known)}.\n"
+                + "All calls and retries of one request together must fit into --max-wait.";
+            return Say(advice, seen.Scenario.HangsSentinel ? HungSentinel : null);
         }
-        if (framework is not null)
+        var needed = "A call to Redis must time out sooner, and the request must handle that error.";
+        if (seen.Baseline.Expectations.FirstOrDefault(expected => expected.BlocksFor >= Expectation.MinBlock) is { } read)
         {
-            return framework.Advise(framework.Timeout);
+            needed += $" Keep that short timeout off the connection that blocks in {read.Activity.Command}.";
         }
-        return $"{Guard(AreConnectionsDead ? Library.DeadConnections : Library.Timeout)} {timeouts.DescribeShorterTimeout()}".TrimEnd();
+        return Say(needed, AreConnectionsDead ? settings.DeadConnection : settings.Timeout);
     }
 
     public string? ForLateReturn(Recovery late)
@@ -91,56 +86,104 @@ internal sealed class Advice(Observation seen)
         {
             return ForError(code);
         }
+        if (IsOnlyUnused(late))
+        {
+            return $"The URLs serve again. If that command need not come back, add --ignore '{late.Expectation!.Name}'.";
+        }
         if (seen.Failover is not null)
         {
-            return new FailoverAdvice(seen).ForLateReturn();
+            return ForNewMaster();
         }
         if (seen.Scenario.NeedsSecondCluster)
         {
-            return framework is null ? ClientAdvice.ForFailover(Library) : null;
+            return "When the first address of REDIS_URLS fails, the application must switch to the second.";
+        }
+        if (seen.Had(ProxyMode.Demoted))
+        {
+            return ForError("READONLY");
         }
         if (AreConnectionsDead)
         {
-            return ForDeadConnection(late.Expectation?.Kind);
+            return ForDeadConnection(late);
         }
         return late switch
         {
             _ when !WasUnreachable => null,
-            _ when framework is not null => ForReconnect(),
             { Expectation.Kind: ActivityKind.Subscription, After: null } => "After a connection error, reconnect and subscribe again.",
             { Expectation.Kind: ActivityKind.Tracking, After: null } => "On each new connection, switch tracking on and empty the cache.",
-            { Expectation.Kind: ActivityKind.BlockingRead } => ClientAdvice.ForLateRead,
-            _ => ReconnectedLate ? ForReconnect() : null,
+            _ => ForReconnect(),
         };
     }
+
+    private static string Say(string behaviour, string? more) => more is null ? behaviour : $"{behaviour}\n{more}";
 
     /// <summary>One command's error often keeps the application from sending the others.</summary>
     private string? FindErrorCode(Recovery late) => seen.Baseline.Expectations.OrderBy(expected => expected != late.Expectation)
         .Select(expected => seen.FindError(expected)?.ErrorCode).FirstOrDefault(code => code is not null);
 
-    private string? ForError(string? code) => code switch
+    /// <summary>Whether a command is missing although the URLs and some of their other commands were back in time.</summary>
+    private bool IsOnlyUnused(Recovery late)
+    {
+        if (late.Expectation is not { Kind: ActivityKind.Command, IsWorker: false } expected || seen.Exchanges.Any(
+            exchange => expected.Matches(exchange) && exchange.SentAt >= seen.ReturnedAt && seen.IsOnOldMaster(exchange)))
+        {
+            return false;
+        }
+        var recoveries = new RecoveryStatus(seen).Recoveries;
+        return !recoveries.Any(recovery => recovery is { Url: not null, IsLate: true })
+            && recoveries.Any(recovery => recovery is { Expectation.IsPrompted: true, IsLate: false });
+    }
+
+    private string? ForError(string code) => code switch
     {
         "NOSCRIPT" => "On NOSCRIPT, send the script again.",
         "NOGROUP" => "On NOGROUP, create the group again, with XGROUP CREATE and MKSTREAM.",
-        "READONLY" or "EXECABORT" when framework is null && seen.Had(ProxyMode.ReadOnly) =>
-            Use(Library.ReadOnly) ?? "On READONLY, close the connection and open a new one.",
+        "READONLY" or "EXECABORT" when seen.Had(ProxyMode.ReadOnly) =>
+            Say("The client must replace each connection that leads to a replica.", settings.ReadOnly),
         _ => null,
     };
 
-    private string? ForReconnect() => framework is null ? ClientAdvice.ForLateReturn(Library) : framework.Advise(framework.Reconnect);
-
-    /// <param name="kind">Null for a URL.</param>
-    private string? ForDeadConnection(ActivityKind? kind) => kind switch
+    private string? ForReconnect()
     {
-        _ when framework is not null => framework.Advise(kind is null ? framework.Timeout : framework.DeadConnections),
-        ActivityKind.Subscription or ActivityKind.Tracking => Use(Library.Subscriber)
-            ?? "A subscriber sends nothing, so no timeout fires. Send a PING with a timeout every second, and reconnect if it fails.",
-        ActivityKind.BlockingRead => "Only a timeout detects a dead connection. Block for at most 2 s, and time out 1 s after that.",
-        _ when HasReplacedConnections() => null,
-        _ when Library.DeadConnections == Library.Timeout && timeouts.HasTimeout =>
-            "A timeout acts already, but the client keeps using a dead connection. Close the connection when a command times out.",
-        _ => Guard(Library.DeadConnections),
+        var first = seen.Exchanges.FirstOrDefault(exchange => exchange.IsForwarded && exchange.SentAt >= seen.ReturnedAt);
+        if (first is null)
+        {
+            return "Nothing has reached Redis since its return. The client must keep reconnecting, at least once a second.";
+        }
+        var delay = first.SentAt - seen.ReturnedAt;
+        return delay < PromptReconnect ? null
+            : Say($"Nothing reached Redis for {Format(delay)} after its return. The client must reconnect sooner.", settings.Reconnect);
+    }
+
+    private string ForNewMaster() => seen switch
+    {
+        { Scenario.IsSwitchover: true } => Say("The client must leave a living master at +switch-master.", settings.Switchover),
+        { Scenario.HangsSentinel: true } => HungSentinel,
+        _ when seen.Had(ProxyMode.Hung) =>
+            Say("The client must leave a silent master, and ask the Sentinels again.", settings.HungMaster),
+        _ => "After a connection error, ask the Sentinels for the master again, at least once a second.",
     };
+
+    private string? ForDeadConnection(Recovery late)
+    {
+        if (late.Expectation is { Activity.IsLasting: true })
+        {
+            return Say("A subscriber must send a PING every second, and reconnect if no reply comes.", settings.DeadSubscriber);
+        }
+        if (HasReplacedConnections())
+        {
+            return null;
+        }
+        return Say("When a call times out, the client must close that connection and reconnect at once.", settings.DeadConnection);
+    }
+
+    private string ForDeadWorker(Recovery late)
+    {
+        var needed = late.Expectation!.BlocksFor > seen.BackWithin / 2
+            ? "To notice a dead connection in time, a worker must block for at most 2 s, and reconnect if the reply is 1 s overdue."
+            : "To notice a dead connection in time, a worker must reconnect as soon as a reply is 1 s overdue.";
+        return Say(needed, settings.DeadWorker);
+    }
 
     private bool HasReplacedConnections()
     {
@@ -155,26 +198,4 @@ internal sealed class Advice(Observation seen)
     /// <summary>A request that exceeded the limit only after the database's return was waiting for the client, not for Redis.</summary>
     private bool WaitedDuringTheFault() => seen.Requests is [] || seen.Requests.Any(
         request => request.GetWait(seen.Now) > seen.Options.MaxWait && request.StartedAt + seen.Options.MaxWait <= seen.FaultEndedAt);
-
-    private string? Use(string? setting) => setting is null ? null : $"In {Library.Name}, use {setting}.";
-
-    /// <summary>The client's timeouts would also cut off a blocking read, and in some clients an idle subscription.</summary>
-    private string? Guard(string setting)
-    {
-        var expectations = seen.Baseline.Expectations;
-        if (expectations.MaxBy(expected => expected.BlocksFor) is not { BlocksFor: { } timeout } read || timeout < Expectation.MinBlock)
-        {
-            var subscribes = !Library.Multiplexes && expectations.Any(expected => expected.Kind == ActivityKind.Subscription);
-            return subscribes ? $"{Use(setting)} Do not use that for the subscriber's connection." : Use(setting);
-        }
-        var isShared = seen.Exchanges.GroupBy(exchange => exchange.Connection)
-            .Any(connection => connection.Any(read.Matches) && connection.Any(exchange => exchange.Activity.Kind == ActivityKind.Command));
-        var others = isShared ? "Give the other commands a connection of their own, with a timeout."
-            : "Give the other connections a timeout.";
-        if (timeout == TimeSpan.MaxValue)
-        {
-            return $"{others} {read.Name} blocks without a limit, so its connection must have no timeout.";
-        }
-        return $"{others} {read.Name} blocks for {Wording.Format(timeout)}, so the timeout of its connection must be longer.";
-    }
 }

@@ -7,10 +7,6 @@ internal sealed class GapRules(Observation seen)
 {
     private const int MaxNamed = 3;
 
-    /// <summary>Adds the workers that have first shown themselves in the scenario.</summary>
-    public static Baseline Remember(Baseline baseline, Observation seen) =>
-        baseline.WithPossibleWorkers(seen.Baseline.FindUnlearned(seen.Exchanges.Where(exchange => exchange.SentAt >= seen.BeganAt)));
-
     public static IEnumerable<string> FindUrlsWithoutRedis(Baseline baseline) => baseline.Urls.Where(url => !url.UsesRedis)
         .Select(url => $"{url.Url} is served without Redis. Use a URL that needs Redis for each request; "
             + "{n} in --url or --data is a counter that defeats a cache. A worker needs no --url.");
@@ -35,10 +31,17 @@ internal sealed class GapRules(Observation seen)
                     + "Put {id} where the application stores it as text, or use {n}.";
             }
         }
-        if (Remember(seen.Baseline, seen).PossibleWorkers is [_, ..] readers)
+        var unlearned = seen.Baseline.FindUnlearned(seen.Exchanges.Where(exchange => exchange.SentAt >= seen.BeganAt));
+        if (seen.Baseline.WithPossibleWorkers(unlearned).PossibleWorkers is [_, ..] readers)
         {
-            yield return $"{Wording.Join([.. readers.Select(reader => $"{reader}")], MaxNamed)} may be a worker, and was too rare or "
-                + "too late to be judged. Set --learn to the worker's interval, or to the time that it needs to start.";
+            var names = Wording.Join([.. readers.Select(reader => $"{reader}")], MaxNamed);
+            yield return seen.Options.Workers is []
+                ? $"{names} may be a worker, and was too rare or too late to be judged. Start it with --worker, or raise --learn."
+                : $"A worker sent {names} too rarely to be judged. Set --learn to its polling interval, or to the length of a job.";
+        }
+        else if (seen.Options.Workers is not [] && new JobRules(seen).DescribeUnread() is { } unread)
+        {
+            yield return $"{unread} Let the worker read that queue, or add --ignore '{seen.Baseline.UnreadPushes[0]}'.";
         }
         if (afterBacklog is not [])
         {

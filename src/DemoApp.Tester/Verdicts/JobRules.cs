@@ -24,14 +24,25 @@ internal sealed class JobRules(Observation seen)
         HasJobs(seen.Baseline) && FindWaiting(exchanges, seen.BeganAt).Count is > 0 and var count
             ? $"The restart erased {Wording.Count(count, "job")} that Redis had accepted and no worker had taken." : null;
 
-    /// <summary>A backlog is no failure. The latest jobs do not count, because the worker was not due yet.</summary>
+    /// <summary>Says that nothing has taken what the requests queue, before the fault or since.</summary>
+    public string? DescribeUnread()
+    {
+        var pushes = seen.Baseline.UnreadPushes;
+        if (pushes is [] || seen.Exchanges.Any(exchange => exchange.GotJob && !pushes.Contains(exchange.Activity)))
+        {
+            return null;
+        }
+        return $"No worker took what the requests queued with {pushes[0]}.";
+    }
+
+    /// <summary>A backlog is no failure. It is not mentioned if the worker was not due yet for any of its jobs.</summary>
     public string? DescribeBacklog()
     {
         var due = seen.Now - seen.Baseline.Workers.Select(worker => worker.MaxPause).DefaultIfEmpty().Max();
         var from = seen.Scenario.LosesData ? seen.BeganAt : TimeSpan.Zero;
-        var count = accepted.Count(request => request.StartedAt >= from && request.EndedAt < due && waiting.Contains(request.Number));
-        return HasJobs(seen.Baseline) && count > 0
-            ? $"{count} of {accepted.Count} accepted jobs had not been taken when the scenario ended." : null;
+        var backlog = accepted.FindAll(request => request.StartedAt >= from && waiting.Contains(request.Number));
+        return HasJobs(seen.Baseline) && backlog.Exists(request => request.EndedAt < due)
+            ? $"{backlog.Count} of the {accepted.Count} jobs that were accepted in this scenario were still waiting at its end." : null;
     }
 
     /// <summary>Redis keeps no message, so one that is published while the application's subscriber is away is gone.</summary>

@@ -49,7 +49,7 @@ internal sealed class Judge(RecoveryStatus status)
         var late = isExplained[false].ToList();
         var costs = Writes.Select(writes => writes.FindLost()).Concat(Statuses.Values.Select(url => url.FindUnserved())).OfType<string>();
         var worker = FindStoppedWorker(late);
-        string?[] jobs = [worker is null ? Jobs.DescribeBacklog() : null, Jobs.DescribeUndelivered()];
+        string?[] jobs = [worker is null ? Jobs.DescribeBacklog() : null, Jobs.DescribeUndelivered(), DescribeMissingWorker()];
         return new(seen.Scenario, seen)
         {
             Summary = Summarize(),
@@ -82,25 +82,29 @@ internal sealed class Judge(RecoveryStatus status)
             && Rhythm.FindPauses(duringCheck.FindSignsOfLife(recovery.Expectation)).Any(pause => pause.Length > recovery.Limit);
     }
 
-    /// <summary>Problems with the same advice share a line, so that it is given once.</summary>
-    private static IEnumerable<string> JoinByAdvice(List<(string Problem, string? Advice)> failures) => failures
-        .GroupBy(failure => failure.Advice ?? failure.Problem)
-        .Select(line => string.Join(' ', [.. line.Select(failure => failure.Problem), line.First().Advice]).TrimEnd());
+    /// <summary>Problems with the same advice share an entry. The advice follows on lines of its own, and no line is repeated.</summary>
+    private static IEnumerable<string> JoinByAdvice(List<(string Problem, string? Advice)> failures)
+    {
+        HashSet<string> given = [];
+        foreach (var alike in failures.GroupBy(failure => failure.Advice ?? failure.Problem))
+        {
+            var advice = alike.First().Advice?.Split('\n') ?? [];
+            yield return string.Join('\n', [string.Join(' ', alike.Select(failure => failure.Problem)), .. advice.Except(given)]);
+            given.UnionWith(advice);
+        }
+    }
 
     private string Summarize()
     {
         var back = status.BackAfter is { } after && seen.ExitCode is null
             ? $"back after {Format(after)}" : $"not back after {Format(seen.Now - seen.ReturnedAt)}";
-        var rare = seen.Baseline.Unlearned.Select(exchange => exchange.Activity).DistinctBy(activity => activity.Command).ToList();
-        var unjudged = rare switch
-        {
-            [] => "",
-            _ when seen.Baseline.Workers.Any() => $"; not judged: {Count(rare.Count, "rare command")}",
-            _ => $"; not judged: {Join([.. rare.Select(activity => $"{activity}")], MaxNamed)}",
-        };
         var election = seen.Failover is { } failover ? $"new master after {Format(failover.SwitchedAt - failover.CausedAt)}, then " : "";
-        return $"longest wait {Waits.Describe()}, {election}{back}{unjudged}";
+        return $"longest wait {Waits.Describe()}, {election}{back}";
     }
+
+    /// <summary>A web process may be tested without its worker on purpose, so this is only a remark.</summary>
+    private string? DescribeMissingWorker() => seen.Options.Workers is [] && Jobs.DescribeUnread() is { } unread
+        ? $"{unread} If one should, start it with --worker COMMAND, and the test waits for it." : null;
 
     /// <summary>Deliveries also end when the requests queue nothing, which is not the worker's failure.</summary>
     private Recovery? FindStoppedWorker(List<Recovery> late) => late.Find(recovery => recovery.Expectation?.IsWorker is true)
@@ -132,17 +136,18 @@ internal sealed class Judge(RecoveryStatus status)
 
     private string DescribeWorker(Recovery late)
     {
+        var who = seen.Options.NameWorker(late.Expectation!.Activity.Worker);
         if (late.After is { } after)
         {
             var which = seen.Baseline.Workers.Count() > 1 ? $" ({late.Expectation!.Name})" : "";
-            return $"The worker took jobs again only after {Format(after)}{which}.";
+            return $"{who} took jobs again only after {Format(after)}{which}.";
         }
         var error = seen.FindError(late.Expectation!) is { } failed ? $" {late.Expectation!.Name} now gets {failed.ErrorCode}." : "";
         if (Jobs.DescribeUntaken() is { } untaken)
         {
-            return $"The worker stopped taking jobs: {untaken}.{error}";
+            return $"{who} stopped taking jobs: {untaken}.{error}";
         }
-        return error is "" ? $"The worker stopped taking jobs ({late.Expectation!.Name})." : $"The worker stopped taking jobs.{error}";
+        return error is "" ? $"{who} stopped taking jobs ({late.Expectation!.Name})." : $"{who} stopped taking jobs.{error}";
     }
 
     /// <summary>Other late work explains late deliveries, so those are named only if they are alone.</summary>
@@ -151,7 +156,7 @@ internal sealed class Judge(RecoveryStatus status)
         .GroupBy(recovery => (Verb: GetVerb(recovery.Expectation!.Kind), Outcome: DescribeOutcome(recovery, recovery.Expectation)))
         .Select(alike =>
         {
-            var names = Join([.. alike.Select(recovery => recovery.Expectation!.Name)], MaxNamed);
+            var names = Join([.. alike.Select(recovery => recovery.Expectation!.Name).Distinct()], MaxNamed);
             return ($"It {alike.Key.Verb} {names} before the fault, and {alike.Key.Outcome}.", Advice.ForLateReturn(alike.First()));
         });
 

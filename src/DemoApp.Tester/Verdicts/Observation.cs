@@ -26,6 +26,9 @@ internal sealed record Observation(
     /// <summary>The application's, if it has exited.</summary>
     public int? ExitCode { get; init; }
 
+    /// <summary>The exits of each <c>--worker</c> since the fault began.</summary>
+    public IReadOnlyList<WorkerExit> WorkerExits { get; init; } = [];
+
     /// <summary>Null unless the Sentinels have changed the master.</summary>
     public Failover? Failover { get; init; }
 
@@ -40,15 +43,18 @@ internal sealed record Observation(
 
     public TimeSpan FaultEndedAt => Scenario.IsPermanent ? Now : ReturnedAt;
 
-    /// <summary>An application that starts during the fault gets its usual startup time on top.</summary>
-    public TimeSpan BackWithin => Options.BackWithin + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
+    /// <summary>A slow page gets its usual time on top, and an application that starts during the fault its startup time.</summary>
+    public TimeSpan BackWithin => Options.BackWithin + Baseline.Latency + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
 
     /// <summary>After a lasting fault, a rare command may only find its old connection broken when it is first due.</summary>
-    public TimeSpan GetLimit(Expectation expected) => BackWithin + (expected.Allowance * (Scenario.IsPermanent ? 2 : 1));
+    public TimeSpan GetLimit(Expectation expected) =>
+        BackWithin + (expected.Allowance * (Scenario.IsPermanent ? 2 : 1)) + GetRestartTime(expected);
 
     public bool Had(ProxyMode mode) => Modes.Any(step => step.Mode == mode);
 
-    public bool IsOnOldMaster(Exchange exchange) => exchange.Node == Failover?.OldNode;
+    /// <summary>The old master becomes the replica, so an application that reads from replicas is right to read there.</summary>
+    public bool IsOnOldMaster(Exchange exchange) => exchange.Node == Failover?.OldNode
+        && !(Baseline.ReadsFromReplica && exchange is { IsWrite: false, Activity: { IsLasting: false, Command: not "PUBLISH" } });
 
     public List<RequestSample> GetRequests(UrlBaseline url) => [.. Requests.Where(request => request.Url == url.Url)];
 
@@ -61,4 +67,8 @@ internal sealed record Observation(
         var last = Exchanges.LastOrDefault(exchange => exchange.RepliedAt >= ReturnedAt && expected.Matches(exchange));
         return last?.Error is null ? null : last;
     }
+
+    private TimeSpan GetRestartTime(Expectation expected) => Baseline.DeclaredWorkers
+        .Where(worker => worker.MayDo(expected) && WorkerExits.Any(exit => exit.Worker == worker.Number))
+        .Select(worker => DeclaredWorker.RestartDelay + worker.StartTime).DefaultIfEmpty().Max();
 }

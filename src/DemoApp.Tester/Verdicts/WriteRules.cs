@@ -12,21 +12,35 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     private readonly HashSet<long> written = [.. seen.Exchanges.Where(exchange => exchange.WasApplied).SelectMany(write => write.Tokens)];
 
+    private List<RequestSample> Accepted => requests.FindAll(request => request.StartedAt < judgedUntil && url.IsAccepted(request));
+
+    private int UnwrittenCount => Accepted.Count(request => !written.Contains(request.Number));
+
+    private bool IsGet => seen.Options.Requests.EffectiveMethod == HttpMethod.Get;
+
+    /// <summary>A POST that reads before it writes more likely checks for a duplicate, and its write matters.</summary>
+    private bool IsCache => IsGet && url.ReadsBeforeWriting;
+
     /// <summary>A request that was accepted must have its <c>{id}</c> in a write that reached Redis.</summary>
     public string? FindLost()
     {
-        var accepted = requests.FindAll(request => request.StartedAt < judgedUntil && url.IsAccepted(request));
-        var lost = accepted.Count(request => !written.Contains(request.Number));
-        if (!url.WritesTokens || lost == 0)
+        if (!url.WritesTokens || IsCache || UnwrittenCount == 0)
         {
             return null;
         }
-        return $"{lost} of {accepted.Count} accepted writes were lost: {url.Url} answered with success, "
-            + $"and their {{id}} had not reached Redis {Wording.Format(seen.Now - seen.ReturnedAt)} after it was available again.";
+        return $"{UnwrittenCount} of {Accepted.Count} accepted writes were lost: {url.Url} answered with success, "
+            + $"and their {{id}} had not reached Redis {Wording.Format(seen.Now - seen.ReturnedAt)} after it was available again."
+            + (IsGet ? " If these writes only fill a cache, use {n} in place of {id}." : "");
     }
 
     public IEnumerable<string> FindRemarks()
     {
+        if (url.WritesTokens && IsCache)
+        {
+            var remark = $"It served {Wording.Count(UnwrittenCount, "request")} without storing the {{id}}. "
+                + "A GET that reads a key before it writes that key counts as a cache, so this is no loss.";
+            return UnwrittenCount > 0 ? [remark] : [];
+        }
         string?[] remarks = url.WritesTokens ? [FindOnlyOnOldMaster(), FindWrittenAlthoughFailed(), FindWrittenTwice()] : [CompareCounts()];
         return remarks.OfType<string>();
     }
@@ -71,14 +85,14 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
         // A write may precede or follow its response, so the latest requests count for neither remark.
         var atLeast = requests.Count(request => url.IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
         var atMost = requests.Count(request => url.IsAccepted(request) || request.IsOpen);
-        const string hint = "{id} in the request finds out which.";
+        var hint = seen.Options.Requests.HasToken(url.Url) ? "" : " Use {id} to follow each write.";
         if (applied < atLeast)
         {
-            return $"Writes are missing: Redis got {write.Name} at least {atLeast - applied} × less often than requests succeeded. {hint}";
+            return $"Writes are missing: at least {Wording.Count(atLeast - applied, "request")} succeeded without {write.Name}.{hint}";
         }
         if (applied > atMost && atMost < requests.Count)
         {
-            return $"Some requests failed, and Redis got {write.Name} {applied - atMost} × more often than requests succeeded. {hint}";
+            return $"Redis got {Wording.Count(applied - atMost, "more write")} ({write.Name}) than there were successful requests.{hint}";
         }
         return null;
     }

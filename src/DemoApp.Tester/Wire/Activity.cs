@@ -1,3 +1,4 @@
+using System.IO.Enumeration;
 using System.Text.RegularExpressions;
 
 namespace DemoApp.Tester.Wire;
@@ -28,10 +29,22 @@ internal sealed partial record Activity(ActivityKind Kind, string Command, strin
         new(kind, Shorten(command),
             Shorten(string.Join(' ', names.Select(ToPattern).Distinct().Order(StringComparer.Ordinal))));
 
+    /// <summary>The number of the <c>--worker</c> on whose own port it arrived; 0 for any other port.</summary>
+    public int Worker { get; init; }
+
     /// <summary>Whether it is a state of its connection, and not a request that a reply ends.</summary>
     public bool IsLasting => Kind is ActivityKind.Subscription or ActivityKind.Tracking;
 
     public static string ToPattern(string key) => Id().Replace(key, "*");
+
+    /// <summary>Whether a value of <c>--ignore</c> means this: a command, or a command and a key, with * as a wildcard.</summary>
+    public bool HasName(string name)
+    {
+        var words = name.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var commandLength = Command.Split(' ').Length;
+        var pattern = string.Join(' ', words.Take(commandLength).Concat(words.Skip(commandLength).Select(ToPattern)));
+        return FileSystemName.MatchesSimpleExpression($"{pattern} *", $"{this} ");
+    }
 
     public override string ToString() => $"{Command} {Target}".TrimEnd();
 

@@ -6,10 +6,10 @@ internal sealed record PendingRequest(RedisCommand Command, long Id, TimeSpan Se
 
 /// <summary>What the proxy knows about a request, and does with it.</summary>
 /// <param name="Pops">Whether it is a script that takes elements from a queue.</param>
-internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error);
+internal sealed record Handling(bool IsForwarded, bool IsWrite, bool Pops, long[] Tokens, InjectedError? Error, bool Pushes = false);
 
 /// <summary>Matches one connection's replies to its requests, through pipelines, transactions and pub/sub, and logs the outcome.</summary>
-internal sealed class Conversation(WireLog log, int cluster, int node = 0)
+internal sealed class Conversation(WireLog log, int cluster, int node = 0, int worker = 0)
 {
     private readonly Lock gate = new();
     private readonly int connection = log.NextConnection();
@@ -44,6 +44,10 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0)
             {
                 log.Library ??= command[3];
             }
+            if (command.Is("SENTINEL", "GET-MASTER-ADDR-BY-NAME") || command.Is("SENTINEL", "MASTER"))
+            {
+                log.RequestedMaster = command[2];
+            }
             if (isClosed)
             {
                 return;
@@ -54,6 +58,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0)
             {
                 IsForwarded = handling.IsForwarded,
                 IsWrite = handling.IsWrite,
+                IsPush = handling.Pushes,
                 Tokens = handling.Tokens,
                 Queues = command.FindQueues(handling.Pops),
                 BlocksFor = blocksFor,
@@ -148,7 +153,7 @@ internal sealed class Conversation(WireLog log, int cluster, int node = 0)
         }
     }
 
-    private Exchange Create(Activity activity) => new(activity, cluster, connection, log.Now) { Node = node };
+    private Exchange Create(Activity activity) => new(activity with { Worker = worker }, cluster, connection, log.Now) { Node = node };
 
     private long BeginLasting(Activity activity) => log.Begin(Create(activity) with { RepliedAt = log.Now });
 

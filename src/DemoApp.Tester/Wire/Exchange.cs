@@ -15,6 +15,9 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
 
     public bool IsWrite { get; init; }
 
+    /// <summary>Whether it appends to a list or a stream, or runs a script that may.</summary>
+    public bool IsPush { get; init; }
+
     /// <summary>The timeout of a blocking read; <see cref="TimeSpan.MaxValue"/> if it has none.</summary>
     public TimeSpan? BlocksFor { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed record Exchange(Activity Activity, int Cluster, int Connection, 
     public bool WasApplied => IsForwarded && Error is null;
 
     public bool IsOpen => EndedAt is null;
+
+    public bool IsFromWorker => Activity.Worker > 0;
 
     public bool IsFetch => Queues is not [];
 

@@ -92,6 +92,8 @@ internal sealed partial class RedisCommand
         return [.. keys.Select(key => Activity.ToPattern(key.Text)).Distinct()];
     }
 
+    public static bool IsPush(string name) => name is "LPUSH" or "RPUSH" or "XADD";
+
     public static bool IsPop(string name) =>
         name is "LPOP" or "RPOP" or "LMPOP" or "LMOVE" or "RPOPLPUSH" or "ZPOPMIN" or "ZPOPMAX" or "ZMPOP" or "XREAD" or "XREADGROUP";
 

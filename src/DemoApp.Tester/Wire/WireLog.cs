@@ -27,6 +27,12 @@ internal sealed class WireLog(TimeProvider time)
     /// <summary>The first name that a client reported with CLIENT SETINFO.</summary>
     public string? Library { get; set; }
 
+    /// <summary>The last name that a client asked a Sentinel for.</summary>
+    public string? RequestedMaster { get; set; }
+
+    /// <summary>The values of <c>--ignore</c>. Those commands are stored as housekeeping, so that no rule expects them.</summary>
+    public IReadOnlyList<string> Ignored { get; init; } = [];
+
     /// <summary>The first one of the test.</summary>
     public (TlsProblem Kind, TimeSpan At)? TlsProblem { get; set; }
 
@@ -35,6 +41,11 @@ internal sealed class WireLog(TimeProvider time)
     /// <returns>The id for <see cref="End"/>.</returns>
     public long Begin(Exchange exchange)
     {
+        if (Ignored.Any(exchange.Activity.HasName))
+        {
+            var housekeeping = exchange.Activity with { Kind = ActivityKind.Housekeeping };
+            exchange = exchange with { Activity = housekeeping, Queues = [], BlocksFor = null };
+        }
         lock (gate)
         {
             open.Add(++lastId, exchange);

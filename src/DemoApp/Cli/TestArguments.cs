@@ -59,6 +59,10 @@ internal static partial class TestArguments
         return url;
     }
 
+    /// <summary>The name goes into the Sentinels' configuration file and into a connection string.</summary>
+    public static string? ParseMasterName(ArgumentResult result) => MasterName().IsMatch(Text(result))
+        ? Text(result) : Refuse<string>(result, Text(result), "letters, digits, dots, hyphens and underscores");
+
     public static int? ParsePort(ArgumentResult result) => int.TryParse(Text(result), out var port) && port is > 0 and <= IPEndPoint.MaxPort
         ? port : Refuse<int?>(result, Text(result), "a number from 1 to 65535");
 
@@ -117,4 +121,7 @@ internal static partial class TestArguments
 
     [GeneratedRegex(@"\A([A-Za-z0-9_.-]+): *([ -~]*)\z")]
     private static partial Regex Header();
+
+    [GeneratedRegex(@"\A[A-Za-z0-9_.-]+\z")]
+    private static partial Regex MasterName();
 }

@@ -19,12 +19,15 @@ internal sealed class TestCommand : Command
     private readonly Option<HttpMethod> method = new("--method", "-X") { CustomParser = ParseMethod };
     private readonly Option<KeyValuePair<string, string>[]> headers = new("--header", "-H") { CustomParser = ParseHeaders };
     private readonly Option<string> data = new("--data", "-d") { CustomParser = ParseBody };
+    private readonly Option<string[]> workers = new("--worker");
+    private readonly Option<string[]> ignored = new("--ignore");
     private readonly Option<string> check = new("--check");
     private readonly Option<string> checkDuring = new("--check-during");
     private readonly Option<bool> mustServe = new("--must-serve") { Arity = ArgumentArity.Zero };
     private readonly Option<IPAddress> listen = new("--listen") { CustomParser = ParseAddress };
     private readonly Option<string> server = new("--server");
     private readonly Option<bool> sentinel = new("--sentinel") { Arity = ArgumentArity.Zero };
+    private readonly Option<string> masterName = new("--master-name") { CustomParser = ParseMasterName };
     private readonly Option<bool> tls = new("--tls") { Arity = ArgumentArity.Zero };
     private readonly Option<RedisUrl> redis = new("--redis") { CustomParser = ParseRedisUrl };
     private readonly Option<X509Certificate2Collection> cacert =
@@ -49,7 +52,7 @@ internal sealed class TestCommand : Command
         Array.ForEach<Option>(
         [
             urls, method, headers, data, mustServe, check, checkDuring, server, sentinel, tls, redis, cacert, port, listen, scenarios,
-            outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
+            workers, ignored, masterName, outage, maxWait, backWithin, learn, startTimeout, name, junit, report, verbose, help,
         ],
         Options.Add);
     }
@@ -63,7 +66,7 @@ internal sealed class TestCommand : Command
         The command after -- gets REDIS_URL, REDIS_HOST, REDIS_PORT, REDIS_URLS (all clusters) and
         ConnectionStrings__redis in its environment. For lag-aware health checks it also gets REDIS_API_URLS,
         REDIS_API_USER, REDIS_API_PASSWORD and REDIS_API_CA_FILE.
-        Without a command, the test attaches to a running application that looks for Redis at --port.
+        Without a command or a worker, the test attaches to a running application that uses Redis at --port.
 
         The application
           --url URL              an address that uses Redis; may be repeated. A worker needs none
@@ -71,6 +74,9 @@ internal sealed class TestCommand : Command
           -H, --header HEADER    'NAME: VALUE'; may be repeated
           -d, --data BODY        or @FILE. Here, in a URL or in a header, {n} is a counter, and {id} a
                                  token that is followed from the accepted request to its write and its job
+          --worker COMMAND       a shell command that takes jobs; may be repeated. The test waits for its
+                                 first fetch, and restarts it when it exits
+          --ignore COMMAND       a Redis command that need not come back, such as 'INCR rooms:*'; may be repeated
           --must-serve           every request must keep its status during the fault
           --check-during COMMAND must exit with 0; the fault lasts until it ends
           --check COMMAND        must exit with 0 after each scenario
@@ -79,6 +85,7 @@ internal sealed class TestCommand : Command
           --server PROGRAM       starts redis-server, valkey-server or a path
           --sentinel             starts a master, a replica and three Sentinels from --server (redis-server).
                                  The command gets REDIS_SENTINELS and REDIS_SENTINEL_MASTER
+          --master-name NAME     the name that the application asks the Sentinels for (mymaster)
           --tls                  the application must use TLS. It gets rediss:// and REDIS_CA_FILE
           --redis URL            uses your server, redis://[USER:PASSWORD@]HOST:PORT or rediss://
           --cacert FILE          the certificate authority for rediss://
@@ -96,7 +103,7 @@ internal sealed class TestCommand : Command
           --junit FILE           writes JUnit XML
           --report FILE          writes an HTML report with a time axis for each scenario
           --name NAME            names the application in both
-          --verbose              also lists the commands of an application with a worker
+          --verbose              also lists a worker's commands, and the stack trace of its exit
 
         --scenario NAME,... or --scenario all (default: those marked *; all leaves out those marked +)
         {{List(scenario => !scenario.FailsOver)}}
@@ -121,10 +128,10 @@ internal sealed class TestCommand : Command
             await output.WriteLineAsync(HelpText);
             return 0;
         }
-        var attaches = ours.Length == args.Length && parsed.GetResult(test.port) is not null;
+        var needsNoCommand = ours.Length == args.Length && (parsed.GetResult(test.port) ?? parsed.GetResult(test.workers)) is not null;
         string[] errors = application switch
         {
-            [] or ["", ..] when !attaches =>
+            [] or ["", ..] when !needsNoCommand =>
             [
                 $"Put the command that starts your application after --, for example:\n  {Example}",
                 "To test an application that is running, leave out -- and set --port.",
@@ -177,6 +184,13 @@ internal sealed class TestCommand : Command
             (options.Scenarios.Any(NeedsSentinel), $"Add --sentinel for {GetNames(NeedsSentinel)}."),
             (options.Scenarios.Any(RulesOutSentinel), $"With --sentinel, the test cannot run {GetNames(RulesOutSentinel)}. "
                 + $"Use {GetNames(scenario => scenario.FailsOver || scenario.KeepsMaster)}."),
+            (options.Workers.Any(string.IsNullOrWhiteSpace), "--worker is empty. Use a shell command such as 'python3 worker.py'."),
+            (options.Workers.Count > AppTestOptions.MaxWorkers,
+                $"Use --worker at most {AppTestOptions.MaxWorkers} times. One of them may start several processes."),
+            (options is { Workers: not [], Command: [], Requests.Urls: not [] },
+                "With --worker, the test also starts the program that serves --url. Put its command after --."),
+            (options.Ignored.Any(string.IsNullOrWhiteSpace), "--ignore is empty. Use a Redis command such as 'INCR rooms:*'."),
+            (options is { UsesSentinel: false, MasterName: not AppTestOptions.DefaultMasterName }, "--master-name needs --sentinel."),
             (options.Learn < TimeSpan.FromSeconds(1), "--learn must be at least 1s."),
         ];
         return conflicts.Where(conflict => conflict.Applies).Select(conflict => conflict.Message);
@@ -201,6 +215,9 @@ internal sealed class TestCommand : Command
             },
             Scenarios = parsed.GetValue(scenarios) is [_, ..] chosen ? chosen : Scenario.GetDefaults(parsed.GetValue(sentinel)),
             UsesSentinel = parsed.GetValue(sentinel),
+            MasterName = parsed.GetValue(masterName) ?? defaults.MasterName,
+            Workers = parsed.GetValue(workers) ?? [],
+            Ignored = parsed.GetValue(ignored) ?? [],
             UsesTls = parsed.GetValue(tls),
             MaxWait = parsed.GetValue(maxWait) ?? defaults.MaxWait,
             BackWithin = parsed.GetValue(backWithin) ?? defaults.BackWithin,

@@ -86,7 +86,7 @@ internal static class AppTestHost
         var flags = await ServerProbe.InspectAsync(server, options.Redis, Time, ct);
         await WarmUp.RunAsync(server, flags, lab.Ports[1], Time, ct);
 
-        var log = new WireLog(Time);
+        var log = new WireLog(Time) { Ignored = options.Ignored };
         var certificate = options.UsesTls ? SslStreamCertificateContext.Create(lab.Certificate, null, offline: true) : null;
         await using FaultProxy first = CreateProxy(0, options.Port ?? lab.Ports[0]), second = CreateProxy(1, lab.Ports[1]);
         FaultProxy[] proxies = [first, second];
@@ -100,15 +100,19 @@ internal static class AppTestHost
             new(cluster, new(options.Listen, port), server, new(flags), StandaloneLab.TryDropPackets, log, Time)
             {
                 Certificate = certificate,
+                WorkerPorts = cluster == 0 ? [.. lab.Ports.TakeLast(options.Workers.Count)] : [],
             };
     }
 
     private static async Task TestOnSentinelsAsync(TestReport report, StandaloneLab lab, string directory, CancellationToken ct)
     {
-        var (options, log) = (report.Options, new WireLog(Time));
+        var (options, log) = (report.Options, new WireLog(Time) { Ignored = report.Options.Ignored });
         var program = options.Server ?? "redis-server";
         int[] ports = [options.Port ?? lab.Ports[0], .. lab.Ports.Skip(1)];
-        await using var group = new SentinelGroup(program, ports, directory, StandaloneLab.TryDropPackets, log, Time);
+        await using var group = new SentinelGroup(program, ports, directory, StandaloneLab.TryDropPackets, log, Time)
+        {
+            MasterName = options.MasterName,
+        };
         Console.WriteLine($"Starting {report.Server = $"{Path.GetFileName(program)} as a master, a replica and three Sentinels"}");
         await group.StartAsync(ct);
         var testLab = new TestLab(options, group.Server, group.Sentinels, new Dictionary<string, string>(), log, Time) { Sentinel = group };

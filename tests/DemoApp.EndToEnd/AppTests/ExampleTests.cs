@@ -7,12 +7,11 @@ namespace DemoApp.EndToEnd.AppTests;
 [Collection(typeof(DefaultLimits))]
 public sealed class ExampleTests(SideBySide runs)
 {
-    internal static IEnumerable<string> Rows => ["csharp-resilient", "node-resilient", "python-resilient", "csharp", "node", "python"];
-
     [Theory]
     [InlineData("csharp")]
     [InlineData("node")]
     [InlineData("python")]
+    [NeedsRun("{0}-resilient")]
     public async Task Resilient_PassesEveryScenario(string language)
     {
         var run = await runs[$"{language}-resilient"];
@@ -22,6 +21,17 @@ public sealed class ExampleTests(SideBySide runs)
     }
 
     [Fact]
+    [NeedsRun("csharp-demotion")]
+    public async Task Resilient_WithOneUrl_UsesItsTlsAndDatabase_AndSurvivesADemotion()
+    {
+        var run = await runs["csharp-demotion"];
+
+        Assert.True(run.Answer.ExitCode == 0, run.Text);
+        Assert.Contains("× 500", run.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [NeedsRun("csharp-resilient")]
     public async Task Hedging_OverTwoAddresses_FailsNoRequest()
     {
         var run = await runs["csharp-resilient"];
@@ -31,17 +41,18 @@ public sealed class ExampleTests(SideBySide runs)
     }
 
     [Theory]
-    [InlineData("csharp", "syncTimeout", @"FAIL  cold-start .*\n +The application exited with code \d+\. .*abortConnect=false")]
+    [InlineData("csharp", "syncTimeout", @"FAIL  cold-start .*\n +The application exited with code \d+\.\n.*\n.*abortConnect=false")]
     [InlineData("node", "commandTimeout",
-        @"FAIL  readonly .*\n.*HINCRBY cart before the fault, and now gets READONLY\. .*reconnectOnError")]
+        @"FAIL  readonly .*\n.*HINCRBY cart before the fault, and now gets READONLY\.\n.*\n.*reconnectOnError")]
     [InlineData("python", "socket_timeout", @"FAIL  dead-connections .*\n +A request took longer than 2\.0 s\.")]
+    [NeedsRun("{0}")]
     public async Task Fragile_Fails_AndIsToldTheSetting(string language, string setting, string secondFailure)
     {
         var run = await runs[language];
 
         Assert.True(run.Answer.ExitCode == 1, run.Text);
         Assert.Empty(run.Passed);
-        Assert.Matches($@"FAIL  outage +longest wait .*\n +A request took longer than 2\.0 s\. .*{setting}", run.Text);
+        Assert.Matches($@"FAIL  outage +longest wait .*\n +A request took longer than 2\.0 s\.\n.*\n.*{setting}", run.Text);
         Assert.Matches(secondFailure, run.Text);
         var report = await File.ReadAllTextAsync(Path.Combine(run.Folder, "report.html"), TestContext.Current.CancellationToken);
         Assert.Matches($"(?s)/cart.*{setting}.*HINCRBY cart", report);
@@ -50,9 +61,20 @@ public sealed class ExampleTests(SideBySide runs)
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder)
     {
+        if (row is "csharp-demotion")
+        {
+            // A second address would hide a connection that stays on the replica.
+            const string start = "REDIS_URLS=rediss://default:any@localhost:$REDIS_PORT/3 exec \"$@\" --resilient";
+            const string expires = "[ $(redis-cli --tls --cacert $REDIS_CA_FILE -p $REDIS_PORT -n 3 TTL kettles) -gt 0 ]";
+            return
+            [
+                "--server", CondaTools.Find("redis-server"), "--tls", "--url", test.Url, "--scenario", "demotion", "--check", expires,
+                "--", "sh", "-c", start, row, .. GetCommand("csharp"),
+            ];
+        }
         if (row.Split('-') is [var language, "resilient"])
         {
-            return ["--url", test.Url, "--scenario", "all", "--", .. GetCommand(language), "--resilient"];
+            return ["-X", "POST", "--url", test.Url, "--scenario", "all", "--", .. GetCommand(language), "--resilient"];
         }
         // redis-py gets past readonly by chance, when two requests overlap and its pool opens a new connection.
         var second = row switch

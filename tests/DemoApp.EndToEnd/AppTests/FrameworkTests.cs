@@ -11,13 +11,8 @@ public sealed class FrameworkTests(SideBySide runs)
     /// <summary>Each scenario, with the seconds for which it takes Redis away.</summary>
     private static readonly (string Name, double Seconds)[] Scenarios = [("outage", 4), ("dead-connections", 0)];
 
-    private static readonly string[] Frameworks = ["celery", "signalr", "hybridcache", "bullmq", "sidekiq", "socket.io", "django"];
-
     internal static readonly string DotNetFrameworks =
         Path.Combine(Repository.Root, "tests", "DemoApp.Frameworks", "bin", Repository.Configuration, "net10.0", "DemoApp.Frameworks.dll");
-
-    internal static IEnumerable<string> Rows =>
-        Frameworks.SelectMany(name => new[] { name, $"{name}-advised" }).Append("hybridcache-cached");
 
     [Theory]
     [InlineData("bullmq", "In BullMQ, use commandTimeout: 1000, socketTimeout: 1000 for the Queue, but not for the Worker.")]
@@ -26,7 +21,8 @@ public sealed class FrameworkTests(SideBySide runs)
     [InlineData("hybridcache", "In StackExchange.Redis, use syncTimeout=400,asyncTimeout=400.")]
     [InlineData("sidekiq", "In Sidekiq, use network_timeout: 1.", "outage")]
     [InlineData("signalr", "use protocol=resp3,keepAlive=1,syncTimeout=400,asyncTimeout=400 with ReconnectRetryPolicy = new LinearRetry")]
-    [InlineData("socket.io", "and never again. In socket.io, use", "outage")]
+    [InlineData("socket.io", "In socket.io, use socketTimeout: 1000 for both", "outage")]
+    [NeedsRun("{0}")]
     public async Task Framework_WithItsDefaults_GetsTheTrueVerdict(string framework, string failure, params string[] passes)
     {
         var run = await runs[framework];
@@ -45,6 +41,7 @@ public sealed class FrameworkTests(SideBySide runs)
     [InlineData("sidekiq", "outage", "dead-connections")]
     [InlineData("signalr", "outage", "dead-connections")]
     [InlineData("socket.io", "outage", "dead-connections")]
+    [NeedsRun("{0}-advised")]
     public async Task Framework_WithTheAdvice_Works_AndGetsTheTrueVerdict(string framework, params string[] passes)
     {
         var run = await runs[$"{framework}-advised"];
@@ -54,6 +51,7 @@ public sealed class FrameworkTests(SideBySide runs)
     }
 
     [Fact]
+    [NeedsRun("hybridcache-cached")]
     public async Task HybridCache_ThatServesFromMemory_IsNotJudged()
     {
         var run = await runs["hybridcache-cached"];

@@ -9,13 +9,11 @@ namespace DemoApp.EndToEnd.AppTests;
 [Collection(typeof(DefaultLimits))]
 public sealed class QueueTests(SideBySide runs)
 {
-    internal static IEnumerable<string> Rows =>
-        ["rq-KILL", "celery-STOP", "bullmq-KILL", "rq-sound", "celery-sound", "bullmq-sound", "packer-alone", "packer-supervised"];
-
     [Theory]
     [InlineData("bullmq")]
     [InlineData("celery")]
     [InlineData("rq")]
+    [NeedsRun("{0}-sound")]
     public async Task Worker_ThatIsSound_Passes(string library)
     {
         var run = await runs[$"{library}-sound"];
@@ -25,9 +23,10 @@ public sealed class QueueTests(SideBySide runs)
     }
 
     [Theory]
-    [InlineData("bullmq-KILL")]
-    [InlineData("celery-STOP")]
-    [InlineData("rq-KILL")]
+    [InlineData("bullmq-hangs")]
+    [InlineData("celery-hangs")]
+    [InlineData("rq-undeclared")]
+    [NeedsRun("{0}")]
     public async Task Worker_ThatIsKilledOrHangs_Fails_WithTheCountOfItsOwnLog(string row)
     {
         var run = await runs[row];
@@ -43,12 +42,24 @@ public sealed class QueueTests(SideBySide runs)
     }
 
     [Fact]
+    [NeedsRun("packer-alone", "packer-supervised")]
     public async Task Example_WhoseWorkerExits_IsToldOfASupervisor_AndPassesWithOne()
     {
         var (alone, supervised) = (await runs["packer-alone"], await runs["packer-supervised"]);
 
-        Assert.Matches(@"FAIL .*\n +The worker stopped taking jobs: .*rely on a supervisor.*while :; do WORKER", alone.Text);
+        Assert.Matches(@"FAIL .*\n +The worker stopped taking jobs: .*\n.*rely on a supervisor.*--worker", alone.Text);
         Assert.True(supervised.Answer.ExitCode == 0, supervised.Text);
+        Assert.Matches(@"The worker exited .*with code 1, and the test restarted it\.\n +\| redis.*ConnectionError", supervised.Text);
+    }
+
+    [Fact]
+    [NeedsRun("bullmq-missing")]
+    public async Task Worker_ThatNeverStarts_StopsTheTest_WithItsOutput()
+    {
+        var run = await runs["bullmq-missing"];
+
+        Assert.True(run.Answer.ExitCode == 2, run.Text);
+        Assert.Matches("(?s)The worker exited 3 times.*Cannot find module", run.Text);
     }
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder)
@@ -58,30 +69,34 @@ public sealed class QueueTests(SideBySide runs)
         test.Environment["PYTHONDONTWRITEBYTECODE"] = "1";
         if (name is "packer")
         {
-            var packer = variant is "alone" ? $"{python} packer.py; wait" : $"while :; do {python} packer.py; sleep 1; done";
-            var script = $"cd '{Path.Combine(Repository.Root, "examples", "python")}'; {python} orders.py & {packer}";
-            return ["-X", "POST", "--url", $"{test.Url}/{{id}}", "--scenario", "outage", "--", "sh", "-c", script];
+            var cd = $"cd '{Path.Combine(Repository.Root, "examples", "python")}'";
+            string[] start = variant is "alone"
+                ? ["--", "sh", "-c", $"{cd}; {python} orders.py & {python} packer.py; wait"]
+                : ["--worker", $"{cd}; {python} packer.py", "--", "sh", "-c", $"{cd}; {python} orders.py"];
+            return ["-X", "POST", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure", .. start];
         }
 
         (test.Environment["QUEUE"], test.Environment["TRUTH"]) = (name, Path.Combine(folder, "truth.log"));
         var (web, worker) = name switch
         {
+            "bullmq" when variant is "missing" => ("node bullmq.mjs", "node missing.mjs"),
             "bullmq" => ("node bullmq.mjs", "node bullmq.mjs worker"),
             "celery" => ($"{python} web.py", $"{python} -m celery -A web worker --pool=solo --without-mingle --without-gossip"),
             _ => ($"{python} web.py", $"{CondaTools.Find("rq")} worker --url $REDIS_URL --worker-class rq.worker.SimpleWorker"),
         };
         var source = Path.Combine(Repository.Root, "tests", "libraries", "queues");
-        string[] options = variant is "sound" ? [] : ["--check-during", $"kill -{variant} $(cat \"$TRUTH.pid\")"];
-        if (row is "rq-sound")
+        worker = $"cd '{source}'; {worker} & echo $! >\"$TRUTH.pid\"";
+        string[] declared = ["--worker", $"{worker}; wait $!", "--", "sh", "-c", $"cd '{source}'; {web}"];
+        string[] application = variant switch
         {
-            // RQ exits if it loses its connection during a job, and its new process needs time to start.
-            (worker, options) = ($"while :; do {worker}; done", ["--back-within", "15s"]);
-        }
+            "undeclared" => ["--check-during", "kill -KILL $(cat \"$TRUTH.pid\")", "--", "sh", "-c", $"{worker}; {web}"],
+            "hangs" => ["--check-during", "kill -STOP $(cat \"$TRUTH.pid\")", .. declared],
+            _ => declared,
+        };
         return
         [
-            "--server", CondaTools.Find("redis-server"), "--scenario", name is "rq" ? "outage" : "node-failure",
-            "--url", $"{test.Url}/{{id}}", .. options,
-            "--", "sh", "-c", $"cd '{source}'; {worker} & echo $! >\"$TRUTH.pid\"; {web}",
+            "--server", CondaTools.Find("redis-server"), "--scenario", row is "rq-sound" ? "outage" : "node-failure",
+            "--url", $"{test.Url}/{{id}}", .. application,
         ];
     }
 }

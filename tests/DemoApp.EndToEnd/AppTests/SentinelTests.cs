@@ -11,20 +11,17 @@ public sealed class SentinelTests(SideBySide runs)
 {
     private const string Remedy = "redis-py+min-replicas";
 
-    private static readonly string[] Clients = ["ioredis", "node-redis", "redis-py", "se.redis"];
-
-    internal static IEnumerable<string> Rows => [.. Clients, .. Clients.Select(client => $"{client}+advice"), Remedy];
-
     [Theory]
     [InlineData("ioredis", "use commandTimeout: 1000", "use failoverDetector: true", "sentinelCommandTimeout: 500")]
-    [InlineData("node-redis", "No setting of node-redis is known that ends the wait", "use sentinelClientOptions")]
-    [InlineData("redis-py", "use socket_timeout=1", "sentinel_kwargs", "No setting of redis-py is known that makes it leave")]
+    [InlineData("node-redis", "must time out sooner", "use sentinelClientOptions")]
+    [InlineData("redis-py", "use socket_timeout=1", "sentinel_kwargs")]
     [InlineData("se.redis", "use syncTimeout=400,asyncTimeout=400,abortConnect=false")]
+    [NeedsRun("{0}")]
     public async Task Client_WithItsDefaults_GetsTheTrueVerdict_AndAdvice(string client, params string[] advice)
     {
-        var run = await runs[$"sentinel/{client}"];
+        var run = await runs[client];
 
-        AssertResultsAreTrue(run, count: 3);
+        AssertResultsAreTrue(run, count: 2);
         Assert.All(advice, part => Assert.True(run.Text.Contains(part, StringComparison.Ordinal), $"{part}\n{run.Text}"));
     }
 
@@ -33,19 +30,32 @@ public sealed class SentinelTests(SideBySide runs)
     [InlineData("ioredis", "master-down", "master-hangs", "sentinel-hangs", "switchover")]
     [InlineData("node-redis")]
     [InlineData("redis-py", "master-down", "master-hangs", "sentinel-hangs")]
-    [InlineData("se.redis", "master-down", "master-hangs", "sentinel-hangs", "switchover")]
+    [InlineData("se.redis", "master-down", "master-hangs", "sentinel-hangs")]
+    [NeedsRun("{0}+advice")]
     public async Task Client_WithTheAdvice_ComesBack_AndGetsTheTrueVerdict(string client, params string[] passes)
     {
-        var run = await runs[$"sentinel/{client}+advice"];
+        var run = await runs[$"{client}+advice"];
 
         AssertResultsAreTrue(run, count: 4);
         Assert.True(!passes.Except(run.Passed).Any() && !run.Text.Contains("not back", StringComparison.Ordinal), run.Text);
     }
 
+    [Theory]
+    [InlineData("redis-py")]
+    [InlineData("se.redis")]
+    [NeedsRun("{0}+advice")]
+    public async Task Client_ThatStaysOnALivingMaster_FailsTheSwitchover_AlsoAfterOtherFailovers(string client)
+    {
+        var run = await runs[$"{client}+advice"];
+
+        Assert.Matches(@"(?s)FAIL  switchover .*must leave a living master.*\d\d of \d+ accepted writes are lost", run.Text);
+    }
+
     [Fact]
+    [NeedsRun("redis-py+advice", Remedy)]
     public async Task MinReplicasToWrite_KeepsTheOldMasterFromLosingWrites()
     {
-        var (without, with) = (await runs["sentinel/redis-py+advice"], await runs[$"sentinel/{Remedy}"]);
+        var (without, with) = (await runs["redis-py+advice"], await runs[Remedy]);
 
         Assert.InRange(CountLost(without, ReadLog(without), "switchover"), 30, 120);
         Assert.InRange(CountLost(with, ReadLog(with), "switchover"), 0, 1);
@@ -55,7 +65,7 @@ public sealed class SentinelTests(SideBySide runs)
     {
         var (client, server) = (row.Split('+')[0], CondaTools.Find("redis-server"));
         test.Environment["TRUTH"] = Path.Combine(folder, "truth.log");
-        var scenarios = "master-hangs,sentinel-hangs,switchover";
+        var scenarios = "master-hangs,sentinel-hangs";
         if (row != client)
         {
             (test.Environment["ADVISED"], scenarios) = ("1", row is Remedy ? "switchover" : "all");
@@ -79,7 +89,11 @@ public sealed class SentinelTests(SideBySide runs)
             redis-cli -p "$master" SMEMBERS orders >"$TRUTH.$DEMOAPP_SCENARIO"
             """;
         var url = $"{test.Url}/{{id}}";
-        return ["--sentinel", "--server", server, "--scenario", scenarios, "--url", url, "--check", check, "--", .. command];
+        return
+        [
+            "--sentinel", "--master-name", "orders", "--server", server, "--scenario", scenarios, "--url", url, "--check", check,
+            "--", .. command,
+        ];
     }
 
     private static void AssertResultsAreTrue(TestRun run, int count)

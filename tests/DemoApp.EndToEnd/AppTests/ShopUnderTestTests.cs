@@ -7,12 +7,16 @@ namespace DemoApp.EndToEnd.AppTests;
 [Collection(typeof(DefaultLimits))]
 public sealed class ShopUnderTestTests(SideBySide runs)
 {
-    internal const string Row = "shop";
+    private const string Row = "shop";
 
     private static readonly string[] Scenarios =
-        ["outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start", "data-loss", "out-of-memory"];
+    [
+        "outage", "node-failure", "dead-connections", "slow", "readonly", "restart", "failover", "cold-start", "data-loss", "out-of-memory",
+        "demotion",
+    ];
 
     [Fact]
+    [NeedsRun(Row)]
     public async Task Shop_WithBothAddresses_PassesEveryScenario()
     {
         var run = await runs[Row];

@@ -22,7 +22,7 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
     ];
 }
 
-/// <summary>Starts the runs of all tables, several at a time, because each one mostly waits.</summary>
+/// <summary>Starts the runs that the selected tests need, several at a time, because each one mostly waits.</summary>
 public sealed class SideBySide : IAsyncDisposable
 {
     private readonly SemaphoreSlim slots = new(8);
@@ -31,32 +31,30 @@ public sealed class SideBySide : IAsyncDisposable
     public SideBySide()
     {
         // The longest runs come first.
-        runs[ShopUnderTestTests.Row] = RunAsync(Repository.Output("examples", "shop", "junit.xml"), "shop", ShopUnderTestTests.GetArguments);
-        foreach (var row in SentinelTests.Rows)
-        {
-            runs[$"sentinel/{row}"] = RunAsync(Repository.Output("sentinel", row, "junit.xml"), row, SentinelTests.GetArguments);
-        }
-        foreach (var row in ExampleTests.Rows)
-        {
-            runs[row] = RunAsync(Repository.Output("examples", row, "junit.xml"), row, ExampleTests.GetArguments);
-        }
-        foreach (var row in FrameworkTests.Rows)
-        {
-            runs[row] = RunAsync(Repository.Output("frameworks", row, "junit.xml"), row, FrameworkTests.GetArguments);
-        }
-        foreach (var row in QueueTests.Rows)
-        {
-            runs[row] = RunAsync(Repository.Output("queues", row, "junit.xml"), row, QueueTests.GetArguments);
-        }
+        Start<ShopUnderTestTests>("examples", ShopUnderTestTests.GetArguments);
+        Start<ExampleTests>("examples", ExampleTests.GetArguments);
+        Start<SentinelTests>("sentinel", SentinelTests.GetArguments);
+        Start<FrameworkTests>("frameworks", FrameworkTests.GetArguments);
+        Start<QueueTests>("queues", QueueTests.GetArguments);
     }
 
+    /// <param name="row">The test must name it in its <see cref="NeedsRunAttribute"/>.</param>
     internal Task<TestRun> this[string row] => runs[row];
 
-    /// <summary>Waits for the runs of tests that were filtered out. A run's error belongs to its test.</summary>
+    /// <summary>Waits for the runs that a failed test has not read. A run's error belongs to its test.</summary>
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(runs.Values.ToArray<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         slots.Dispose();
+    }
+
+    private void Start<TTests>(string folder, Func<string, AppTestCommand, string, string[]> getArguments)
+    {
+        var tests = SelectedTests.All.Where(test => test.TestClass.Class == typeof(TTests));
+        foreach (var row in tests.SelectMany(NeedsRunAttribute.GetRows).Distinct())
+        {
+            runs.Add(row, RunAsync(Repository.Output(folder, row, "junit.xml"), row, getArguments));
+        }
     }
 
     private async Task<TestRun> RunAsync(string junit, string row, Func<string, AppTestCommand, string, string[]> getArguments)

@@ -1,5 +1,16 @@
 namespace DemoApp.Tester.Tests.Generated;
 
+internal enum Shape
+{
+    Queue,
+
+    /// <summary>A page without a worker, which is served from its origin while Redis is down.</summary>
+    Cache,
+
+    /// <summary>A page without a worker, which writes to the Sentinels' master and reads from their replica.</summary>
+    ReplicaReads,
+}
+
 internal enum Fetch
 {
     Blocking,
@@ -22,14 +33,29 @@ internal enum Defect
 
     /// <summary>The URL answers 202 although the job could not be queued.</summary>
     Drops,
+    NeverStarts,
+
+    /// <summary>A cache stays off after its first error, and a client of Sentinels keeps writing to the old master.</summary>
+    StaysAway,
 }
 
 /// <summary>
-/// An application with a worker, chosen by a seed. <see cref="SimulatedApp"/> and tests/libraries/generated.py both play it.
-/// Times are in seconds.
+/// An application that a seed chooses. <see cref="SimulatedApp"/> plays all of them, and tests/libraries/generated.py those of
+/// <see cref="CreateQueue"/>. Times are in seconds.
 /// </summary>
 internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool HasUrl, bool HasId, Defect Defect)
 {
+    public Shape Shape { get; init; }
+
+    /// <summary>Whether the worker is started with <c>--worker</c>, and so is restarted when it exits.</summary>
+    public bool IsDeclared { get; init; }
+
+    /// <summary>How long a page takes besides its calls to Redis.</summary>
+    public double PageTime { get; init; }
+
+    /// <summary>Whether the worker ends at its second fault, so that a scenario could inherit the damage of another.</summary>
+    public bool WearsOut { get; init; }
+
     /// <summary>How long a read blocks, or how long a worker that polls sleeps when it has found nothing.</summary>
     public double Wait { get; init; }
 
@@ -54,17 +80,42 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
     /// <summary>Whether a timer writes a key twice a second, whatever becomes of the worker.</summary>
     public bool HasHeartbeat { get; init; }
 
-    public bool IsSound => Defect == Defect.None;
+    public bool IsSound => Defect == Defect.None || (IsDeclared && Defect == Defect.Exits);
 
     public bool Blocks => Fetch is Fetch.Blocking or Fetch.Stream;
 
     public static GeneratedApp Create(int seed)
     {
+        var (app, random) = (CreateQueue(seed), new Random(int.MaxValue - seed));
+        var pageTime = Math.Round(0.5 + (7 * random.NextDouble()), 2);
+        var page = app with
+        {
+            HasUrl = true,
+            Defect = app.IsSound ? Defect.None : Defect.StaysAway,
+            PageTime = random.Next(2) * pageTime,
+        };
+        var declared = app with { IsDeclared = true, Resends = app.Resends && app.Defect != Defect.Exits };
+        return (seed % 12) switch
+        {
+            0 => page with { Shape = Shape.Cache },
+            1 => page with { Shape = Shape.ReplicaReads, Scenario = "switchover", HasHeartbeat = false },
+            2 when app.IsSound => app with { PageTime = pageTime },
+            3 or 4 => declared,
+            5 => declared with { StartDelay = random.Next(10, 31) },
+            6 => declared with { Defect = Defect.NeverStarts },
+            _ => app,
+        };
+    }
+
+    /// <summary>Chooses a worker that the test is not told of, alone or beside a fast page.</summary>
+    public static GeneratedApp CreateQueue(int seed)
+    {
         var random = new Random(seed);
         var (scenario, fetch) = (Pick("outage", "node-failure", "dead-connections"), Pick(Enum.GetValues<Fetch>()));
         var hasUrl = random.Next(3) > 0;
         var hasId = hasUrl && Toss();
-        var defect = Toss() ? Defect.None : Pick([.. Enum.GetValues<Defect>().Skip(1).Where(kind => hasId || kind != Defect.Drops)]);
+        Defect[] defects = [Defect.Exits, Defect.Hangs, Defect.PausesTooLong, Defect.Drops];
+        var defect = Toss() ? Defect.None : Pick([.. defects.Where(kind => hasId || kind != Defect.Drops)]);
         var app = new GeneratedApp(seed, scenario, fetch, hasUrl, hasId, defect)
         {
             Backlog = fetch != Fetch.Subscription && Toss() ? (int)Between(5, 5000) : 0,
@@ -93,10 +144,12 @@ internal sealed record GeneratedApp(int Seed, string Scenario, Fetch Fetch, bool
         double Between(double min, double max) => Math.Round(min * Math.Pow(max / min, random.NextDouble()), 2);
     }
 
-    /// <summary>Returns the default options, with this application's scenario and URL.</summary>
+    /// <summary>Returns the default options, with this application's scenario, URL and worker, and with room for a slow page.</summary>
     public AppTestOptions GetOptions(string[] command, int port) => new(command)
     {
         Scenarios = [Tester.Scenario.All.Single(known => known.Name == Scenario)],
+        Workers = IsDeclared ? ["worker"] : [],
+        MaxWait = TimeSpan.FromSeconds(2 + PageTime),
         Requests = new(HasUrl ? [$"http://127.0.0.1:{port}/{(HasId ? "{id}" : "job")}"] : []),
     };
 }

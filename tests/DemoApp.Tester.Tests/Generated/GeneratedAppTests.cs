@@ -30,18 +30,26 @@ public sealed class GeneratedAppTests
         Assert.InRange(sound.Count(run => run.Result.Verdict == Verdict.NotJudged), 0, sound.Count / 20);
     }
 
-    /// <summary>The sample has the first sound and the first defective application beside a URL for each way of fetching.</summary>
+    /// <summary>
+    /// The sample has the first sound and the first defective application beside a URL for each way of fetching. The sound ones that
+    /// block get a shuffled list of scenarios, and each verdict must be that of the scenario alone.
+    /// </summary>
     [Fact]
     [FullTier]
     public async Task Real_GetsTheVerdictOfItsSimulation()
     {
         var first = int.Parse(Environment.GetEnvironmentVariable("FIRST_SEED") ?? "0", CultureInfo.InvariantCulture);
-        var sample = Enumerable.Range(first, 500).Select(GeneratedApp.Create).Where(app => app.HasUrl)
-            .DistinctBy(app => (app.Fetch, app.IsSound));
+        var sample = Enumerable.Range(first, 500).Select(GeneratedApp.CreateQueue).Where(app => app.HasUrl)
+            .DistinctBy(app => (app.Fetch, app.IsSound))
+            .Select(app => app is { IsSound: true, Blocks: true } ? app with { WearsOut = true } : app);
 
         var runs = await Task.WhenAll(sample.Select(async app => (App: app, Real: await RunAsync(app))));
 
-        Assert.All(runs, run => Assert.True(run.Real.Verdict == SimulatedTest.Run(run.App).Verdict, Describe(run.App, run.Real)));
+        Assert.All(runs, run => Assert.All(run.Real, result =>
+        {
+            var alone = run.App with { Scenario = result.Scenario.Name };
+            Assert.True(result.Verdict == SimulatedTest.Run(alone).Verdict, Describe(alone, result));
+        }));
     }
 
     private static bool IsWrong(GeneratedApp app, Verdict verdict) => verdict == (app.IsSound ? Verdict.Failed : Verdict.Passed);
@@ -49,14 +57,21 @@ public sealed class GeneratedAppTests
     private static string Describe(GeneratedApp app, ScenarioResult result) =>
         string.Join("\n  ", [$"{app}", $"{result.Verdict}: {result.Summary}", .. result.Failures, .. result.Details, .. result.Gaps]);
 
-    private static async Task<ScenarioResult> RunAsync(GeneratedApp app)
+    private static async Task<List<ScenarioResult>> RunAsync(GeneratedApp app)
     {
         var (port, ct) = (FreePort.Next(), TestContext.Current.CancellationToken);
         string[] command =
             [CondaTools.Find("python3"), RealLab.GetSourcePath("../libraries/generated.py"), JsonSerializer.Serialize(app, Json)];
-        var report = new TestReport(app.GetOptions(command, port), default);
+        var options = app.GetOptions(command, port);
+        if (app.WearsOut)
+        {
+            Scenario[] shuffled = [.. Scenario.All.Where(scenario => scenario.Name is "outage" or "node-failure").Union(options.Scenarios)];
+            new Random(app.Seed).Shuffle(shuffled);
+            options = options with { Scenarios = shuffled };
+        }
+        var report = new TestReport(options, default);
         await RealLab.UseAsync(report.Options, port, lab => new AppTest(lab, report, TextWriter.Null).RunAsync(ct), ct);
         Assert.True(report.Error is null, $"{app}\n{report.Error}");
-        return report.Results[0];
+        return report.Results;
     }
 }

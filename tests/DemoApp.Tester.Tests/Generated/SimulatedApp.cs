@@ -1,3 +1,4 @@
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Requests;
 using DemoApp.Tester.Wire;
@@ -21,12 +22,12 @@ internal sealed class SimulatedApp : TimeProvider
     private readonly List<RequestSample> requests = [];
     private readonly List<(TimeSpan At, ProxyMode Mode)> modes = [];
     private readonly Link web = new(), worker = new();
-    private bool isSubscribed;
+    private bool isSubscribed, isCacheOff;
 
     public SimulatedApp(GeneratedApp app, IReadOnlyList<string> urls)
     {
         (this.app, random, jobs, Log) = (app, new(app.Seed), new(Enumerable.Repeat(NoToken, app.Backlog)), new(this));
-        Start(Work());
+        Start(app.Shape == Shape.Queue ? Work() : []);
         Start(app.HasHeartbeat ? Beat() : []);
         Start(urls is [var url] ? SendRequests(url) : []);
     }
@@ -39,12 +40,16 @@ internal sealed class SimulatedApp : TimeProvider
 
     public int? ExitCode { get; private set; }
 
+    public List<WorkerExit> WorkerExits { get; } = [];
+
     public IReadOnlyList<RequestSample> Requests => requests;
 
     /// <summary>The modes from the fault on.</summary>
     public IReadOnlyList<(TimeSpan At, ProxyMode Mode)> Modes => modes;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+    private int WorkerNumber => app.IsDeclared ? 1 : 0;
 
     private ProxyMode Mode => modes is [.., var last] ? last.Mode : ProxyMode.Serving;
 
@@ -88,7 +93,7 @@ internal sealed class SimulatedApp : TimeProvider
             if (!ArePaused)
             {
                 requests.Add(new(url, requests.Count + 1, Now));
-                Start(Serve(requests.Count - 1));
+                Start(app.Shape == Shape.Queue ? Serve(requests.Count - 1) : ServePage(requests.Count - 1));
             }
         }
     }
@@ -104,11 +109,12 @@ internal sealed class SimulatedApp : TimeProvider
             _ => Write("RPUSH", "jobs"),
         };
         var isQueued = false;
-        foreach (var sleep in Call(web, command with { Tokens = app.HasId ? [token] : [] }, Enqueue))
+        command = command with { Tokens = app.HasId ? [token] : [], IsPush = command.IsWrite };
+        foreach (var sleep in Call(web, command, Enqueue))
         {
             yield return sleep;
         }
-        yield return Jitter();
+        yield return Jitter() + Seconds(app.PageTime);
         requests[index] = requests[index] with { EndedAt = Now, Status = isQueued || app.Defect == Defect.Drops ? 202 : 503 };
 
         Exchange Enqueue(Exchange sent)
@@ -120,6 +126,50 @@ internal sealed class SimulatedApp : TimeProvider
             }
             jobs.Enqueue(token);
             return sent;
+        }
+    }
+
+    /// <summary>Reads a key, builds the page, and writes a key. With Sentinels, node 0 is the master until the fault.</summary>
+    private Steps ServePage(int index)
+    {
+        var (isCache, hasRead) = (app.Shape == Shape.Cache, false);
+        var read = Write("GET", "page:*") with { IsWrite = false, Node = !isCache && modes is [] ? 1 : 0 };
+        foreach (var sleep in isCacheOff ? [] : Call(web, read, Read))
+        {
+            yield return sleep;
+        }
+        isCacheOff |= isCache && !hasRead && !app.IsSound;
+        yield return Seconds(app.PageTime);
+
+        var write = Write("SET", isCache ? "page:*" : "order:*") with
+        {
+            Tokens = app.HasId ? [requests[index].Number] : [],
+            Node = !isCache && modes is not [] && app.IsSound ? 1 : 0,
+        };
+        foreach (var sleep in hasRead ? Call(new(), write, sent => sent) : [])
+        {
+            yield return sleep;
+        }
+        requests[index] = requests[index] with { EndedAt = Now, Status = isCache || hasRead ? 200 : 503 };
+
+        Exchange Read(Exchange sent)
+        {
+            hasRead = true;
+            return sent with { IsEmpty = isCache };
+        }
+    }
+
+    /// <summary>Ends the worker's process. Only a declared worker is started again.</summary>
+    private void Exit()
+    {
+        if (app.IsDeclared)
+        {
+            WorkerExits.Add(new(WorkerNumber, Now, 1, []));
+            Start(Work().Prepend(DeclaredWorker.RestartDelay));
+        }
+        else if (!app.HasUrl)
+        {
+            ExitCode = 1;
         }
     }
 
@@ -139,6 +189,11 @@ internal sealed class SimulatedApp : TimeProvider
     private Steps Work()
     {
         yield return Seconds(app.StartDelay);
+        if (app.Defect == Defect.NeverStarts)
+        {
+            Exit();
+            yield break;
+        }
         var hasFailed = false;
         while (true)
         {
@@ -150,7 +205,10 @@ internal sealed class SimulatedApp : TimeProvider
             hasFailed = worker.HasFailed;
             if (showsDefect && app.Defect is Defect.Exits or Defect.Hangs)
             {
-                ExitCode = app is { Defect: Defect.Exits, HasUrl: false } ? 1 : null;
+                if (app.Defect == Defect.Exits)
+                {
+                    Exit();
+                }
                 yield break;
             }
             if (showsDefect && app.Defect == Defect.PausesTooLong)
@@ -205,7 +263,8 @@ internal sealed class SimulatedApp : TimeProvider
         {
             yield break;
         }
-        var subscription = Log.Begin(new(new(ActivityKind.Subscription, "SUBSCRIBE", "jobs"), 0, worker.Id, Now) { RepliedAt = Now });
+        var activity = new Activity(ActivityKind.Subscription, "SUBSCRIBE", "jobs") { Worker = WorkerNumber };
+        var subscription = Log.Begin(new(activity, 0, worker.Id, Now) { RepliedAt = Now });
         for (isSubscribed = true; !IsCut(worker.OpenedAt); jobs.Clear())
         {
             if (jobs.Where(token => token != NoToken).ToList() is [_, ..] tokens)
@@ -228,6 +287,7 @@ internal sealed class SimulatedApp : TimeProvider
     private Steps Call(Link link, Exchange command, Func<Exchange, Exchange> run)
     {
         yield return Jitter();
+        command = command with { Activity = command.Activity with { Worker = link == worker ? WorkerNumber : 0 } };
         if (link.OpenedAt is null)
         {
             (link.OpenedAt, link.Id) = (Now, Log.NextConnection());

@@ -14,7 +14,19 @@ internal static class SimulatedTest
     {
         var options = generated.GetOptions(["app"], port: 80);
         var app = new SimulatedApp(generated, options.Requests.Urls);
-        var watch = new Watch(options, TimeSpan.Zero, "Redis");
+        try
+        {
+            app.ArePaused = true;
+            while (GetWorkers().FindProblem() is not null && app.Now < options.StartTimeout)
+            {
+                app.Advance(PollInterval);
+            }
+        }
+        catch (AppTestException e)
+        {
+            return new(options.Scenarios[0], null) { Gaps = [e.Message] };
+        }
+        var watch = new Watch(options, app.Now, "Redis");
         while (watch.FindProblem(app.Log.Read(default), app.Requests, app.Now) is { } problem)
         {
             app.ArePaused = watch.PausesRequests;
@@ -25,8 +37,9 @@ internal static class SimulatedTest
             }
         }
 
+        var baseline = watch.Baseline with { DeclaredWorkers = [.. GetWorkers().Measure(default)] };
         app.ArePaused = false;
-        app.Advance(ScenarioRunner.RunUp);
+        app.Advance(ScenarioRunner.RunUp + baseline.Latency);
         var (scenario, beganAt) = (options.Scenarios[0], app.Now);
         foreach (var (mode, duration) in scenario.Steps(options))
         {
@@ -37,7 +50,14 @@ internal static class SimulatedTest
         {
             app.SetMode(ProxyMode.Serving);
         }
-        return Observe(app, new(scenario, options, watch.Baseline, beganAt, app.Now, app.Now, [], []) { Modes = app.Modes });
+        return Observe(app, new(scenario, options, baseline, beganAt, app.Now, app.Now, [], [])
+        {
+            Modes = app.Modes,
+            WorkerExits = app.WorkerExits,
+            Failover = scenario.FailsOver ? new(0, beganAt, beganAt, beganAt) : null,
+        });
+
+        WorkerStartup GetWorkers() => new(options, app.Log.Read(default), app.WorkerExits, default);
     }
 
     private static ScenarioResult Observe(SimulatedApp app, Observation seen)

@@ -38,7 +38,42 @@ public sealed class WorkerResultTests
         var result = SimulatedTest.Run(Sound with { Fetch = Fetch.Blocking, Wait = 1, JobTime = 0.9 });
 
         Assert.Equal(Verdict.Passed, result.Verdict);
-        Assert.Matches(@"^\d+ of \d+ accepted jobs had not been taken", result.Remarks[^1]);
+        Assert.Matches(@"^(\d+) of the \1 jobs that were accepted in this scenario were still waiting", result.Remarks[^1]);
+    }
+
+    [Theory]
+    [InlineData(Fetch.Blocking, "RPUSH jobs")]
+    [InlineData(Fetch.SharedScript, "script jobs")]
+    [InlineData(Fetch.Stream, "XADD jobs")]
+    internal void Worker_ThatIsUndeclaredAndNeverStarts_IsARemark(Fetch fetch, string push)
+    {
+        var app = Sound with { Fetch = fetch, Wait = 1 };
+
+        var missing = SimulatedTest.Run(app with { Defect = Defect.NeverStarts });
+
+        Assert.Equal(Verdict.Passed, missing.Verdict);
+        Assert.Matches($"^No worker took what the requests queued with {push}.*--worker", missing.Remarks[^1]);
+        Assert.DoesNotMatch("No worker", string.Concat(SimulatedTest.Run(app).Remarks));
+    }
+
+    [Theory]
+    [InlineData(Defect.None, Verdict.Passed)]
+    [InlineData(Defect.Exits, Verdict.Passed)]
+    [InlineData(Defect.Hangs, Verdict.Failed)]
+    [InlineData(Defect.PausesTooLong, Verdict.Failed)]
+    [InlineData(Defect.NeverStarts, Verdict.NotJudged)]
+    internal void Worker_ThatIsDeclaredAndLate_GetsItsStartTimeOnlyAfterAnExit(Defect defect, Verdict verdict) =>
+        Assert.Equal(verdict, SimulatedTest.Run(Sound with { IsDeclared = true, StartDelay = 20, Pause = 10, Defect = defect }).Verdict);
+
+    [Theory]
+    [InlineData("GET", Verdict.Passed)]
+    [InlineData("POST", Verdict.Failed)]
+    internal void Request_ThatReadsAndSkipsItsWrite_IsACacheOnlyIfItIsAGet(string method, Verdict verdict)
+    {
+        var seen = SimulatedTest.Run(Sound with { Shape = Shape.Cache }).Seen!;
+        var options = seen.Options with { Requests = seen.Options.Requests with { Method = new(method) } };
+
+        Assert.Equal(verdict, new Judge(new(seen with { Options = options })).Decide().Verdict);
     }
 
     [Fact]

@@ -27,6 +27,15 @@ public sealed class TestCommandTests
     }
 
     [Fact]
+    public async Task Test_WithOnlyWorkers_StartsThem()
+    {
+        var test = (await CommandRun.RunAsync("test", "--worker", "rq worker", "--worker", "rq worker", "--ignore", "INCR rooms")).Test!;
+
+        Assert.Equal(["rq worker", "rq worker"], test.Workers);
+        Assert.Equal((false, "INCR rooms"), (test.Attaches, Assert.Single(test.Ignored)));
+    }
+
+    [Fact]
     public async Task Test_WithAPortAndNoCommand_Attaches_AndAllKeepsItsEightScenarios()
     {
         var test = (await CommandRun.RunAsync("test", "--port", "6379", "--listen", "0.0.0.0", "--scenario", "all")).Test!;
@@ -93,6 +102,9 @@ public sealed class TestCommandTests
     [InlineData("--sentinel --tls -- app", "--tls does not go with --sentinel.")]
     [InlineData("--sentinel --scenario slow,outage,restart -- app", "With --sentinel, the test cannot run outage and restart.")]
     [InlineData("--scenario switchover -- app", "Add --sentinel for switchover.")]
+    [InlineData("--master-name orders -- app", "--master-name needs --sentinel.")]
+    [InlineData("--sentinel --master-name a,b -- app", "--master-name is 'a,b'. Use letters")]
+    [InlineData("--worker work --url http://a", "With --worker, the test also starts the program that serves --url.")]
     [InlineData("--must-serve -- app", "--must-serve needs a --url.")]
     [InlineData("--redis redis://db --scenario data-loss -- app", "data-loss never runs with --redis")]
     [InlineData("--listen 6379 -- app", "--listen is '6379'. Use an IPv4 address")]

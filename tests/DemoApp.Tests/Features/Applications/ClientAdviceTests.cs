@@ -11,11 +11,11 @@ public sealed class ClientAdviceTests
     [Fact]
     public void Advice_IsInTheDocs_InTheRowOfItsLibrary()
     {
-        var lines = Read("docs/your-app.md").Replace("`", "", StringComparison.Ordinal).Split('\n');
-        Assert.All(ClientLibrary.All.Add(ClientLibrary.Unknown), library =>
+        var lines = Read("docs/client-settings.md").Replace("`", "", StringComparison.Ordinal).Split('\n');
+        Assert.All(ClientLibrary.All.Where(library => library.IsProved).Append(ClientLibrary.Unknown), library =>
         {
             var name = library == ClientLibrary.Unknown ? "any other" : library.Name;
-            string[] cells = [name, library.Timeout, library.Reconnect, library.DeadConnections, library.Failover ?? "none"];
+            string[] cells = [name, library.Timeout, library.Reconnect, library.DeadConnections];
             Assert.Contains($"| {string.Join(" | ", cells)} |", lines);
         });
     }
@@ -43,9 +43,9 @@ public sealed class ClientAdviceTests
     {
         var framework = Framework.All.Single(one => one.Name == name);
         string?[] advice = [framework.Timeout, framework.Reconnect, framework.DeadConnections];
-        var lines = Read("docs/your-app.md").Replace("`", "", StringComparison.Ordinal).Split('\n');
+        var lines = Read("docs/client-settings.md").Replace("`", "", StringComparison.Ordinal).Split('\n');
 
-        Assert.Contains($"| {name} | {string.Join(" | ", advice.Select(one => one ?? "none"))} |", lines);
+        Assert.Contains($"| {name} | {string.Join(" | ", advice.Select(setting => setting ?? "No setting is known."))} |", lines);
         Assert.All(advice.OfType<string>(), one =>
             Assert.Contains(one.Split(" for ")[0], Read($"tests/libraries/frameworks/{file}"), StringComparison.Ordinal));
     }
@@ -57,12 +57,12 @@ public sealed class ClientAdviceTests
     [InlineData("redis-py", "tests/libraries/sentinel/redis_py.py")]
     public void SentinelAdvice_IsInTheDocs_AndIsWhatTheRealClientRunsWith(string reported, string file)
     {
-        var settings = ClientLibrary.Find(reported).Sentinel;
+        var settings = ClientLibrary.Find(reported).Sentinel!;
         string?[] advice = [settings.Timeout, settings.HungMaster, settings.HungSentinel, settings.Switchover];
 
         Assert.All(advice.OfType<string>().SelectMany(text => text.Split(" with ")), setting =>
         {
-            Assert.Contains(setting, Read("docs/your-app.md"), StringComparison.Ordinal);
+            Assert.Contains(setting, Read("docs/client-settings.md"), StringComparison.Ordinal);
             Assert.Contains(setting, Read(file), StringComparison.Ordinal);
         });
     }

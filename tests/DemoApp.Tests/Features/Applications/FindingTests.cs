@@ -13,9 +13,10 @@ public sealed class FindingTests
     [InlineData("node-redis 5.12.1", 0.5, true, 4.0,
         "It reconnected 4.0 s after testdb returned. In node-redis, use socket: { reconnectStrategy: 250 }.")]
     [InlineData("go-redis(,go1.24) 9.22", 5.0, true, 4.0, "It waited 5.0 s for a response. "
-        + "In go-redis, use ReadTimeout: time.Second, MaxRetries: -1. It reconnected 4.0 s after testdb returned.")]
+        + "In go-redis, use a connect and read timeout of 1 s, without retries. It reconnected 4.0 s after testdb returned. "
+        + "In go-redis, use automatic reconnects, at most 250 ms apart.")]
     [InlineData("jedis 7.0", 0.5, true, null,
-        "It has not reconnected yet. In Jedis, use a pool (RedisClient or JedisPooled) instead of a single Jedis.")]
+        "It has not reconnected yet. In Jedis, use automatic reconnects, at most 250 ms apart.")]
     [InlineData(null, 20.0, false, 0.1, "It waited 20 s for a response, until testdb returned. "
         + "In your Redis client, use a connect and read timeout of 1 s, without retries.")]
     [InlineData("jedis 7.0", 0.5, true, 0.1, "No connection waited longer than 0.5 s.")]
@@ -37,7 +38,7 @@ public sealed class FindingTests
         var finding = Finding.Of(worker with { Outage = Sight(null, 5, true, 4, commands: 5).Outage });
 
         Assert.Contains("a timeout above their own", finding, StringComparison.Ordinal);
-        Assert.DoesNotContain("ReadTimeout", finding, StringComparison.Ordinal);
+        Assert.DoesNotContain("timeout of 1 s", finding, StringComparison.Ordinal);
     }
 
     private static ApplicationStatus Sight(string? library, double? wait, bool? gaveUp, double? back, double commands)

@@ -1,0 +1,66 @@
+using DemoApp.Tester.Clients;
+using DemoApp.Tester.Wire;
+
+namespace DemoApp.Tester.Verdicts;
+
+/// <summary>
+/// Names a setting only if the full tier runs this client or framework with it, on this topology. Each member is a sentence, or null.
+/// </summary>
+internal sealed class ProvedSettings(Observation seen)
+{
+    /// <summary>The settings were proved at the default limits, and may miss stricter ones.</summary>
+    private static readonly AppTestOptions Defaults = new([]);
+
+    private readonly Framework? framework = Framework.Find(seen.Baseline);
+    private readonly bool hasTimeout = new TimeoutRules(seen).Find() is not null;
+
+    public string? Timeout => Choose(Library.Timeout, framework?.Timeout, Library.Sentinel?.Timeout);
+
+    public string? Reconnect => Choose(Library.Reconnect, framework?.Reconnect);
+
+    public string? DeadConnection => Choose(UnlessInPlace(Library.DeadConnections), hasTimeout ? null : framework?.Timeout);
+
+    public string? DeadWorker => Choose(null, framework?.DeadConnections);
+
+    public string? DeadSubscriber => Choose(Library.Subscriber, framework?.DeadConnections);
+
+    public string? ReadOnly => Choose(Library.ReadOnly);
+
+    public string? ColdStart => Choose(Library.ColdStart);
+
+    public string? HungMaster => Choose(null, onSentinel: UnlessInPlace(Library.Sentinel?.HungMaster));
+
+    public string? HungSentinel => Choose(null, onSentinel: Library.Sentinel?.HungSentinel);
+
+    public string? Switchover => Choose(null, onSentinel: Library.Sentinel?.Switchover);
+
+    private ClientLibrary Library => seen.Library;
+
+    /// <summary>Drops a setting that would repeat the timeout which the application has shown.</summary>
+    private string? UnlessInPlace(string? setting) =>
+        hasTimeout && setting?.Contains(Library.Timeout, StringComparison.Ordinal) is true ? null : setting;
+
+    private string? Choose(string? forClient, string? forFramework = null, string? onSentinel = null)
+    {
+        if (seen.Options.MaxWait < Defaults.MaxWait || seen.Options.BackWithin < Defaults.BackWithin)
+        {
+            return null;
+        }
+        if (framework is not null)
+        {
+            var isProved = !seen.Options.UsesSentinel && (Library == ClientLibrary.Unknown || Library.Name == framework.Client);
+            return isProved && forFramework is not null ? $"In {framework.Name}, use {forFramework}." : null;
+        }
+
+        // A client's timeouts would also cut off a blocking read, and in some clients an idle subscription.
+        var work = seen.Baseline.Expectations;
+        var subscribes = work.Any(expected => expected.Kind == ActivityKind.Subscription);
+        if (!Library.IsProved || work.Any(expected => expected.IsWorker || expected.BlocksFor is not null)
+            || (subscribes && (seen.Options.UsesSentinel || Library.Subscriber is null)))
+        {
+            return null;
+        }
+        var setting = seen.Options.UsesSentinel ? onSentinel : forClient;
+        return setting is null ? null : $"In {Library.Name}, use {setting}. A framework on top may spell that differently.";
+    }
+}
