@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Features.Shop.Pages;
 using DemoApp.Platform.Edge;
 using DemoApp.Redis;
 
@@ -114,7 +115,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     private Task FinishAsync(HttpContext context, AttendeeWrite write)
     {
         ClaimCookie.Give(context, write);
-        if (!context.RequestAborted.IsCancellationRequested)
+        if (!context.RequestAborted.IsCancellationRequested && !context.Request.IsFromFrame())
         {
             write.Attendee.Answered(Outcomes.Of(context.Response.StatusCode), write.Site, time.GetUtcNow());
         }
