@@ -29,19 +29,22 @@ export function bandsOf(clusters, now, history, knownUntil = now, since = -Infin
   const outage = outages.sort((a, b) => (b.endedAt ?? now) - (a.endedAt ?? now) || a.beganAt - b.beganAt).at(0);
   const current = clusters.find(({ name }) => name === outage?.name) ?? clusters.find(({ home }) => home) ?? clusters[0];
   const outageAge = outage && now - (outage.endedAt ?? now) < LINGER_MS ? now - outage.beganAt + LEAD_MS : 0;
-  const needed = Math.max(outageAge, Math.min(DEFAULT_WINDOW, now - (history.frames[0]?.at ?? now)));
+  const observedFrom = history.frames[0]?.at ?? now, oldest = Math.min(observedFrom, history.samples[0]?.at ?? now);
+  const needed = Math.max(outageAge, Math.min(DEFAULT_WINDOW, now - oldest));
   const from = now - (WINDOWS.find((length) => length >= needed) ?? WINDOWS[WINDOWS.length - 1]);
 
   const past = history.frames.filter((frame) => frame.at <= knownUntil);
   const observed = (stateOf) => past.map((frame, i) => ({
     state: stateOf(frame.clusters.find(({ name }) => name === current.name) ?? {}), from: frame.at, to: past[i + 1]?.at ?? knownUntil,
   }));
-  // The recorded events do not always show how a federated route did. The built-in visitor measured it.
+  // The recorded events do not always show how a federated route did, and none are from before a restart. The built-in visitor
+  // measured both.
   const measured = history.samples.filter((sample) => sample.until > from && sample.at < knownUntil).flatMap((sample) => {
     const state = VISITOR_STATES[sample.sites[current.name]?.visitor ?? 0];
     return state ? [{ state, from: sample.at, to: Math.min(sample.until, knownUntil) }] : [];
   });
-  const shop = observed(pageState).flatMap((span) => (span.state === "Unknown" ? clip(measured, span.from, span.to) : [span]));
+  const shop = [{ state: "Unknown", from, to: observedFrom }, ...observed(pageState)]
+    .flatMap((span) => (span.state === "Unknown" ? clip(measured, span.from, span.to) : [span]));
   const database = merge(observed(clusterState));
   const start = Math.max(from, database.findLast((span) => span.state !== "Serving" && span.to <= since)?.to ?? from);
   return { cluster: current.name, from, shop: merge(clip(shop, start, now)), database: clip(database, start, now) };

@@ -37,7 +37,7 @@ async function poll() {
 
 function accept(answer, isFirst) {
   const now = Date.parse(answer.at), seconds = answer.seconds.at;
-  if (isFirst) history = answer.start?.length > 0 ? historyOf(answer, (seconds[0] ?? now / 1000) * 1000) : emptyHistory;
+  if (isFirst) history = answer.start?.length > 0 ? historyOf(answer, Date.parse(answer.startAt)) : emptyHistory;
   else history = answer.lastEvent < lastEvent ? emptyHistory : trimHistory(extendHistory(history, answer), now - KEPT_MS);
   [lastEvent, lastSecond] = [answer.lastEvent, seconds.at(-1) ?? (isFirst ? now / 1000 - 2 : lastSecond)];
 }

@@ -42,6 +42,7 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
                 [.. EventsAfter(seen, isHidden).Where(e => after is not null || e.At >= begin)], key.Sequence)
             {
                 Start = after is null ? StartAt(begin, isHidden) : null,
+                StartAt = after is null ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(from, seconds.FirstRecorded ?? now)) : null,
             },
             LiveMessage.Options);
         last = new(key, bytes);
@@ -67,6 +68,9 @@ internal sealed record TimelineAnswer(DateTimeOffset At, SecondColumns Seconds, 
 {
     /// <summary>The clusters before the first event, as in a report. Null in an answer that continues an earlier one.</summary>
     public ImmutableArray<ClusterStart>? Start { get; init; }
+
+    /// <summary>When <see cref="Start"/> held. The seconds can begin earlier, because they outlast a restart and the events do not.</summary>
+    public DateTimeOffset? StartAt { get; init; }
 }
 
 internal static class TimelineEndpoints

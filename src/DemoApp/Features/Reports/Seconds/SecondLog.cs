@@ -10,6 +10,19 @@ internal sealed class SecondLog
     private readonly Lock gate = new();
     private Queue<Second> seconds = new();
     private long newest;
+    private long? firstRecorded;
+
+    /// <summary>The first second that this process recorded, or null. Earlier seconds were restored.</summary>
+    public long? FirstRecorded
+    {
+        get
+        {
+            lock (gate)
+            {
+                return firstRecorded;
+            }
+        }
+    }
 
     public void Add(Second second)
     {
@@ -22,6 +35,7 @@ internal sealed class SecondLog
             }
 
             newest = second.At;
+            firstRecorded = Math.Min(firstRecorded ?? second.At, second.At);
             seconds.Enqueue(second);
             if (seconds.Count > Kept)
             {
