@@ -59,6 +59,9 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   await capturePage(phone, "4-federate-attendee");
   await forward("Repair", "to start Reset");
   await forward("Reset", "Everything is back");
+  await endedRun(lab);
+  await sleep(SETTLE_MS);
+  await captureStage(stage, "6-closing-stage");
 
   await capturePage(await open(`/report/${await endedRun(lab)}`, 1440, 900), "7-report");
   const replay = await open("/replay", 1440, 900);

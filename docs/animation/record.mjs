@@ -1,5 +1,5 @@
 // @ts-check
-// Gives the talk from the console, and records that as the README's animation.
+// Breaks, fails over and repairs a cluster from the console, and records that as the README's animation.
 import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import sharp from "sharp";
@@ -17,7 +17,7 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
 
   /** @param {number} delay */
   async function capture(delay) {
-    if (frames.length >= MAX_FRAMES) throw new Error(`The talk is stuck at: ${await page.locator("#caption").innerText()}`);
+    if (frames.length >= MAX_FRAMES) throw new Error(`The outage is stuck at: ${await page.locator("#caption").innerText()}`);
     const due = sleep(CAPTURE_MS);
     frames.push({ image: await page.screenshot(), delay });
     await due;
@@ -30,16 +30,25 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
     await capture(seconds * 1000);
   }
 
-  await capture(2500);
-  await page.getByRole("button", { name: "Start the talk" }).click();
-  await until("to start Break", 2);
-  await page.keyboard.press("PageDown");
-  await until("lost all 3 Redis pods", 1.5);
-  for (const next of ["Federate", "Repair", "Reset"]) {
-    await until(`to start ${next}`, 2.5);
-    await page.keyboard.press("PageDown");
+  /** Shows which button is pressed, because a screenshot has no pointer. @param {string} name */
+  async function press(name) {
+    const button = page.getByRole("group", { name: "demo-clustera" }).getByRole("button", { name });
+    await button.focus();
+    await page.keyboard.press("Shift");
+    await capture(1200);
+    await page.keyboard.press("Enter");
   }
-  await until("Everything is back", 2.5);
+
+  await page.frameLocator("iframe").getByRole("button", { name: "Add Majority Mug" }).press("Enter");
+  await sleep(CAPTURE_MS);
+  await capture(1500);
+  await press("Break");
+  await until("lost all 3 Redis pods", 2);
+  await until("Waiting will not bring it back", 2.5);
+  await press("Fail over");
+  await until("but its shop works", 2.5);
+  await press("Repair");
+  await until("is serving again", 3);
 
   const gif = await sharp(frames.map(({ image }) => image), { join: { animated: true } })
     .gif({ delay: frames.map(({ delay }) => delay), colours: 64, dither: 0, interFrameMaxError: 2, interPaletteMaxError: 0 }).toBuffer();

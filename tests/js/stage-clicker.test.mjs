@@ -29,9 +29,8 @@ async function refusedStage(context) {
   let second = 0;
   context.mock.method(performance, "now", () => second * 1000);
   context.mock.method(globalThis, "fetch", async () => Response.json({ presenter: false }));
-  globalThis.Element = Element;
   globalThis.document = Object.assign(new EventTarget(), { createElement: () => new Element() });
-  const head = { title: new Element(), text: new Element(), steps: new Element() };
+  const head = { headline: new Element(), title: new Element(), text: new Element(), steps: new Element() };
   const acts = createStageActs(head), history = record([]);
 
   function captionAt(time, change = {}, status = "playing") {
@@ -60,7 +59,7 @@ test("SignInNotice_WhileNothingHappens_StaysForSixSeconds", async (context) => {
 
 test("SignInNotice_WhenTheNextActBegins_Ends", async (context) => {
   const { captionAt } = await refusedStage(context);
-  assert.doesNotMatch(captionAt(1, BREAKING), /Sign in/);
+  assert.doesNotMatch(captionAt(1, { position: "break" }), /Sign in/);
 });
 
 test("SignInNotice_WhenTheStoryIsPaused_Ends", async (context) => {

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cueOf, upcomingCue } from "../../wwwroot/js/console/cues.js";
+import { cueOf, linesOf, upcomingCue } from "../../wwwroot/js/console/cues.js";
 import { bandsOf, storyStart } from "../../wwwroot/js/shared/band-data.js";
+import { closingFigures } from "../../wwwroot/js/shared/closing.js";
+import { lettersOf } from "../../wwwroot/js/shared/diagram/cluster.js";
 import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { actLine, clickerWord, followStory, nextLine } from "../../wwwroot/js/shared/story.js";
 import { STORY, at, feedOf, iso, record } from "./clusters.mjs";
@@ -21,16 +23,20 @@ test("Story_SaysWhereItIsAndWhatComesNext", () => {
   assert.equal(nextLine(told({ begunAt: AT }), NOW), "Press nothing. Breaking the cluster.");
   assert.equal(nextLine(told({ begunAt: AT, hurry: true }), NOW), "Breaking the cluster. The next act is queued.");
   assert.equal(nextLine(told({ pause: 10, begunAt: AT, waitsFor: "b is down." }), NOW), "Waiting to break: b is down.");
-  assert.equal(nextLine(told({}, "paused"), NOW), "Paused. Forward continues with Break.");
+  assert.equal(nextLine(told({}, "paused"), NOW), "Paused. Forward starts Break.");
+  assert.match(nextLine(told({ next: "watch", begunAt: AT }, "paused"), NOW), /^Paused. The pods do not wait/);
+  assert.equal(nextLine(told({ holdUntil: AT }), NOW), "Press nothing. Let the room see this first.");
 });
 
 test("Clicker_BeforeTheActHasShownItsLesson_WaitsUnlessThePausesAreTimed", () => {
-  const forward = (change, status) => clickerWord({ key: "PageDown" }, told(change, status), false);
+  const forward = (change, status) => clickerWord({ key: "PageDown" }, told(change, status), false, NOW);
   assert.deepEqual([{ nextAt: AT }, { begunAt: AT }, { act: "break", next: "watch", nextAt: AT }].map((change) => forward(change)),
     ["wait", "wait", "wait"]);
   assert.equal(forward({ act: "watch", next: "federate" }), "next");
   assert.equal(forward({ begunAt: AT, pause: 10 }), "next");
-  assert.equal(forward({ begunAt: AT }, "paused"), "next");
+  assert.equal(forward({ begunAt: AT }, "paused"), "resume");
+  assert.equal(forward({ holdUntil: AT }), "wait");
+  assert.equal(forward({ holdUntil: new Date(NOW).toISOString() }), "next");
 });
 
 test("Cues_ClaimAnOutcome_OnlyOnceItWasObserved", () => {
@@ -44,11 +50,63 @@ test("Cues_ClaimAnOutcome_OnlyOnceItWasObserved", () => {
   assert.deepEqual(cuesAt("reset", { act: "repair", next: "reset", begunAt: AT }), [5, undefined]);
 });
 
-test("Room_AfterTheTalk_StaysInTheLastActForItsLines", () => {
-  const history = record([]), ended = { ...told({ act: "reset", next: null }, "succeeded"), finishedAt: iso(100) };
-  const titleAt = (second, story) => followCaption()(feedOf(history, second, [story]), at(second), history).caption.title;
-  assert.deepEqual([titleAt(150, ended), titleAt(161, ended), titleAt(101, { ...ended, status: "cancelled" })],
-    ["Reset", "Healthy", "Healthy"]);
+test("Lines_FitThePhonesAndTheNumberOfClusters", () => {
+  const texts = { WithPhones: "scan", WithoutPhones: "look", SeveralClusters: "{clusters} clusters", OneCluster: "alone", Any: "always" };
+  const cue = { say: Object.entries(texts).map(([when, text]) => ({ when, text })) };
+  assert.deepEqual(linesOf(cue, { hasPhones: true, clusters: 3 }), ["scan", "3 clusters", "always"]);
+  assert.deepEqual(linesOf(cue, { hasPhones: false, clusters: 1 }), ["look", "alone", "always"]);
+});
+
+test("Headline_IsTheLessonOfWhatWasObserved", () => {
+  const history = record(STORY);
+  const lessonAt = (second) => followCaption()(feedOf(history, second), at(second), history).caption.lesson;
+  assert.deepEqual([5, 12, 35, 55].map(lessonAt), [
+    "The shop depends on its database.", "No pod, no quorum, no database.", "The pods are back. The database is not.",
+    "A replica brings the shop back.",
+  ]);
+});
+
+test("Headline_AfterARestartInActThree_IsTheSame_IfTheStorySawTheBreak", () => {
+  const history = record([], { start: { Database: "Silent" } });
+  const lessonIf = (isTentative) => {
+    const story = told({ position: "watch", next: "federate", cluster: "a", isTentative });
+    return followCaption()(feedOf(history, 5, [story]), at(5), history).caption.lesson;
+  };
+  assert.deepEqual([false, true].map(lessonIf), ["The pods are back. The database is not.", "The database is out."]);
+});
+
+test("ClosingScreen_StaysUntilSomethingElseHappens", () => {
+  const ended = (change, status = "succeeded") => ({ ...told({ act: "reset", next: null, ...change }, status), finishedAt: iso(5) });
+  const closesAt = (second, operations, history = record([])) =>
+    followCaption()(feedOf(history, second, operations), at(second), history).closing;
+  assert.equal(closesAt(500, [ended()]), true);
+  assert.equal(closesAt(500, [ended({ pause: 10 })]), false);
+  assert.equal(closesAt(6, [ended({ rehearsal: true })]), false);
+  assert.equal(closesAt(6, [ended({}, "cancelled")]), false);
+  assert.equal(closesAt(9, [{ kind: "route", startedAt: iso(8) }, ended()]), false);
+  assert.deepEqual([9, 12, 100].map((second) => closesAt(second, [ended()], record(STORY))), [true, false, false]);
+});
+
+test("ClosingFigures_ComeFromThisRunsReport_AndNameMissingWrites", () => {
+  const site = { site: "a", visitor: { downtime: 48 }, requests: { total: 2000, refused500: 200, silent504: 1000 } };
+  const report = { endedAt: iso(90), sites: [{ site: "b" }, site], writes: { acknowledged: 800, lost: 2, notHere: 1 } };
+  const figures = (change) =>
+    closingFigures({ ...report, ...change }, told({ cluster: "a", brokenAt: iso(10) }))?.map(({ value, label }) => `${value} ${label}`);
+  assert.deepEqual(figures(), ["48 s shop downtime", "1,200 of 2,000 requests failed", "2 of 800 writes lost, 1 still missing"]);
+  assert.equal(figures({ writes: null, endedAt: null })[2], "– no writes were made");
+  assert.equal(figures({ endedAt: iso(9) }), undefined);
+});
+
+test("Clusters_WhoseNamesDifferInOneLetter_ShowThatLetter", () => {
+  assert.deepEqual(lettersOf(["demo-clustera", "demo-clusterb"]), ["A", "B"]);
+  assert.deepEqual(lettersOf(["east", "west"]), ["", ""]);
+});
+
+test("Bands_BeforeARestart_ShowWhatTheVisitorGot", () => {
+  const history = record([], { start: { Database: "Refused" } });
+  history.samples = [{ at: at(-30), until: at(-5), sites: { a: { visitor: 504 } } }];
+  const { shop } = bandsOf(feedOf(history, 5).clusters, at(5), history);
+  assert.deepEqual(shop, [{ state: "Silent", from: at(-30), to: at(-5) }, { state: "Down", from: at(0), to: at(5) }]);
 });
 
 test("Bands_OfATalk_LeaveOutTheOutageOfItsRehearsal", () => {

@@ -25,12 +25,12 @@ public sealed class StageTests(PagesLab lab) : PagesLabTests(lab)
 
         await stage.Context.SetOfflineAsync(true);
 
-        await Expect(stage.Locator("#act")).ToHaveTextAsync("Connection lost");
+        await Expect(stage.Locator("#headline")).ToHaveTextAsync("Connection lost");
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Last update");
         await stage.ShopsAreAsync("Unknown", "Unknown");
         await Expect(stage.Cluster(0)).ToContainTextAsync("was 200 OK");
         await Expect(stage.Locator("#wall")).ToHaveAttributeAsync("data-old", "");
-        Assert.True(await HeightAsync(stage, "#act") >= 0.06, "The last row reads a headline of 6 % of the screen.");
+        Assert.True(await HeightAsync(stage, "#headline") >= 0.06, "The last row reads a headline of 6 % of the screen.");
         await Browsers.KeepAsync(stage, "stage-connection-lost");
 
         await stage.Context.SetOfflineAsync(false);

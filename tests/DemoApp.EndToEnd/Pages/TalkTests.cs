@@ -16,13 +16,14 @@ public sealed class TalkTests
         await using var program = await DemoProgram.StartAsync("0.05");
         await using var browsers = await Browsers.StartAsync();
         var axe = await Axe.LoadAsync();
-        var stage = await browsers.OpenAsync($"{program.Address}stage", 1920, 1080);
+        var stage = await browsers.OpenAsync($"{program.Address}stage?shop", 1920, 1080);
         var console = await browsers.OpenAsync(program.SignInLink);
         await Expect(console.Locator(".start")).ToContainTextAsync("For phones to join, restart with --room");
         await using var cordon = await Cordon.CreateAsync(program);
 
         await Browsers.PressAsync(console, "Start the talk");
-        await ShowsAsync("Healthy", "Scan the code", "to start Break");
+        await ShowsAsync("Healthy", "This is a real shop", "to start Break");
+        await Expect(console.GetByRole(AriaRole.Timer)).ToHaveTextAsync("0:00");
 
         // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
         // The press is repeated, because the stage may learn later than the console that Healthy is over.
@@ -39,6 +40,9 @@ public sealed class TalkTests
         await cordon.LiftAsync();
         await ShowsAsync("Watch", "The pods are back, but the database is not", "to start Federate");
 
+        await Expect(stage.Locator("#headline")).ToHaveTextAsync("The pods are back. The database is not.");
+        await Expect(stage.FrameLocator("iframe").Locator("h1")).ToContainTextAsync("504");
+
         // The blank key is a toggle, and starts nothing.
         await console.Keyboard.PressAsync(".");
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Paused.");
@@ -46,15 +50,21 @@ public sealed class TalkTests
         await console.Keyboard.PressAsync("b");
         await ShowsAsync("Watch", "Every pod is green", "to start Federate");
 
-        await console.Keyboard.PressAsync("ArrowRight");
-        await ShowsAsync("Federate", "your cart is still there", "to start Repair");
+        // The clicker also works while the focus is in the shop.
+        await console.FrameLocator("iframe").Locator(".brand").PressAsync("ArrowRight");
+        await ShowsAsync("Federate", "my cart is still there", "to start Repair");
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "a person decides", "to start Reset");
+        await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.GetByText("Is this real?")).ToBeVisibleAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("Three things to take home");
-        await Expect(stage.Locator("#act")).ToHaveTextAsync("Reset");
+        await Expect(stage.Locator("#closing")).ToContainTextAsync("requests failed");
+        await stage.Keyboard.PressAsync("PageDown");
+        await Expect(stage.Locator("#act-words")).ToBeEmptyAsync();
+        await Expect(stage.Locator(".closing-lessons li")).ToHaveTextAsync(await console.Locator(".talk-say strong").AllInnerTextsAsync());
+        await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 
         Assert.Empty(axe.Violations);
@@ -87,7 +97,7 @@ public sealed class TalkTests
         await Browsers.PressAsync(console, "Start the talk");
         await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Break");
         await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Federate");
+        await Expect(console.Locator(".talk-next")).ToContainTextAsync("Next: Federate");
         await console.GetByRole(AriaRole.Button, new() { Name = "Stop the story" }).ClickAsync();
         var bar = console.Locator(".story-bar");
         await Expect(bar).ToContainTextAsync("The database in demo-clustera is down.");

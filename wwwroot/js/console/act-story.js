@@ -1,6 +1,7 @@
 // @ts-check
 // The tabs of the six acts, and the panel of the selected one: its controls, or during a story its lines. Selecting a tab starts nothing.
 import { TITLES, actNext, story as actsOf } from "../shared/acts.js";
+import { dismissClosing } from "../shared/closing.js";
 import { el, keyed, setText } from "../shared/dom.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { clickerWord, isTold } from "../shared/story.js";
@@ -20,6 +21,7 @@ import { createWatchPanel } from "./watch-panel.js";
  * @typedef {object} Room
  * @property {import("../shared/story.js").Story | null} story the running story, or else the last one
  * @property {string | null} act the act that the stage names
+ * @property {boolean} closing whether the stage shows the closing screen
  * @property {number} now the server's time in milliseconds
  */
 
@@ -35,7 +37,7 @@ const PURPOSES = {
 
 /** @param {{ onSignedOut: () => void, explanations: Explanation[], notes: Notes }} options */
 export function createActs({ onSignedOut, explanations, notes }) {
-  const storyBar = createStoryBar({ onSignedOut }), talk = createTalkView({ notes, onSignedOut, onClose: () => select("healthy") });
+  const storyBar = createStoryBar({ onSignedOut }), talk = createTalkView({ notes, onSignedOut, onClose });
   const tabs = el("div.acts", { role: "tablist", "aria-label": "Acts of the story" });
   const purpose = el("h2.act-purpose"), body = el("div"), explanation = createExplanation({ explanations, onSelect: select });
   const manual = el("div.act-manual", {}, purpose, body, explanation.element);
@@ -45,7 +47,7 @@ export function createActs({ onSignedOut, explanations, notes }) {
   /** @type {Feed} */
   let feed;
   /** @type {Room} */
-  let room = { story: null, act: null, now: 0 };
+  let room = { story: null, act: null, closing: false, now: 0 };
   let selected = "", lastReset = "";
   /** Whether the talk has just ended. Its last lines stay until the presenter selects an act. */
   let isClosing = false;
@@ -57,7 +59,7 @@ export function createActs({ onSignedOut, explanations, notes }) {
   // A clicker controls the story while it plays. Otherwise it only moves between the acts.
   document.addEventListener("keydown", (event) => {
     if (!tabs.isConnected || !isForClicker(event)) return;
-    const command = clickerWord(event, room.story, true);
+    const command = clickerWord(event, room.story, true, room.now);
     if (command === null) return moveSelection(event);
     event.preventDefault();
     if (!event.repeat) void talk.press(command);
@@ -84,6 +86,11 @@ export function createActs({ onSignedOut, explanations, notes }) {
     render();
   }
 
+  function onClose() {
+    if (room.story !== null) dismissClosing(room.story);
+    select("healthy");
+  }
+
   /** Shows the steps and the result of an operation that a cluster's action has started. @param {string} act */
   function follow(act) {
     if (isTold(room.story)) return;
@@ -93,20 +100,21 @@ export function createActs({ onSignedOut, explanations, notes }) {
 
   /** @param {Feed} nextFeed @param {Room} nextRoom */
   function show(nextFeed, nextRoom) {
-    if (isTold(nextRoom.story) || isTold(room.story)) followStory(nextFeed, nextRoom);
+    const closingChanged = nextRoom.closing ? !room.closing : isClosing;
+    if (isTold(nextRoom.story) || isTold(room.story) || closingChanged) followStory(nextFeed, nextRoom);
     else followClusters(nextFeed, nextRoom);
     [feed, room] = [nextFeed, nextRoom];
+    void talk.checkPhones(feed.epoch);
     clearChoicesAfterReset();
     storyBar.show(room.story, feed.operations);
     render();
   }
 
   /** Selects the act that the room is in, and after the story what comes next. @param {Feed} nextFeed @param {Room} nextRoom */
-  function followStory(nextFeed, { story, act }) {
-    const hasSucceeded = story?.status === "succeeded";
-    isClosing = hasSucceeded && story.story.pause === null;
+  function followStory(nextFeed, { story, act, closing }) {
+    isClosing = closing && !isTold(story) && story?.story.pause === null;
     if (isClosing) selected = "reset";
-    else if (hasSucceeded) selected = "healthy";
+    else if (story?.status === "succeeded" && isTold(room.story)) selected = "healthy";
     else if (!isTold(story)) selected = actNext(nextFeed);
     else if (act !== room.act || !isTold(room.story)) selected = act ?? "healthy";
   }
@@ -124,14 +132,14 @@ export function createActs({ onSignedOut, explanations, notes }) {
   function render() {
     showTabs();
     if (!selected) return;
-    const { story, act, now } = room, isInTalk = story !== null && (isTold(story) || isClosing);
+    const { story, now } = room, isInTalk = story !== null && (isTold(story) || isClosing);
     const view = isInTalk ? talk.element : manual;
     if (panel.firstChild !== view) panel.replaceChildren(view);
     panel.setAttribute("aria-labelledby", `act-${selected}`);
     if (isInTalk) {
       // Healthy would offer a second story, and Watch would advise against the notes.
       const manualPanel = selected === "healthy" || selected === "watch" ? null : showPanel();
-      return talk.show(story, { act: act ?? selected, selected, now, manualPanel });
+      return talk.show(story, { selected, clusters: feed.clusters.length, now, manualPanel });
     }
     const element = showPanel();
     if (body.firstChild !== element) body.replaceChildren(element);

@@ -74,16 +74,16 @@ function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
   byId("diagram").removeAttribute("aria-busy");
-  const { story, act, caption } = follow(feed, live.now(), liveHistory(feed));
+  const { story, act, caption, closing } = follow(feed, live.now(), liveHistory(feed));
   byId("caption").classList.toggle("stale", lost);
-  setText(byId("caption-title"), caption.title);
+  setText(byId("caption-title"), caption.lesson ?? caption.title);
   setSentence(byId("caption-text"), caption.text);
   diagram.update(feed, live.now(), { stale: lost });
   bands.update(feed, live.now(), { stale: lost });
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
-  presenter?.show(feed, { story, act: caption.act ?? act, now: live.now() });
+  presenter?.show(feed, { story, act, closing, now: live.now() });
 }
 
 async function checkSession() {

@@ -2,7 +2,7 @@
 // Selects the rows of the speaker notes that belong to a state of the talk. Pure.
 
 /** @import { Story } from "../shared/story.js" */
-/** @typedef {{ act: string, sees: string, say: string[] }} Cue */
+/** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
 /** @typedef {{ cues: Cue[], questions: { question: string, answer: string }[] }} Notes */
 
 /**
@@ -14,6 +14,16 @@
 export function cueOf(cues, act, operation) {
   const ofAct = cues.filter((cue) => cue.act === act);
   return ofAct[operation.story.act === act ? ofAct.length - 1 : 0];
+}
+
+/**
+ * Returns those lines of a cue that fit the setup.
+ * @param {Cue} cue
+ * @param {{ hasPhones: boolean, clusters: number }} setup
+ */
+export function linesOf(cue, { hasPhones, clusters }) {
+  const fitting = ["Any", hasPhones ? "WithPhones" : "WithoutPhones", clusters === 1 ? "OneCluster" : "SeveralClusters"];
+  return cue.say.filter(({ when }) => fitting.includes(when)).map(({ text }) => text.replace("{clusters}", String(clusters)));
 }
 
 /**

@@ -48,7 +48,12 @@ export function createStartPanel({ onSignedOut }) {
 
   mode.show(Object.keys(MODES), ["once"], (value) => MODES[value]);
   pause.show(Object.keys(PAUSES), "PT10S", (value) => `${PAUSES[value]} between acts`);
-  void getInvitation().then((invitation) => setSentence(phones, invitation && phonesHint(invitation.startWith)));
+  void getInvitation().then((invitation) => {
+    if (invitation === null) return;
+    setSentence(phones, phonesHint(invitation.startWith));
+    // Without phones, the room sees the shop only if the stage shows it.
+    if (invitation.startWith.length > 0) stage.search = "shop";
+  });
 
   /** @param {import("./planner.js").Plan} plan */
   function onPlan(plan) {

@@ -1,34 +1,43 @@
 // @ts-check
 // The presenter's view of a story: its act and its time, what to say, what comes next, and the controls.
 import { TITLES } from "../shared/acts.js";
-import { cancelOperation, tellStory } from "../shared/api.js";
+import { cancelOperation, getInvitation, tellStory } from "../shared/api.js";
 import { el, keyed, mark, setSentence, setText } from "../shared/dom.js";
-import { clockOf } from "../shared/format.js";
 import { rooted } from "../shared/root.js";
-import { actLine, isTold, isTooEarly, nextLine } from "../shared/story.js";
+import { actLine, currentAct, forwardCommand, isTold, nextLine } from "../shared/story.js";
 import { controls } from "./connection.js";
-import { cueOf, upcomingCue } from "./cues.js";
+import { cueOf, linesOf, upcomingCue } from "./cues.js";
+import { createTalkClock } from "./talk-clock.js";
 
 /** @import { Story } from "../shared/story.js" */
 
+/** An error is about one press. If DemoApp stays away, the console's banner says so. */
+const ERROR_MS = 5000;
+
 /** @param {{ notes: import("./cues.js").Notes, onSignedOut: () => void, onClose: () => void }} options */
 export function createTalkView({ notes, onSignedOut, onClose }) {
-  const heading = el("h2", { "aria-live": "polite" });
-  const clock = el("span.talk-clock", { role: "timer", "aria-label": "Time since the start" });
-  const sayTitle = el("h3"), say = el("div.talk-say");
+  const heading = el("h2", { "aria-live": "polite" }), clock = createTalkClock();
+  const sayTitle = el("h3"), say = el("div.talk-say"), questions = createQuestions(notes);
   const manualSlot = el("div"), manual = el("details.fold.talk-manual", {}, el("summary", {}, "Steps and manual controls"), manualSlot);
-  const nextTitle = el("h3"), sees = el("p.soft"), instruction = el("p.talk-instruction");
+  const nextTitle = el("h3"), sees = el("p.small.soft"), instruction = el("p.talk-instruction");
   const error = el("p.act-error", { role: "alert", hidden: true });
-  const go = el("button", { type: "button", onclick: () => press("next") }, "Next act");
+  const go = el("button", { type: "button", onclick: () => press(forwardCommand(story, shownAt)) }, "Next act");
   const pause = el("button.button-quiet", { type: "button", onclick: () => press(story.status === "paused" ? "resume" : "pause") });
   const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the story", onclick: () => press("stop") }, "Stop");
-  const replay = el("a", { href: rooted("/replay"), target: "_blank" }, "open the replay");
+  const replay = el("a", { href: rooted("/replay"), target: "_blank" }, "the replay");
   const next = el("section.talk-next", {}, nextTitle, sees, instruction, error, controls("div.talk-buttons", go, pause, stop),
-    el("p.small.soft", {}, "If something goes wrong, ", replay, " on the projector."));
-  const closing = createClosing(notes, onClose);
-  const element = el("div.talk", {}, el("div.talk-head", {}, heading, clock), el("section", {}, sayTitle, say), manual, next, closing);
+    el("p.small.soft.talk-online", {}, "Keep ", replay, " open as a fallback."),
+    el("p.small.talk-offline", {}, "The talk continues when DemoApp is back."));
+  const closing = el("div.talk-buttons.talk-closing", {},
+    el("a.button", { href: rooted("/report"), target: "_blank" }, "Open the report"),
+    el("button.button-quiet", { type: "button", onclick: onClose }, "Back to the start"));
+  const element = el("div.talk", { onclick: releaseFocus },
+    el("div.talk-head", {}, heading, clock.element), el("section", {}, sayTitle, say), el("div", {}, manual, questions), next, closing);
   /** @type {Story} */
   let story;
+  /** @type {string | null} */
+  let epoch = null;
+  let shownAt = 0, errorTimer = 0, hasPhones = false;
 
   /** @param {"next" | "pause" | "resume" | "stop" | "wait"} command */
   async function press(command) {
@@ -37,50 +46,63 @@ export function createTalkView({ notes, onSignedOut, onClose }) {
     if (response.status === 401) return onSignedOut();
     setSentence(error, response.ok ? "" : response.sentence);
     error.hidden = response.ok;
+    clearTimeout(errorTimer);
+    errorTimer = setTimeout(() => { error.hidden = true; }, ERROR_MS);
   }
 
-  /** @param {string} act @param {number} now */
-  function showNext(act, now) {
-    const upcoming = upcomingCue(notes.cues, act, story), isWaiting = isTooEarly(story);
+  function showNext() {
+    const act = currentAct(story), upcoming = upcomingCue(notes.cues, act, story);
     setText(nextTitle, upcoming && upcoming.act !== act ? `Next: ${TITLES[upcoming.act]}` : "Next");
     setText(sees, upcoming?.sees);
-    setSentence(instruction, nextLine(story, now));
+    setSentence(instruction, nextLine(story, shownAt));
+    // A disabled button would lose the keyboard's focus in every act.
+    const isWaiting = forwardCommand(story, shownAt) === "wait";
     go.className = isWaiting ? "button-quiet" : "button";
-    go.title = isWaiting ? "Queues the next act, so that it follows this one at once" : "";
+    go.ariaDisabled = String(isWaiting);
     setText(pause, story.status === "paused" ? "Resume" : "Pause");
   }
 
   return {
     element,
     press,
+    /** Asks whether phones can join, and again after each restart, which may have added --room. @param {string | null} current */
+    async checkPhones(current) {
+      if (current === epoch) return;
+      epoch = current;
+      hasPhones = (await getInvitation())?.startWith.length === 0;
+    },
     /**
      * @param {Story} operation A story that plays, or the talk that has just ended.
-     * @param {{ act: string, selected: string, now: number, manualPanel: HTMLElement | null }} state
+     * @param {{ selected: string, clusters: number, now: number, manualPanel: HTMLElement | null }} state
      */
-    show(operation, { act, selected, now, manualPanel }) {
+    show(operation, { selected, clusters, now, manualPanel }) {
+      const isOver = !isTold(operation), act = currentAct(operation);
+      if (isOver !== next.hidden) questions.open = isOver;
       story = operation;
-      const isOver = !isTold(story), end = story.finishedAt ? Date.parse(story.finishedAt) : now;
-      setText(heading, isOver && act !== selected ? "After the talk" : actLine(act, story));
-      setText(clock, clockOf(Math.max(0, end - Date.parse(story.startedAt)) / 1000));
-      setText(sayTitle, isOver || selected === act ? "Say" : `Preview of ${TITLES[selected]}`);
-      showLines(say, cueOf(notes.cues, selected, story).say);
+      shownAt = now;
+      setText(heading, actLine(act, story));
+      clock.show(story, now);
+      setText(sayTitle, selected === act ? "Say" : `Preview of ${TITLES[selected]}`);
+      showLines(say, linesOf(cueOf(notes.cues, selected, story), { hasPhones, clusters }));
       manual.hidden = isOver || manualPanel === null;
       if (manualPanel !== null && manualSlot.firstChild !== manualPanel) manualSlot.replaceChildren(manualPanel);
       next.hidden = isOver;
       closing.hidden = !isOver;
-      if (!isOver) showNext(act, now);
+      if (!isOver) showNext();
     },
   };
 }
 
-/** @param {import("./cues.js").Notes} notes @param {() => void} onClose */
-function createClosing({ questions }, onClose) {
+/** After a click with the mouse, Space must not press that button again. @param {MouseEvent} event */
+function releaseFocus({ target, detail: clicks }) {
+  if (clicks > 0 && target instanceof HTMLButtonElement) target.blur();
+}
+
+/** @param {import("./cues.js").Notes} notes */
+function createQuestions({ questions }) {
   const answers = questions.map(({ question, answer }) =>
     el("details.fold", { name: "question" }, el("summary", {}, question), el("p", {}, answer)));
-  return el("section.talk-closing", {}, el("h3", {}, "Questions that audiences ask"), ...answers,
-    el("div.talk-buttons", {},
-      el("a.button", { href: rooted("/report"), target: "_blank" }, "Open the report"),
-      el("button.button-quiet", { type: "button", onclick: onClose }, "Back to the start")));
+  return el("details.fold.talk-questions", {}, el("summary", {}, "Questions that audiences ask"), ...answers);
 }
 
 /** Shows a paragraph for each line. Its bold parts are between pairs of asterisks. @param {HTMLElement} parent @param {string[]} lines */

@@ -19,7 +19,7 @@ import { rooted } from "../shared/root.js";
 const part = (id) => document.getElementById(id);
 const [, requestedId] = /\/replay\/([^/]+)\/?$/i.exec(location.pathname) ?? [];
 const wall = createWall(part("wall"), part("wall-words"));
-const head = { title: part("act"), text: part("act-words"), steps: part("steps") };
+const head = { headline: part("headline"), title: part("act"), text: part("act-words"), steps: part("steps") };
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 
 async function load() {
@@ -81,7 +81,7 @@ function show({ report, history, moments, span }, offset) {
 }
 
 function fail(sentence) {
-  setText(part("act"), "Nothing to replay");
+  setText(part("headline"), "Nothing to replay");
   part("failed").hidden = false;
   part("failed").replaceChildren(sentence, " ", el("a", { href: rooted("/report") }, "Saved runs"));
 }

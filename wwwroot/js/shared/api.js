@@ -60,6 +60,11 @@ export function revealAnswer() {
   return call("/api/v1/findings/reveal", { method: "POST" });
 }
 
+/** Returns the report of the current run, or else of the last one. */
+export function getReport() {
+  return call("/api/v1/report", {});
+}
+
 export function getDrill() {
   return call("/api/v1/drill", {});
 }

@@ -10,15 +10,27 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
 
 /** @typedef {import("./incidents.js").Incident} Incident */
 /**
- * `act` is null for what is no part of the story.
- * @typedef {{ title: string, text: string, act: string | null }} Caption
+ * `act` is null for what is no part of the story. `lesson` is the headline of a state that teaches something.
+ * @typedef {{ title: string, lesson?: string, text: string, act: string | null }} Caption
  */
 /**
  * What one cluster has to tell. A `title` replaces that of the act.
- * @typedef {{ text: string, title?: string, act?: string }} News
+ * @typedef {{ text: string, title?: string, lesson?: string, act?: string }} News
  */
 
 const FAULT = "Network fault";
+const LESSONS = {
+  healthy: "The shop depends on its database.",
+  breaking: "The database is losing its pods.",
+  noPods: "No pod, no quorum, no database.",
+  noQuorum: "No quorum, no database.",
+  podsReturning: "The pods return. Nothing answers.",
+  podsBack: "The pods are back. The database is not.",
+  failover: "A replica brings the shop back.",
+  repair: "It takes a person to repair the database.",
+  reset: "Back to the start.",
+  outage: "The database is out.",
+};
 const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." };
 
 /**
@@ -31,13 +43,14 @@ const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times ou
 export function captionOf(feed, now, act, history) {
   const news = newsOf(feed, now, act, incidentsAt(history, feed.clusters, now));
   const shown = news.act ?? act;
-  return { title: news.title ?? TITLES[shown], text: news.text, act: news.title ? null : shown };
+  return { title: news.title ?? TITLES[shown], lesson: news.lesson, text: news.text, act: news.title ? null : shown };
 }
 
 /** @returns {News} */
 function newsOf({ clusters, operations }, now, act, incidents) {
   if (operations.some((one) => one.kind === "reset" && one.status === "running")) {
-    return { act: "reset", text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
+    const text = "Restoring the initial state: every shop goes back to the database in its own cluster.";
+    return { act: "reset", lesson: LESSONS.reset, text };
   }
   // A shop that fails matters most, then a database that fails, then whatever else is going on.
   const rank = (cluster) => (isFailing(pageState(cluster)) ? 2 : 0) + (isFailing(clusterState(cluster)) ? 1 : 0);
@@ -47,6 +60,7 @@ function newsOf({ clusters, operations }, now, act, incidents) {
     const { incident } = incidents[worst.name];
     if (rank(worst) === 0) return degraded(worst, incident);
     const news = { act: actOfOutage(worst, act), ...outage(worst, clusters, incident, operations) };
+    if (!news.title && isFailing(clusterState(worst))) news.lesson ??= LESSONS.outage;
     const more = clusters.filter((one) => one !== worst && isFailing(clusterState(one))).map(({ name }) => name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
@@ -56,7 +70,9 @@ function newsOf({ clusters, operations }, now, act, incidents) {
   if (inactive) return { title: FAULT, text: inactive.caption };
   const isRouted = clusters.some((one) => one.federated || (one.route?.service ?? OWN) !== OWN);
   const calmAct = act === "break" || act === "watch" ? isRouted ? "federate" : "healthy" : act;
-  return aftermath(incidents, operations, now, act) ?? { act: calmAct, ...routing(clusters, act) };
+  const calm = { act: calmAct, ...routing(clusters, act) };
+  // A restart loses the history of the incident, but a story still knows that it was repaired.
+  return aftermath(incidents, operations, now, act) ?? (act === "repair" ? { ...calm, lesson: LESSONS.repair } : calm);
 }
 
 /** The act may lag behind, or date from before a restart. The headline must not contradict the diagram. */
@@ -79,12 +95,14 @@ function outage(cluster, clusters, incident, operations) {
 
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
   if (operations.some((one) => one.kind === "repair" && one.status === "running" && one.clusters?.includes(name))) {
-    return { act: "repair", text: `rladmin is recovering the database in ${name}.` };
+    return { act: "repair", lesson: LESSONS.repair, text: `rladmin is recovering the database in ${name}.` };
   }
   // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the lessons instead.
-  if (isFailedOver && service !== incident.routeBefore) {
+  // After a restart, the route before the outage is not known.
+  if (isFailedOver && (service !== incident.routeBefore || incident.readyBefore === null)) {
     const router = service === GROUP ? "the Redis client" : service;
-    return { text: `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.` };
+    const text = `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.`;
+    return { lesson: LESSONS.failover, text };
   }
   if (fault) {
     const what = fault.latencyMs ? `delay of ${latency(fault.latencyMs)} holds up` : "partition cuts off";
@@ -98,14 +116,16 @@ function outage(cluster, clusters, incident, operations) {
   // The operator never recovers a database, so the room must not expect that while it is still rebuilding the cluster.
   if (awaitsRepair(cluster, incident, operations) || (isRecovering(cluster) && quorum && incident.lostQuorum)) {
     const back = cluster.lesson === "PodsBack" || ready === total ? "back" : "coming back";
-    return { text: `The pods in ${name} are ${back}, but the database is not: it needs a manual repair.${effect}` };
+    const lesson = back === "back" ? LESSONS.podsBack : LESSONS.podsReturning;
+    return { lesson, text: `The pods in ${name} are ${back}, but the database is not: it needs a manual repair.${effect}` };
   }
   if (quorum === false && incident.recovery && incident.lostPods === total && ready > 0) {
-    return { text: `The pods in ${name} are coming back, but there is no quorum yet.${effect}` };
+    return { lesson: LESSONS.podsReturning, text: `The pods in ${name} are coming back, but there is no quorum yet.${effect}` };
   }
   if (quorum === false) {
     const lost = incident.lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(incident.lostPods, total)}`;
-    return { text: `${name} ${lost}. Without a quorum there is no database.${effect}` };
+    const lesson = ready === 0 ? LESSONS.noPods : LESSONS.noQuorum;
+    return { lesson, text: `${name} ${lost}. Without a quorum there is no database.${effect}` };
   }
   if (isRecovering(cluster)) {
     return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.${effect}` };
@@ -129,7 +149,8 @@ function outage(cluster, clusters, incident, operations) {
 function degraded(cluster, incident) {
   const { name } = cluster, { ready, total, quorum } = podsOf(cluster), [fault] = activeFaults(cluster);
   if (isRecovering(cluster)) {
-    return { act: "break", text: `Cluster recovery has started in ${name}: the operator deletes all its Redis pods.` };
+    const text = `Cluster recovery has started in ${name}: the operator deletes all its Redis pods.`;
+    return { act: "break", lesson: LESSONS.breaking, text };
   }
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
   if (fault) return { title: FAULT, text: fault.caption };
@@ -160,10 +181,10 @@ function aftermath(incidents, operations, now, act) {
   const repair = repairOf(name, last, operations);
   if (repair?.source) {
     const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
-    return { act: "repair", text: `The database in ${name} is serving again. Its data was ${source}.` };
+    return { act: "repair", lesson: LESSONS.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
   }
   if (repair || (last.recovery && act === "repair")) {
-    return { act: "repair", text: `The database in ${name} was repaired and is serving again.` };
+    return { act: "repair", lesson: LESSONS.repair, text: `The database in ${name} was repaired and is serving again.` };
   }
   // A cluster that was never seen healthy has only finished starting.
   if (last.recovery || last.readyBefore === null) return null;
@@ -189,8 +210,11 @@ function routing(clusters, act) {
   if (clusters.some((one) => one.federated)) {
     return { text: "Every database is serving. testdb-federated reaches them all, but no shop uses it yet." };
   }
-  if (act === "reset") return { text: "Everything is back in its initial state: every shop uses the database in its own cluster." };
-  return { text: `Every page view reads and writes the Redis database${clusters.length > 1 ? " in the shop's own cluster" : ""}.` };
+  if (act === "reset") {
+    return { lesson: LESSONS.reset, text: "Everything is back in its initial state: every shop uses the database in its own cluster." };
+  }
+  const where = clusters.length > 1 ? " in the shop's own cluster" : "";
+  return { lesson: LESSONS.healthy, text: `Every page view reads and writes the Redis database${where}.` };
 }
 
 function podCount(lost, total) {

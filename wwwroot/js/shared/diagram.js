@@ -1,7 +1,7 @@
 // @ts-check
 // The live diagram of the stage, the console and the replay: for each cluster, the way of a request from the shop to the database pods.
 import { withoutCause, withoutDiagnosis } from "./conceal.js";
-import { drawCluster, drawHeadings } from "./diagram/cluster.js";
+import { drawCluster, drawHeadings, lettersOf } from "./diagram/cluster.js";
 import { layoutOf, TEXT } from "./diagram/layout.js";
 import { drawArrowheads, drawOutcome, drawReplication, drawRequests } from "./diagram/lines.js";
 import { describeSite, sitesOf, staleSite } from "./diagram/model.js";
@@ -27,10 +27,11 @@ export function createDiagram(host) {
     // A line moves slowly when its route changes, but follows a resize at once.
     host.toggleAttribute("data-resized", size !== drawnSize);
     drawnSize = size;
+    const letters = lettersOf(sites.map(({ name }) => name));
     paint(size, [
       drawArrowheads(arrowId),
       layout.kind === "rows" ? drawHeadings(layout.places[0], sites[0].replication !== null) : null,
-      ...sites.map((site, i) => drawCluster(site, layout.places[i])),
+      ...sites.map((site, i) => drawCluster(site, layout.places[i], letters[i])),
       drawReplication(sites, layout, arrowId),
       // Later lines cover earlier ones, and the first cluster is the one that usually fails over.
       ...sites.map((_, i) => drawRequests(sites, layout, i, arrowId)).reverse(),

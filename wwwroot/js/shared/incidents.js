@@ -48,6 +48,9 @@ export function isFailing(state) {
 export function awaitsRepair(cluster, incident, operations) {
   if (!incident || !isFailing(clusterState(cluster)) || isRecovering(cluster) || !podsOf(cluster).quorum) return false;
   if (incident.recovery || incident.readyBefore !== null) return incident.recovery;
+  // A running story also remembers a break with kubectl.
+  const story = operations.find((operation) => operation.story && !operation.finishedAt)?.story;
+  if (story?.cluster === cluster.name && !story.isTentative && ["federate", "repair"].includes(story.next)) return true;
   const last = operations.find((one) => ["Database", "Everything"].includes(one.subject) && one.clusters?.includes(cluster.name));
   return last?.kind === "break";
 }

@@ -1,12 +1,13 @@
 // @ts-check
 // Follows the feed, and returns the act that the room is in with its caption. The stage and the console show the same.
 import { followActs } from "./act-now.js";
+import { TITLES } from "./acts.js";
 import { captionOf } from "./caption.js";
+import { isClosing } from "./closing.js";
+import { incidentsAt } from "./history.js";
 import { currentAct, followStory, isTold } from "./story.js";
 
 const READ_MS = 4000;
-/** The last act is over in a second, but a presenter needs this long for its lines. */
-const CLOSING_MS = 60_000;
 
 /**
  * Holds each act for long enough to be read.
@@ -32,23 +33,14 @@ export function followCaption(clock = () => performance.now()) {
    * @param {import("./history.js").History} history
    */
   return (feed, now, history) => {
-    const story = latestStory(feed), observed = observedAct(feed), held = hold(observed);
-    const act = actOfStory(story, observed, now) ?? held;
-    return { story, act, caption: captionOf(feed, now, act ?? "healthy", history) };
+    const story = latestStory(feed), observed = hold(observedAct(feed));
+    const closing = isClosing(story, feed.operations, incidentsAt(history, feed.clusters, now), now);
+    if (story === null || !(isTold(story) || closing)) {
+      const caption = captionOf(feed, now, observed ?? "healthy", history);
+      return { story, act: caption.act ?? observed, caption, closing };
+    }
+    // The server keeps the story's position, so it is the same on every page, whenever that was opened.
+    const act = currentAct(story), caption = captionOf(feed, now, act, history);
+    return { story, act, caption: caption.act === null ? caption : { ...caption, act, title: TITLES[act] }, closing };
   };
-}
-
-/**
- * Returns the story's act, which is the same on every page, whenever that was opened.
- * @param {import("./story.js").Story | null} story
- * @param {string | null} observed
- * @param {number} now
- * @returns {string | null} Null if no story decides the act.
- */
-function actOfStory(story, observed, now) {
-  if (story === null) return null;
-  if (isTold(story)) return currentAct(story);
-  const closingMs = story.story.pause === null ? CLOSING_MS : READ_MS;
-  const isClosing = story.status === "succeeded" && now - Date.parse(story.finishedAt ?? "") < closingMs;
-  return isClosing && observed === "healthy" ? "reset" : null;
 }

@@ -8,6 +8,10 @@ import { clickerStep, isBlankKey } from "./keys.js";
  * @typedef {object} Progress
  * @property {string} act the last act whose outcome was observed
  * @property {string} next the running or upcoming act
+ * @property {string | null} position the act that the room sees
+ * @property {string | null} cluster
+ * @property {string | null} brokenAt
+ * @property {string | null} holdUntil when the phones will have shown the last outcome
  * @property {number | null} pause the seconds between two acts; null at a clicker's pace
  * @property {string | null} nextAt
  * @property {string | null} begunAt
@@ -50,9 +54,9 @@ export function followStory() {
   };
 }
 
-/** The act that has begun, or during a pause the one that has ended. @param {Story} operation */
-export function currentAct({ story: { act, next, begunAt } }) {
-  return begunAt ? next : act;
+/** Returns the act that the room sees. @param {Story} operation */
+export function currentAct({ story: { position, act } }) {
+  return position ?? act;
 }
 
 /** Returns "Watch, act 3 of 6", and the round if the story repeats. @param {string} act @param {Story} operation */
@@ -61,16 +65,28 @@ export function actLine(act, { story: { round, repeat } }) {
 }
 
 /**
- * Whether a clicker's forward key must wait, because the running act has not shown its lesson yet. The server would queue the next act,
- * and the room would hardly see this one.
+ * Returns what the forward key and the button Next act do. In a talk they wait until the phones have shown the act's lesson, because the
+ * server would queue the next act, and the room would hardly see this one.
  * @param {Story} operation
+ * @param {number} now The server's time in milliseconds.
+ * @returns {"next" | "resume" | "wait"}
  */
-export function isTooEarly({ status, story: { pause, begunAt, nextAt } }) {
-  return status === "playing" && pause === null && (begunAt !== null || nextAt !== null);
+export function forwardCommand(operation, now) {
+  const { pause, holdUntil } = operation.story;
+  const isTooEarly = pause === null && (isUnderWay(operation) || now < Date.parse(holdUntil ?? ""));
+  if (!isTooEarly) return "next";
+  return operation.status === "paused" ? "resume" : "wait";
 }
 
-/** Says what the running act waits for. @param {Story} operation */
-export function waitLine({ story: { next, waitsFor }, steps }) {
+/** @param {Story} operation */
+function isUnderWay({ story: { begunAt, nextAt } }) {
+  return begunAt !== null || nextAt !== null;
+}
+
+/** Says what the story waits for. @param {Story} operation */
+export function waitLine(operation) {
+  const { story: { next, waitsFor }, steps } = operation;
+  if (!waitsFor && !isUnderWay(operation)) return "Let the room see this first.";
   if (waitsFor) return `Waiting${next === "healthy" || next === "watch" ? "" : ` to ${next}`}: ${waitsFor}`;
   return steps[ACTS.indexOf(next)]?.detail ?? IN_PROGRESS[next];
 }
@@ -82,13 +98,21 @@ export function waitLine({ story: { next, waitsFor }, steps }) {
  */
 export function nextLine(operation, now) {
   const { next, nextAt, begunAt, waitsFor, hurry } = operation.story, title = TITLES[next];
-  if (operation.status === "paused") return `Paused${waitsFor ? `: ${waitsFor}` : "."} Forward continues with ${title}.`;
+  if (operation.status === "paused") return pausedLine(operation, now);
   if (hurry) return `${waitLine(operation)} The next act is queued.`;
-  if (isTooEarly(operation)) return `Press nothing. ${waitLine(operation)}`;
+  if (forwardCommand(operation, now) === "wait") return `Press nothing. ${waitLine(operation)}`;
   if (begunAt || waitsFor) return waitLine(operation);
   if (nextAt === null) return `Press forward (→) to start ${title}.`;
   const seconds = Math.ceil((Date.parse(nextAt) - now) / 1000);
   return seconds > 0 ? `${title} begins in ${duration(seconds * 1000)}.` : IN_PROGRESS[next];
+}
+
+/** @param {Story} operation @param {number} now */
+function pausedLine(operation, now) {
+  const { next, begunAt, waitsFor } = operation.story, paused = waitsFor ? `Paused: ${waitsFor}` : "Paused.";
+  if (next === "watch") return `${paused} The pods do not wait, but no further act starts.`;
+  const startsAct = begunAt === null && forwardCommand(operation, now) === "next";
+  return `${paused} Forward ${startsAct ? `starts ${TITLES[next]}` : "resumes"}.`;
 }
 
 /**
@@ -96,12 +120,13 @@ export function nextLine(operation, now) {
  * @param {import("./keys.js").Key} event
  * @param {Story | null} story
  * @param {boolean} scrolls Whether the page needs the up and down arrows.
+ * @param {number} now The server's time in milliseconds.
  * @returns {"next" | "pause" | "resume" | "wait" | null} "wait" is not sent: the page says what the act waits for.
  */
-export function clickerWord(event, story, scrolls) {
+export function clickerWord(event, story, scrolls, now) {
   if (story === null || !isTold(story)) return null;
   const step = clickerStep(event, scrolls);
-  if (step > 0) return isTooEarly(story) ? "wait" : "next";
+  if (step > 0) return forwardCommand(story, now);
   if (step < 0) return "pause";
   if (!isBlankKey(event)) return null;
   return story.status === "paused" ? "resume" : "pause";

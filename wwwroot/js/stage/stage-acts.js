@@ -4,7 +4,7 @@ import { TITLES } from "../shared/acts.js";
 import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { followCaption } from "../shared/room-caption.js";
-import { clickerWord, isTooEarly, waitLine } from "../shared/story.js";
+import { clickerWord, forwardCommand, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These claim nothing about the clusters. */
@@ -30,8 +30,10 @@ export function previewOf(act, current) {
   return { ...current, text: `Preview of act ${ACTS.indexOf(act) + 1}, ${TITLES[act]}: ${SUMMARIES[act]}` };
 }
 
-/** head: { title, text, steps }, the elements. */
-export function showCaption(head, { act, title, text }) {
+/** head: { headline, title, text, steps }, the elements. */
+export function showCaption(head, { act, title, lesson, text }) {
+  setText(head.headline, lesson ?? title);
+  head.title.hidden = act === null;
   setText(head.title, title);
   setSentence(head.text, text);
   const step = String(ACTS.indexOf(act) + 1);
@@ -43,10 +45,12 @@ export function showCaption(head, { act, title, text }) {
 export function createStageActs(head) {
   const follow = followCaption(), witness = createWitness();
   let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
+  let closing = false, shownAt = 0;
 
   function show() {
     if (urgent) return;
     if (performance.now() - refusedAt < SIGN_IN_MS) return showCaption(head, { ...caption, text: SIGN_IN });
+    if (closing) return showCaption(head, { ...caption, lesson: "Three things to take home", text: "" });
     const shown = told === now ? caption : previewOf(told, caption);
     showCaption(head, { ...shown, text: `${shown.text} ${remark()}`.trim() });
   }
@@ -54,13 +58,13 @@ export function createStageActs(head) {
   /** Tells a presenter who faces the room why the story does not move. */
   function remark() {
     if (story?.status === "paused") return "Paused.";
-    return performance.now() - waitedAt < WAIT_MS && story && isTooEarly(story) ? waitLine(story) : "";
+    return performance.now() - waitedAt < WAIT_MS && story && forwardCommand(story, shownAt) === "wait" ? waitLine(story) : "";
   }
 
   // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
   document.addEventListener("keydown", (event) => {
     if (told === null || !isForClicker(event)) return;
-    const command = clickerWord(event, story, false), step = clickerStep(event, true);
+    const command = clickerWord(event, story, false, shownAt), step = clickerStep(event, true);
     if (command === null && step === 0) return;
     event.preventDefault();
     if (command === null) turn(step);
@@ -88,13 +92,15 @@ export function createStageActs(head) {
     show(feed, nowMs, history) {
       const statusBefore = story?.status;
       let act;
-      ({ story, act, caption } = follow(feed, nowMs, history));
+      ({ story, act, caption, closing } = follow(feed, nowMs, history));
+      shownAt = nowMs;
       witness.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
       if (act !== now || story?.status !== statusBefore) refusedAt = -Infinity;
       if (act !== now) told = now = act;
       urgent = false;
       show();
+      return { act: caption.act, endedStory: closing ? story : null };
     },
     /** Something else is more urgent than any act. */
     interrupt(title, text) {

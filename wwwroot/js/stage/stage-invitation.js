@@ -1,5 +1,5 @@
-// The shop's address as a QR code; or, where phones cannot open it, what to set. As large as the screen while people come in: the key q, or
-// a click on the code. The same again, or Escape, ends it.
+// The shop's address as a QR code; or, where phones cannot open it, what to set. It is large in act 1. The key q or a click
+// lets it fill the screen, until the same again, Escape, or the next act.
 import { getInvitation } from "../shared/api.js";
 import { el } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
@@ -7,7 +7,7 @@ import { rooted } from "../shared/root.js";
 
 export function createInvitation(figure) {
   const button = el("button", { type: "button", "aria-pressed": "false", title: "Enlarge the QR code (Q)", onclick: toggle });
-  let shown = null;
+  let shown = null, shownAct = null;
 
   function enlarge(large) {
     figure.toggleAttribute("data-large", large);
@@ -25,6 +25,12 @@ export function createInvitation(figure) {
   });
 
   return {
+    /** `isWelcome` puts the code beside the diagram, large enough for the last row. */
+    show(act, isWelcome) {
+      if (act !== shownAct) enlarge(false);
+      shownAct = act;
+      figure.toggleAttribute("data-welcome", isWelcome && button.isConnected);
+    },
     /** Asks anew: the application may have been started with another address. toForm: invites to the form for findings instead. */
     async ask(toForm = false) {
       const answer = await getInvitation(toForm);

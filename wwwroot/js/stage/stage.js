@@ -10,8 +10,10 @@ import { subscribe } from "../shared/live.js";
 import { linkWords, pageState } from "../shared/words.js";
 import { createStageActs } from "./stage-acts.js";
 import { createStageApplications } from "./stage-applications.js";
+import { createClosing } from "./stage-closing.js";
 import { createStageDrill } from "./stage-drill.js";
 import { createInvitation } from "./stage-invitation.js";
+import { createStageShop } from "./stage-shop.js";
 import { showStop } from "./stage-stop.js";
 import { startThemes } from "./stage-theme.js";
 import { keepScreenAwake } from "./stage-wake-lock.js";
@@ -21,9 +23,10 @@ const AUDIENCE_POLL_MS = 1000;
 const BADGES = { lab: "LAB", real: "REAL" };
 
 const part = (id) => document.getElementById(id);
-const acts = createStageActs({ title: part("act"), text: part("act-words"), steps: part("steps") });
+const acts = createStageActs({ headline: part("headline"), title: part("act"), text: part("act-words"), steps: part("steps") });
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 const invitation = createInvitation(part("invitation"));
+const shop = createStageShop(part("shop")), closing = createClosing(part("closing"));
 const drill = createStageDrill(part("diagram"));
 const wall = createWall(part("wall"), part("wall-words"));
 const asksForRefresh = followRefreshPrompt();
@@ -54,9 +57,13 @@ function show(feed) {
   // The age ticks every second, which a screen reader must not announce.
   part("act-words").setAttribute("aria-live", stale ? "off" : "polite");
   const quiz = drill.show(feed);
+  let scene = { act: null, endedStory: null };
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
-  else acts.show(feed, now, history);
+  else scene = acts.show(feed, now, history);
+  closing.show(scene.endedStory);
+  invitation.show(scene.act, scene.act === "healthy" && part("shop").hidden);
+  if (!stale) shop.show(feed.clusters);
   showStop(part("stop"), feed.stop);
   diagram.update(feed, now, { stale, history, concealed: feed.hiddenMode });
   bands.update(feed, now, { stale, history });

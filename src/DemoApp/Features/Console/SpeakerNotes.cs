@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
 namespace DemoApp.Features.Console;
@@ -16,7 +17,14 @@ internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableA
     }
 
     private static Cue ToCue(Dictionary<string, string> row) =>
-        new(row["act"].Split(' ')[1].ToLowerInvariant(), row["the room sees"], [.. row["say"].Split("<br>")]);
+        new(row["act"].Split(' ')[1].ToLowerInvariant(), row["the room sees"], [.. row["say"].Split("<br>").Select(ToLine)]);
+
+    private static CueLine ToLine(string text)
+    {
+        var condition = Condition().Match(text);
+        var setup = condition.Groups["setup"].Value.Replace(" ", "", StringComparison.Ordinal);
+        return new(text[condition.Length..], condition.Success ? Enum.Parse<TalkSetup>(setup, ignoreCase: true) : TalkSetup.Any);
+    }
 
     /// <summary>Returns the rows of the table whose first column has this heading, each with its cells by heading.</summary>
     private static IEnumerable<Dictionary<string, string>> ReadTable(string[] lines, string heading)
@@ -32,10 +40,26 @@ internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableA
 
     [GeneratedRegex(@"\[(?<text>[^\]]+)\]\([^)]+\)")]
     private static partial Regex Link();
+
+    [GeneratedRegex(@"^\*(?<setup>[\w ]+):\* ")]
+    private static partial Regex Condition();
 }
 
 /// <summary>One state of the talk. An act with two cues has one for while it runs, and one for its outcome.</summary>
 /// <param name="Act">The act's name in the API.</param>
-internal sealed record Cue(string Act, string Sees, ImmutableArray<string> Say);
+internal sealed record Cue(string Act, string Sees, ImmutableArray<CueLine> Say);
+
+/// <param name="When">The setup that the line fits. The notes name it in italics before the line.</param>
+internal sealed record CueLine(string Text, TalkSetup When);
+
+[JsonConverter(typeof(JsonStringEnumConverter<TalkSetup>))]
+internal enum TalkSetup
+{
+    Any,
+    WithPhones,
+    WithoutPhones,
+    OneCluster,
+    SeveralClusters,
+}
 
 internal sealed record AudienceQuestion(string Question, string Answer);

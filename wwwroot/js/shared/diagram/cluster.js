@@ -10,8 +10,9 @@ import { TEXT } from "./layout.js";
 /**
  * @param {Site} site
  * @param {Place} place
+ * @param {string} letter Tells this cluster from others with almost the same name; may be empty.
  */
-export function drawCluster(site, place) {
+export function drawCluster(site, place, letter) {
   const { card, name, service, panel } = place, isRow = panel === null;
   const hooks = {
     "data-cluster": site.name, "data-shop": site.shop.state, "data-database": site.database.state, "data-state": site.database.state,
@@ -20,7 +21,7 @@ export function drawCluster(site, place) {
   const hasKind = !isRow && service.x - name.x > 130;
   return shape("g", hooks,
     shape("rect.card", { x: card.x + 2, y: card.y + 2, width: card.width - 4, height: card.height - 4, rx: isRow ? 12 : 20 }),
-    label(site.name, { x: name.x, y: middle(name), size: isRow ? TEXT : 32, width: name.width, style: "code bold" }),
+    drawName(site.name, isRow ? "" : letter, name, isRow ? TEXT : 32),
     (isRow ? drawShortShop : drawShop)(site.shop, place.shop),
     hasKind ? label(site.service.kind, { x: name.x + 18, y: middle(service), size: TEXT, style: "soft" }) : null,
     shape("rect.service", { ...service, rx: service.height / 2 }),
@@ -31,6 +32,24 @@ export function drawCluster(site, place) {
     drawDatabase(site.database, place.database, isRow),
     drawPods(site, place.pods, isRow),
     panel && drawRec(site, panel));
+}
+
+/**
+ * Returns each name's last character if the names differ only in that, which the last row of a room cannot see. Otherwise they get none.
+ * @param {string[]} names
+ */
+export function lettersOf(names) {
+  const areAlike = names.length > 1 && names.every((name) => name.slice(0, -1) === names[0].slice(0, -1));
+  return names.map((name) => (areAlike ? name.slice(-1).toUpperCase() : ""));
+}
+
+/** @param {string} name @param {string} letter @param {Box} box @param {number} size */
+function drawName(name, letter, box, size) {
+  const indent = letter ? 76 : 0, y = middle(box);
+  const badge = shape("g.letter", {},
+    shape("rect", { x: box.x - 2, y: box.y + 2, width: 64, height: box.height - 4, rx: 10 }),
+    label(letter, { x: box.x + 30, y, size: 42, anchor: "middle", style: "bold" }));
+  return shape("g", {}, letter ? badge : null, label(name, { x: box.x + indent, y, size, width: box.width - indent, style: "code bold" }));
 }
 
 /**
