@@ -82,6 +82,23 @@ public abstract class StoredDataTests(
         "the operations", async () => string.Join(' ', (await Program.OperationsAsync()).Select(one => $"{one!["kind"]}:{one["status"]}")),
         seen => seen == "route:succeeded repair:succeeded break:succeeded");
 
+    private async Task AssertCartAsync(string cookies, string order)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var attendee = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = Program.Address };
+        attendee.DefaultRequestHeaders.Add("Cookie", cookies);
+        attendee.DefaultRequestHeaders.Add("Idempotency-Key", "mug-20");
+
+        using var resent = await attendee.PostAsJsonAsync("/api/v1/sites/demo-clustera/cart", new { product = "mug", quantity = 1 }, ct);
+        var shop = JsonNode.Parse(await attendee.GetStringAsync("/api/v1/sites/demo-clustera/shop", ct))!;
+
+        Assert.True(resent.IsSuccessStatusCode);
+        Assert.Equal(["20 mug", "1 lamp"], shop["cart"]!["lines"]!.AsArray().Select(line => $"{line!["quantity"]} {line["product"]}"));
+        Assert.Equal(order, $"{Assert.Single(shop["orders"]!.AsArray())!["number"]}");
+        Assert.Equal(0, (int)shop["writes"]!["notHere"]!);
+        Assert.True((int)shop["writes"]!["here"]! >= 24, $"{shop}");
+    }
+
     private Task<JsonNode> ReportAsync() => JsonAsync($"/api/v1/reports/{reportId}");
 
     private async Task<JsonNode> JsonAsync(string path) =>
@@ -186,26 +203,21 @@ public abstract class StoredDataTests(
         : StoredDataTests(stored, "0a269f56", "20261228-232238-demo-clustera", "Breaking demo-clustera"),
             IClassFixture<Release0a269f56.Data>
     {
-        private const string Cookies = "cart=448bfcb9e3861022be80af7894ef4c70; writes=448bfcb9.2.demo-clustera:23.demo-clusterb:1";
-
         [Fact]
-        public async Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend()
-        {
-            var ct = TestContext.Current.CancellationToken;
-            using var attendee = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = Program.Address };
-            attendee.DefaultRequestHeaders.Add("Cookie", Cookies);
-            attendee.DefaultRequestHeaders.Add("Idempotency-Key", "mug-20");
-
-            using var resent = await attendee.PostAsJsonAsync("/api/v1/sites/demo-clustera/cart", new { product = "mug", quantity = 1 }, ct);
-            var shop = JsonNode.Parse(await attendee.GetStringAsync("/api/v1/sites/demo-clustera/shop", ct))!;
-
-            Assert.True(resent.IsSuccessStatusCode);
-            Assert.Equal(["20 mug", "1 lamp"], shop["cart"]!["lines"]!.AsArray().Select(line => $"{line!["quantity"]} {line["product"]}"));
-            Assert.Equal("7FB2709A", $"{Assert.Single(shop["orders"]!.AsArray())!["number"]}");
-            Assert.Equal(0, (int)shop["writes"]!["notHere"]!);
-            Assert.True((int)shop["writes"]!["here"]! >= 24, $"{shop}");
-        }
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=448bfcb9e3861022be80af7894ef4c70; writes=448bfcb9.2.demo-clustera:23.demo-clusterb:1", order: "7FB2709A");
 
         public sealed class Data() : StoredData("release-0a269f56");
+    }
+
+    public sealed class Release13e716f4(Release13e716f4.Data stored)
+        : StoredDataTests(stored, "13e716f4", "20261230-015338-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release13e716f4.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=b89fb01d2ca697ad4d1dd5cfbf5c2bf8; writes=b89fb01d.2.demo-clustera:24.demo-clusterb:1", order: "153635B8");
+
+        public sealed class Data() : StoredData("release-13e716f4");
     }
 }
