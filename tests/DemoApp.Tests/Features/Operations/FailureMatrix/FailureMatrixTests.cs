@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using DemoApp.Features.Operations.Kinds;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
@@ -25,6 +26,13 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
 
     [Fact]
     public Task Route_WithTwoLiveReplicas_KeepsEveryPromise() => RunAsync("route", cell => cell.HasPeer, sampleSize: 2);
+
+    [Fact]
+    public Task TimeLimit_DuringAStop_WaitsUntilItIsLifted()
+    {
+        var request = new BreakRequest([Scenario.A], TimeLimit: "120", Then: "repair");
+        return labs.RunAsync(new("stopped break past its limit", request) { IsStopped = true, StopOutlastsLimit = true }, null);
+    }
 
     [FullTier]
     [Theory]

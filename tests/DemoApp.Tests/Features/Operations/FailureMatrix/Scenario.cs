@@ -54,12 +54,6 @@ internal sealed record Scenario(string Name, OperationRequest Request)
         },
         new("reset after a break", ResetKind.Request) { Setup = [Break], Covers = call => call.IsChange },
         new("stopped break", new BreakRequest([A], TimeLimit: "3600", Then: "federate")) { IsStopped = true },
-        new("stopped break past its limit", new BreakRequest([A], TimeLimit: "120", Then: "repair"))
-        {
-            IsStopped = true,
-            StopOutlastsLimit = true,
-            Covers = _ => false,
-        },
         new("stopped fault", Fault) { IsStopped = true },
         new("stopped scale", new ScaleRequest(A, 5)) { IsStopped = true },
     ];
