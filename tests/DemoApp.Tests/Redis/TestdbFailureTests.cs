@@ -44,6 +44,18 @@ public sealed class TestdbFailureTests
         Assert.Equal((status, Began), (outage.StatusCode, outage.Since));
     }
 
+    [Fact]
+    public void ReplacedConnection_IsRetried() => Assert.True(TestdbFailure.IsTransient(new ObjectDisposedException("multiplexer")));
+
+    [Theory]
+    [InlineData("testdb", true)]
+    [InlineData("group", false)]
+    public void ErrorReply_IsExplained_IfOneServiceGaveIt(string route, bool isExplained)
+    {
+        var outage = TestdbFailure.ToOutage(Reply("NOAUTH Authentication required."), Health(TestdbStatus.Serving) with { Service = route }, Now)!;
+        Assert.Equal(isExplained, outage.Explanation is not null);
+    }
+
     private static RedisServerException Reply(string message) => new(default, CommandFlags.None, message);
 
     private static TestdbHealth Health(TestdbStatus status) => new("a", status, Began, null, null, Now);

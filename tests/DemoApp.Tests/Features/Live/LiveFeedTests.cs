@@ -162,6 +162,16 @@ public sealed class LiveFeedTests
         Assert.Equal([4], await TakeAsync(back, 1));
     }
 
+    [Fact]
+    public async Task LateSubscriber_OfAClosedFeed_GetsOnlyTheSnapshot()
+    {
+        feed.Close();
+        await using var reading = Read(null);
+        Say(1);
+
+        Assert.Equal([0], await TakeAsync(reading, 2));
+    }
+
     private void Say(int times)
     {
         for (var i = 0; i < times; i++)

@@ -1,0 +1,41 @@
+using System.Collections.Concurrent;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using DemoApp.Features.Live;
+using DemoApp.Features.Operations;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Live;
+
+public sealed class ObservationStreamTests(RunningApplication program) : IClassFixture<RunningApplication>
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Drill_IsObservedInOrder_AndMovesAttendeesToTheFeedWithoutItsCause()
+    {
+        var observations = new ConcurrentQueue<Observation>();
+        program.Services.GetRequiredService<ObservationStream>().Subscribe(observations.Enqueue);
+        using var attendee = program.Client();
+        using var presenter = program.Client(presenter: true);
+        using var feed = new StreamReader(await attendee.GetStreamAsync("/api/v1/live/stream", Ct));
+        await feed.ReadLineAsync(Ct);
+
+        await Until.SeenAsync(
+            "a drill", () => presenter.PostAsJsonAsync("/api/v1/operations", new { kind = "drill", incident = 3 }, Ct),
+            response => response.IsSuccessStatusCode);
+
+        var started = observations.OfType<OperationChanged>().First();
+        Assert.Equal((OperationStatus.Running, null), (started.Operation.Status, started.PreviousStatus));
+        Assert.DoesNotContain(started.Operation.Id, await feed.ReadToEndAsync(Ct).WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        var snapshot = (await attendee.GetFromJsonAsync<JsonNode>("/api/v1/live", Ct))!;
+        Assert.Equal((true, 0), ((bool)snapshot["causeHidden"]!, snapshot["operations"]!.AsArray().Count));
+
+        var changes = await Until.SeenAsync(
+            "the incident", () => Task.FromResult(observations.OfType<ClustersChanged>().SelectMany(item => item.Changes).ToArray()),
+            seen => seen.Any(change => change.After.Health == Health.Broken || !change.After.Faults.IsEmpty));
+        Assert.All(changes, change => Assert.True(change.IsVisibleIn(LiveMessage.Options)));
+    }
+}
