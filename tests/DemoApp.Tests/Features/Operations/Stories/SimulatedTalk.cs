@@ -113,7 +113,8 @@ internal sealed class SimulatedTalk(string cluster = "a")
         };
         var pods = Enumerable.Range(0, Phase == OutagePhase.NoPods ? 0 : 3)
             .Select(n => new PodSnapshot($"{cluster}-{n}", "2/2", "Running", "0", "1m", null) { IsNode = true });
-        var world = Of(Seen(cluster) with { Rec = new(cluster, state, "Valid", recovery), Pods = [.. pods] }, Seen(cluster == "a" ? "b" : "a"));
+        var failing = Seen(cluster) with { Rec = new(cluster, state, "Valid", recovery), Pods = [.. pods] };
+        var world = Of(failing, Seen(cluster == "a" ? "b" : "a"));
         var route = world.Routes[0] with
         {
             Service = IsFailedOver ? ClusterConfig.Federated : ClusterConfig.Own,

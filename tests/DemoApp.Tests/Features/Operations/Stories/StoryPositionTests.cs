@@ -14,7 +14,7 @@ public sealed class StoryPositionTests
         ("forward", talk => talk.Send(StoryCommand.Next)),
         ("pause", talk => talk.Send(StoryCommand.Pause)),
         ("resume", talk => talk.Send(StoryCommand.Resume)),
-        ("kubectl patch", talk => talk.Enter(talk.Phase is OutagePhase.Serving or OutagePhase.Patched ? OutagePhase.Patched : OutagePhase.NoPods)),
+        ("kubectl patch", talk => talk.Enter(talk.Phase <= OutagePhase.Patched ? OutagePhase.Patched : OutagePhase.NoPods)),
         ("fail over", talk => talk.IsFailedOver = true),
         ("fail back", talk => talk.IsFailedOver = false),
         ("repair", RepairByHand),
