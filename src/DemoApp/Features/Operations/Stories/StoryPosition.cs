@@ -87,7 +87,7 @@ internal static class StoryPosition
         bool IsOver(string act) => StoryScript.Look(act, settings, world, null, now).IsOver;
     }
 
-    /// <summary>The room is in the last act whose outcome was observed. Only Watch shows before that, as soon as 500 turns into 504.</summary>
+    /// <summary>The room is in the last act whose outcome was observed. Only Watch shows earlier, when 500 turns into 504.</summary>
     private static string Locate(StoryView story, string cluster, ObservedState world)
     {
         var timesOut = world.Health(cluster)?.Status == TestdbStatus.Silent && Quorum.Of(world.Cluster(cluster)).Ready > 0;

@@ -10,7 +10,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// <param name="Pause">The seconds between acts; null if each act waits for the presenter.</param>
 internal sealed record StoryView(string Act, string? Next, int Round, double? Pause, bool Repeat, bool Rehearsal)
 {
-    /// <summary>The act that the room sees. Every screen takes its heading and its lines from this. Null until the first observation.</summary>
+    /// <summary>The act that the room sees. Screens take their heading and lines from it. Null until the first observation.</summary>
     public string? Position { get; init; }
 
     /// <summary>The cluster whose outage the story follows. Null until the first observation.</summary>
@@ -22,7 +22,7 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
     /// <summary>In a talk, the next act does not begin before this time, so that the phones can show the last outcome.</summary>
     public DateTimeOffset? HoldUntil { get; init; }
 
-    /// <summary>Whether the outage may be just a stall, because no cluster recovery was seen. If it ends, the break is still to come.</summary>
+    /// <summary>Whether the outage may be a stall, because no recovery was seen. If it ends, the break is still to come.</summary>
     public bool IsTentative { get; init; }
 
     /// <summary>Counts the returns to an earlier act, so that a repeated act starts a new operation.</summary>

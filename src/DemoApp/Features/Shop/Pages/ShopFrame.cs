@@ -1,6 +1,6 @@
 namespace DemoApp.Features.Shop.Pages;
 
-/// <summary>Recognises the shop that the console and the stage show in a frame (js/shared/shop-frame.js), which is not an attendee.</summary>
+/// <summary>Recognises the shop in the frame of the console or the stage (js/shared/shop-frame.js), which is not an attendee.</summary>
 internal static class ShopFrame
 {
     private const string Query = "?framed";
