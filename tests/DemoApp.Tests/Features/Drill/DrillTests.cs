@@ -108,7 +108,8 @@ public sealed class DrillTests : IDisposable
     [Fact]
     public void Terminal_ShowsTheChecksOfAShop_OnlyWhenTheyChange()
     {
-        var (good, failing) = (new ShopCheck("a", true, TimeSpan.Zero, true), new ShopCheck("b", true, null, null));
+        var good = new ShopCheck("a", true, TimeSpan.Zero, true) { Databases = ["a", "b"] };
+        var failing = new ShopCheck("b", true, null, null) { Databases = ["a", "b"] };
         var drill = Create() with { Status = DrillStatus.Running, Conditions = [.. good.Conditions, .. failing.Conditions] };
         var later = drill with { Conditions = [.. good.Conditions, .. (failing with { HasPod = false }).Conditions] };
         var now = DateTimeOffset.UnixEpoch.AddSeconds(65);
