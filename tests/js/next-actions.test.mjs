@@ -34,3 +34,8 @@ test("Actions_ThatCannotHelp_AreNotOffered", () => {
   assert.equal(buttons("Serving", { connected: false }), "");
   assert.equal(buttons("Serving", { rec: null }), "");
 });
+
+test("Shop_WithoutItsApiServer_CanStillFailOver", () => {
+  assert.equal(buttons("Refused", { connected: false }), "[Fail over]");
+  assert.equal(buttons("Refused", { connected: false }, { other: "Silent" }), "");
+});

@@ -26,7 +26,7 @@ const header = createHeader(byId("head")), connection = createConnection(byId("t
 const diagram = createDiagram(byId("diagram")), bands = createBands(byId("bands"));
 const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
 const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
-const actions = createClusterActions(byId("cluster-actions"), (action, cluster) => presenter?.startAction(action, cluster));
+const actions = createClusterActions(byId("cluster-actions"), (action, cluster) => presenter?.startAction?.(action, cluster));
 const follow = followCaption();
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));
 
@@ -97,7 +97,7 @@ async function setSignedIn(value) {
   signedIn = value;
   if (value && presenter === null) {
     const { createPresenter } = await importWithRetry(() => import("./presenter.js"));
-    const hosts = { bar: byId("act-bar"), panel: byId("act"), room: byId("room") };
+    const hosts = { bar: byId("act-bar"), panel: byId("act"), room: byId("room"), setup: byId("detail-setup") };
     if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut });
   }
   if (!signedIn) {

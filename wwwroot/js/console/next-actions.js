@@ -30,12 +30,19 @@ export function nextActions(cluster, { clusters, operations }) {
   // A break runs until the pods are back, and the shop can fail over meanwhile.
   const blocking = running.find(({ act }) => act !== "break" || serves(cluster));
   if (blocking) return { actions: [], hint: `${blocking.verbs.title} …` };
-  if (!cluster.connected || clusterState(cluster) === "Unknown") return { actions: [], hint: "Its state is not known right now." };
+  if (!cluster.connected || cluster.database?.tunnelBroken || clusterState(cluster) === "Unknown") return whileUnknown(cluster, clusters);
   if (hasFaults(cluster)) {
     const endFault = { label: "End fault", request: { kind: "endFault", clusters: [name] } };
     return { actions: [endFault], hint: "A network fault needs no repair.", isDue: true };
   }
   return serves(cluster) ? whileServing(cluster) : whileDown(cluster, clusters);
+}
+
+/** The route group needs no API server. @param {Cluster} cluster @param {Cluster[]} clusters @returns {Offer} */
+function whileUnknown(cluster, clusters) {
+  const hint = "Its state is not known right now.";
+  if (!isFailing(pageState(cluster)) || cluster.route?.service === GROUP || !clusters.some(serves)) return { actions: [], hint };
+  return { actions: [{ label: "Fail over", request: { kind: "route", cluster: cluster.name, service: GROUP } }], hint, isDue: true };
 }
 
 /** @param {Cluster} cluster @returns {Offer} */

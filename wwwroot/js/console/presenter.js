@@ -4,31 +4,56 @@ import { createAudienceLine } from "../shared/audience.js";
 import { createActs } from "./act-story.js";
 import { createActionDialog } from "./action-dialog.js";
 import { createRefreshRate } from "./refresh-rate.js";
+import { createSetupCheck } from "./setup-check.js";
 
 /** @import { Feed } from "./types.js" */
 
 /**
- * @param {{ bar: HTMLElement, panel: HTMLElement, room: HTMLElement }} hosts
+ * @param {{ bar: HTMLElement, panel: HTMLElement, room: HTMLElement, setup: HTMLElement }} hosts
  * @param {{ onSignedOut: () => void }} options
  */
 export function createPresenter(hosts, { onSignedOut }) {
+  const rate = createRefreshRate({ onSignedOut }), signInHint = Array.from(hosts.setup.children);
+  // A plain Redis has no operations, and its panel holds the server's guide instead.
+  const operations = document.body.dataset.plain ? null : createOperationControls(hosts, { onSignedOut });
+  hosts.room.replaceChildren(createAudienceLine(), rate.element);
+  hosts.setup.replaceChildren(createSetupCheck({ onSignedOut }));
+  return {
+    startAction: operations?.startAction,
+    /** @param {Feed} feed @param {import("./act-story.js").Room} room */
+    show(feed, room) {
+      operations?.show(feed, room);
+      rate.show(feed);
+    },
+    remove() {
+      operations?.remove();
+      hosts.room.replaceChildren();
+      hosts.setup.replaceChildren(...signInHint);
+    },
+  };
+}
+
+/**
+ * @param {{ bar: HTMLElement, panel: HTMLElement }} hosts
+ * @param {{ onSignedOut: () => void }} options
+ */
+function createOperationControls(hosts, { onSignedOut }) {
   const explanations = JSON.parse(hosts.panel.dataset.explanations ?? "[]"), notes = JSON.parse(hosts.panel.dataset.notes ?? "{}");
-  const acts = createActs({ onSignedOut, explanations, notes }), rate = createRefreshRate({ onSignedOut });
+  const acts = createActs({ onSignedOut, explanations, notes });
   const dialog = createActionDialog({ onSignedOut, onStarted: acts.follow });
   hosts.bar.replaceChildren(acts.tabs, acts.storyBar);
   hosts.panel.replaceChildren(acts.panel);
-  hosts.room.replaceChildren(createAudienceLine(), rate.element);
   return {
     startAction: dialog.start,
     /** @param {Feed} feed @param {import("./act-story.js").Room} room */
     show(feed, room) {
       acts.show(feed, room);
-      rate.show(feed);
       dialog.show(feed);
     },
     remove() {
       dialog.close();
-      for (const host of Object.values(hosts)) host.replaceChildren();
+      hosts.bar.replaceChildren();
+      hosts.panel.replaceChildren();
     },
   };
 }

@@ -8,6 +8,7 @@
  * @property {boolean} home
  * @property {string} state
  * @property {boolean} connected
+ * @property {boolean} [kubernetes] false for a plain Redis
  * @property {string | null} observedAt
  * @property {string | null} error
  * @property {"Healthy" | "Degraded" | "Broken" | "Unknown"} health
@@ -17,7 +18,7 @@
  * @property {{ name: string, state: string | null, nodes: number, createdAt: string, clusterRecovery?: boolean } | null} rec
  * @property {{ columns: string[], rows: string[][] }} [recTable]
  * @property {{ name: string, ready: string, status: string, restarts: number, age: string, createdAt: string | null }[]} [pods]
- * @property {{ name: string, status: string, detail: string | null, endpoints: string[] }} [database]
+ * @property {{ name: string, status: string, detail: string | null, endpoints: string[], tunnelBroken?: boolean }} [database]
  * @property {{ service: string, status: string, refused: string | null }} [route]
  * @property {{ address: string, target: string | null, status: string, latencyMs: number | null, detail: string | null }[]?} federated
  * @property {{ name: string, phase: string, active: boolean, caption: string, endNote: string | null }[]} [faults]

@@ -40,6 +40,10 @@ export function undoOperation(id) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/undo`, { method: "POST" });
 }
 
+export function checkSetup() {
+  return call("/api/v1/check", { method: "POST" });
+}
+
 export function stopEverything(reason) {
   return call("/api/v1/operations/stop", json({ reason: reason || null }));
 }

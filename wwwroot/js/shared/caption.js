@@ -1,6 +1,7 @@
 // @ts-check
 // The stage's headline and caption: what was done and observed, never what the script of the story expects. Pure.
 import { TITLES } from "./acts.js";
+import { connectionNews } from "./connection-caption.js";
 import { serversOf } from "./diagram/model.js";
 import { latency, listOf } from "./format.js";
 import { incidentsAt } from "./history.js";
@@ -41,7 +42,8 @@ const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times ou
  * @returns {Caption}
  */
 export function captionOf(feed, now, act, history) {
-  const news = newsOf(feed, now, act, incidentsAt(history, feed.clusters, now));
+  /** @type {News} */
+  const news = connectionNews(feed.clusters) ?? newsOf(feed, now, act, incidentsAt(history, feed.clusters, now));
   const shown = news.act ?? act;
   return { title: news.title ?? TITLES[shown], lesson: news.lesson, text: news.text, act: news.title ? null : shown };
 }

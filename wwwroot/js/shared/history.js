@@ -97,7 +97,7 @@ function clusterOf(name, all, at, previous) {
   const routeStatus = ["Serving", "Silent", "Refused"].find((one) => candidates.includes(one)) ?? "Unknown";
   const since = (before, now) => (before?.status === now ? before.since : new Date(at).toISOString());
   return {
-    name, health: values.health, lesson: values.lesson, connected: values.Reach !== "no", pods,
+    name, health: values.health, lesson: values.lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none", pods,
     rec: (values.Rec ?? "none") === "none" ? null
       : { state: values.Rec, clusterRecovery: values.Recovery === "true", nodes: nodesOf(pods, values, previous) },
     database: { name: OWN, status, since: since(previous?.database, status) },

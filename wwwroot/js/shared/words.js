@@ -56,6 +56,7 @@ export function repairCommand(cluster) {
 
 /** How old the app's own view of a cluster is, once that is worth saying; null while fresh. */
 export function clusterStaleness(cluster, sinceObservedMs) {
+  if (cluster.kubernetes === false) return null;
   if (cluster.stale?.length > 0) {
     const resources = cluster.stale.map(({ resource }) => resource).join(", ");
     const causes = [...new Set(cluster.stale.map(({ error }) => error))].join("; ");

@@ -13,7 +13,7 @@ import { blockingFault, clusterState } from "../shared/words.js";
  */
 export function causeOf(site, { clusters, operations, hiddenMode }, history) {
   const cluster = clusters.find(({ name }) => name === site);
-  if (hiddenMode || !cluster || !isFailing(clusterState(cluster))) return "";
+  if (hiddenMode || !cluster || cluster.database?.tunnelBroken || !isFailing(clusterState(cluster))) return "";
 
   const { incident } = incidentsAt(history, clusters, Infinity)[site];
   const { ready, total, quorum } = podsOf(cluster);

@@ -17,6 +17,7 @@ let latest;
  * @param {any} feed
  */
 export function showCluster(cluster, feed) {
+  list.closest(".pods")?.toggleAttribute("hidden", cluster.kubernetes === false);
   showPods(cluster);
   latest = { cluster, feed };
   // A page that opens during the recovery loads it then, so that it knows the cause at the moment when the pods are back.

@@ -15,10 +15,11 @@ internal static class ConsoleEndpoints
     private static readonly string Notes = JsonSerializer.Serialize(SpeakerNotes.Load(), JsonSerializerOptions.Web);
 
     public static void MapConsole(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb) =>
+        app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb, ObservedStates states) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes)));
+            var isPlainRedis = states.Current.IsPlainRedis;
+            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes, isPlainRedis)));
         }).ExcludeFromDescription();
 }
 
@@ -26,4 +27,5 @@ internal static class ConsoleEndpoints
 /// <param name="DatabaseAddress">The host and port of the home cluster's database, without credentials; null without a cluster.</param>
 /// <param name="Explanations">What each failure teaches, as JSON.</param>
 /// <param name="Notes">The speaker notes, as JSON.</param>
-public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations, string Notes);
+/// <param name="IsPlainRedis">Whether DemoApp runs without Kubernetes, so that the user causes the outage.</param>
+public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations, string Notes, bool IsPlainRedis);

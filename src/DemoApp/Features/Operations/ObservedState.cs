@@ -36,6 +36,8 @@ internal sealed record ObservedState(
     /// <summary>The clusters whose database had unreplicated writes at the last poll.</summary>
     public ImmutableArray<string> Unsent { get; init; } = [];
 
+    public bool IsPlainRedis => Clusters is [{ HasKubernetes: false }];
+
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
 
     /// <exception cref="OperationRefusedException">There is no such cluster.</exception>

@@ -90,7 +90,7 @@ internal sealed class OperationEngine(
     private async Task<Inventory> InspectAsync(OperationKind kind, CancellationToken ct)
     {
         await states.Looked.WaitAsync(ct);
-        if (states.Current.Clusters is [{ HasKubernetes: false }])
+        if (states.Current.IsPlainRedis)
         {
             throw OperationRefusedException.NotPossible(
                 "Operations need Redis Enterprise on Kubernetes, and DemoApp was started with --redis. Cause the outage yourself: "

@@ -131,6 +131,15 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
         using var home = await DistantCluster.StartAsync(kubeconfig, "demo-clustera");
         await using var demo = await OwnSetup.Start(OwnSetup.Contexts(kubeconfig)).WhenHealthyAsync();
 
+        // Without a ready pod the shop fails too, but the tunnel is not to blame.
+        foreach (var (label, status) in new[] { ("\"none\"", 500), ("null", 200) })
+        {
+            var patch = $$"""{"spec":{"selector":{"extra":{{label}} } } }""";
+            (await Lab.KubectlAsync("-n", "redis", "patch", "service/testdb", "--type=merge", "-p", patch)).Succeeded();
+            await demo.StatusBecomesAsync("/", status);
+            Assert.False((bool)(await demo.ClusterAsync())["database"]!["tunnelBroken"]!);
+        }
+
         home.GoOffline();
         var cluster = await Until.SeenAsync(
             "a broken tunnel", demo.ClusterAsync, view => (bool)view["database"]!["tunnelBroken"]! && !(bool)view["connected"]!);

@@ -90,10 +90,9 @@ public sealed class RealClusterStoryTests
         await using var demo = await OwnSetup.Start(OwnSetup.Contexts(kubeconfig)).WhenHealthyAsync();
 
         var id = await demo.BeginAsync("""{"kind":"story","rehearsal":true,"pause":"2"}""");
-        foreach (var status in (int[])[500, 504, 200])
-        {
-            await demo.StatusBecomesAsync("/", status);
-        }
+        // At this pace, the 500 can be over between two requests.
+        await demo.StatusBecomesAsync("/", 504);
+        await demo.StatusBecomesAsync("/", 200);
 
         var story = await demo.OperationAsync(id, "to end", view => view["finishedAt"] is not null);
         Assert.True(story["steps"]!.AsArray().All(act => act!.Status() == "succeeded"), $"{story}");

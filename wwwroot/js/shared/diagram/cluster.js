@@ -30,8 +30,12 @@ export function drawCluster(site, place, letter) {
     }),
     panel && shape("rect.panel", { ...panel, rx: 12 }),
     drawDatabase(site.database, place.database, isRow),
-    drawPods(site, place.pods, isRow),
-    panel && drawRec(site, panel));
+    ...(site.isPlain ? [drawServer(place.pods)] : [drawPods(site, place.pods, isRow), panel && drawRec(site, panel)]));
+}
+
+/** @param {Box} box The place of the pods. */
+function drawServer({ x, y, width, height }) {
+  return label("Your Redis server", { x: x + width / 2, y: y + 0.75 * height, size: 32, width, anchor: "middle", style: "soft" });
 }
 
 /**

@@ -12,6 +12,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  * @typedef {object} Site
  * @property {string} name
  * @property {boolean} connected
+ * @property {boolean} isPlain Whether it is a Redis server without Kubernetes, and so without pods and a rec.
  * @property {{ state: string, status: string[], note: string[] }} shop
  * @property {string[]} failure Why a request ends before the database; empty if it is served.
  * @property {{ name: string, kind: string }} service
@@ -36,11 +37,13 @@ export function sitesOf({ clusters, operations }, now, history) {
   const incidents = incidentsAt(history, clusters, now);
   const replication = replicationOf(clusters, incidents, operations, now, history.samples);
   return clusters.map((cluster, i) => {
-    const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters);
+    const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
-      name: cluster.name, connected: cluster.connected !== false, servedBy,
+      name: cluster.name, connected: cluster.connected !== false, isPlain, servedBy,
       shop: shopOf(cluster, servedBy, now), failure: failureOf(cluster),
-      service: { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
+      service: isPlain
+        ? { name: "Redis client", kind: "" }
+        : { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
       fault: faultOf(cluster),
       database: databaseOf(cluster, incidents[cluster.name].incident, operations, now),
       pods: podsOf(cluster), rec: cluster.rec?.state ?? null, replication: replication[i],
@@ -85,7 +88,7 @@ export function serversOf(cluster, clusters) {
  * The text alternative of one cluster.
  * @param {Site} site
  */
-export function describeSite({ name, connected, shop, service, servedBy, fault, database, pods, rec, replication }) {
+export function describeSite({ name, connected, isPlain, shop, service, servedBy, fault, database, pods, rec, replication }) {
   const source = servedBy.length > 0 ? `, served by the database in ${listOf(servedBy)}` : "";
   return [
     `${name}:`,
@@ -95,7 +98,7 @@ export function describeSite({ name, connected, shop, service, servedBy, fault, 
     pods.quorum !== null && `${pods.ready} of ${pods.total} pods ready, ${pods.quorum ? "quorum" : "no quorum"}.`,
     rec && `Redis Enterprise cluster (rec): ${rec}.`,
     replication && `Replication: ${replication.text}.`,
-    !connected && "Kubernetes API unreachable.",
+    !connected && !isPlain && "Kubernetes API unreachable.",
   ].filter(Boolean).join(" ");
 }
 
@@ -108,6 +111,7 @@ function shopOf(cluster, servedBy, now) {
 
 function failureOf(cluster) {
   const state = pageState(cluster);
+  if (isFailing(state) && cluster.database?.tunnelBroken) return ["no port-forward", "no tunnel"];
   if (state === "Down") return cluster.database?.rejects ? ["error reply", "error"] : ["refused"];
   return state === "Silent" ? ["no response", "no reply"] : [];
 }
@@ -116,6 +120,7 @@ function databaseOf(cluster, incident, operations, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
   if (state === "Serving" && recentRepair(cluster, incident, operations, now)) return { state, status: ["repaired, serving", "repaired"] };
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
+  if (cluster.database?.tunnelBroken) return { state: "Unknown", status: ["unknown"] };
   if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
   if (awaitsRepair(cluster, incident, operations)) return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };

@@ -1,0 +1,24 @@
+// @ts-check
+// The captions for what is no act of the story: a plain Redis, and a broken port-forward. Pure.
+import { clusterState, pageState } from "./words.js";
+
+const PLAIN = {
+  Serving: { title: "Healthy", text: "Every page view reads and writes the Redis server." },
+  Down: { title: "Redis is down", text: "The shop cannot connect to Redis, and fails at once with 500." },
+  Silent: { title: "Redis is silent", text: "Redis does not respond, so the shop times out with 504." },
+};
+
+/**
+ * @param {any[]} clusters
+ * @returns {{ title: string, text: string } | null} Null if the story's captions apply.
+ */
+export function connectionNews(clusters) {
+  const plain = clusters.find((cluster) => cluster.kubernetes === false);
+  if (plain?.database?.rejects) return { title: "Redis returns errors", text: `Redis ${plain.database.detail ?? "rejects the shop"}.` };
+  if (plain) return PLAIN[clusterState(plain)] ?? null;
+
+  const cutOff = clusters.find((cluster) => cluster.database?.tunnelBroken);
+  if (!cutOff) return null;
+  const shop = pageState(cutOff) === "Serving" ? "The shop works via another cluster." : "The shop fails.";
+  return { title: "Port-forward broken", text: `DemoApp cannot reach the database in ${cutOff.name}, which may be healthy. ${shop}` };
+}
