@@ -38,7 +38,7 @@ internal static class TestdbFailure
         {
             return new(kind, health.Site, health.Service, since, error)
             {
-                Explanation = $"The shop's port-forward to {health.Site} is broken. Redis itself may be healthy.",
+                Explanation = $"The shop cannot reach Redis, because its port-forward to {health.Site} is broken.",
             };
         }
 

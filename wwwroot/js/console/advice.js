@@ -6,6 +6,8 @@ import { OWN, blockingFault, clusterState, pageState, repairCommand } from "../s
 /** @import { Cluster } from "./types.js" */
 /** @typedef {{ text: string, command: string | null }} Advice */
 
+const CHECK_SETUP = "Open Setup under the diagram, and run the check.";
+
 /**
  * @param {Cluster} cluster
  * @returns {Advice | null} null if the cluster needs nothing, or if its state is unknown
@@ -15,9 +17,16 @@ export function adviceFor(cluster) {
   const database = cluster.database?.name ?? OWN;
   const blocking = blockingFault(cluster);
   const deleteCommand = (some) => `${cluster.kubectl} delete networkchaos ${some.map((fault) => fault.name).join(" ")}`;
+  if (cluster.database?.tunnelBroken) {
+    return { text: `The port-forward to ${name} is broken, which a repair does not fix. ${CHECK_SETUP}`, command: null };
+  }
   if (blocking) {
     const text = `A network fault blocks ${database} in ${name}. End the fault in act 5: recovering the database would not help.`;
     return { text, command: deleteCommand([blocking]) };
+  }
+  if (cluster.needsRepair && cluster.database?.neverAnswered) {
+    const text = `${database} in ${name} has not answered since DemoApp started. Repair ${database} in act 5 if it was broken before.`;
+    return { text: `${text} Otherwise its address may be wrong. ${CHECK_SETUP}`, command: repairCommand(cluster) };
   }
   if (cluster.needsRepair) {
     const remedy = canFailOver(cluster) ? `Fail over in act 4, or repair ${database} in act 5.` : `Repair ${database} in act 5.`;
@@ -32,6 +41,9 @@ export function adviceFor(cluster) {
   }
   if (serves(cluster) || clusterState(cluster) === "Unknown" || !rec) return null;
   if (rec.state === "Error") return { text: `The Redis cluster in ${name} is in the state Error. Reset it in act 6.`, command: null };
+  if (cluster.database?.neverAnswered && rec.state === "Running" && !rec.clusterRecovery) {
+    return { text: `${database} in ${name} has never answered, so its address may be wrong. ${CHECK_SETUP}`, command: null };
+  }
   const waitFor = rec.state === "Running" && !rec.clusterRecovery ? `Wait for the pods in ${name}.` : `The operator is recovering ${name}.`;
   return { text: `${waitFor}${canFailOver(cluster) ? " Meanwhile, fail over in act 4." : ""}`, command: `${cluster.kubectl} get pods -w` };
 }

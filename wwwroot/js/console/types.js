@@ -18,7 +18,8 @@
  * @property {{ name: string, state: string | null, nodes: number, createdAt: string, clusterRecovery?: boolean } | null} rec
  * @property {{ columns: string[], rows: string[][] }} [recTable]
  * @property {{ name: string, ready: string, status: string, restarts: number, age: string, createdAt: string | null }[]} [pods]
- * @property {{ name: string, status: string, detail: string | null, endpoints: string[], tunnelBroken?: boolean }} [database]
+ * @property {{ name: string, status: string, detail: string | null, endpoints: string[], tunnelBroken?: boolean,
+ *   neverAnswered?: boolean }} [database]
  * @property {{ service: string, status: string, refused: string | null }} [route]
  * @property {{ address: string, target: string | null, status: string, latencyMs: number | null, detail: string | null }[]?} federated
  * @property {{ name: string, phase: string, active: boolean, caption: string, endNote: string | null }[]} [faults]

@@ -45,6 +45,7 @@ export function showCaption(head, { act, title, lesson, text }) {
 export function createStageActs(head) {
   const follow = followCaption(), witness = createWitness();
   let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
+  let hasActs = true;
   let closing = false, shownAt = 0;
 
   function show() {
@@ -63,7 +64,7 @@ export function createStageActs(head) {
 
   // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
   document.addEventListener("keydown", (event) => {
-    if (told === null || !isForClicker(event)) return;
+    if (!hasActs || told === null || !isForClicker(event)) return;
     const command = clickerWord(event, story, false, shownAt), step = clickerStep(event, true);
     if (command === null && step === 0) return;
     event.preventDefault();
@@ -98,6 +99,7 @@ export function createStageActs(head) {
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
       if (act !== now || story?.status !== statusBefore) refusedAt = -Infinity;
       if (act !== now) told = now = act;
+      hasActs = feed.clusters.every((cluster) => cluster.kubernetes !== false);
       urgent = false;
       show();
       return { act: caption.act, endedStory: closing ? story : null };

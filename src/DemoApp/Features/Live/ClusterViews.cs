@@ -44,6 +44,7 @@ internal sealed class ClusterViews(
             {
                 Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
                 TunnelBroken = health.TunnelError is not null,
+                NeverAnswered = health.NeverAnswered,
             },
             RouteOf(cluster.Name), FederatedOf(cluster), ClusterHealth.From(cluster, health.Status))
         {

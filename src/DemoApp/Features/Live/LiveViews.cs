@@ -54,6 +54,9 @@ internal sealed record DatabaseView(
 
     /// <summary>Whether DemoApp's port-forward is broken. The database itself may be healthy.</summary>
     public bool TunnelBroken { get; init; }
+
+    /// <inheritdoc cref="TestdbHealth.NeverAnswered"/>
+    public bool NeverAnswered { get; init; }
 }
 
 /// <summary>The service its page goes through, and how that answers: the database may be another cluster's.</summary>

@@ -40,20 +40,20 @@ internal static class SetupRules
             : new(cluster.Name, "rec", Fail, summary, $"The talk needs the state Running. See {NodeLoss.DescribeLine(cluster)}");
     }
 
-    /// <param name="purpose">Completes "DemoApp may …".</param>
+    /// <param name="purpose">Completes "DemoApp is allowed to …".</param>
     public static SetupCheck Permissions(string? cluster, string act, string purpose, AccessReview review)
     {
         var name = $"permissions.{act}";
         if (!review.Denied.IsEmpty)
         {
             var remedy = $"Grant the account what k8s/base/role.yaml lists. {string.Join(' ', review.Reasons)}";
-            return new(cluster, name, Fail, $"DemoApp may not {purpose}.", remedy);
+            return new(cluster, name, Fail, $"DemoApp is not allowed to {purpose}.", remedy);
         }
         if (review.Steps.FirstOrDefault(answer => answer?.Unknown is not null) is { } unknown)
         {
-            return new(cluster, name, Warn, $"It is not known whether DemoApp may {purpose}.", unknown.Unknown);
+            return new(cluster, name, Warn, $"It is not known whether DemoApp is allowed to {purpose}.", unknown.Unknown);
         }
-        return new(cluster, name, Pass, $"DemoApp may {purpose}.");
+        return new(cluster, name, Pass, $"DemoApp is allowed to {purpose}.");
     }
 
     public static SetupCheck Database(ClusterSnapshot cluster, ObservedState world)
