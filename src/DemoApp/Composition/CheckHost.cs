@@ -34,7 +34,8 @@ internal static class CheckHost
         }
         catch (TimeoutException)
         {
-            const string Remedy = "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
+            const string Remedy =
+                "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
             report = new([new(null, "timeout", CheckStatus.Fail, $"The check did not finish within {Timeout.TotalSeconds:0} s.", Remedy)]);
         }
 

@@ -46,7 +46,8 @@ internal sealed partial class ClusterFollower(
         }
 
         DeriveFederatedAddresses(options.Sites, clusters.Current);
-        var awaitsAddress = site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
+        var awaitsAddress =
+            site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
         if (!awaitsAddress)
         {
             CarryRoute(cluster, site);

@@ -5,7 +5,9 @@ using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
-/// <summary>Runs a tunnel for each site with <c>PortForward</c>, and keeps it pointed at the ready pods of the database's Service.</summary>
+/// <summary>
+/// Runs a tunnel for each site with <c>PortForward</c>, and keeps it pointed at the ready pods of the database's Service.
+/// </summary>
 internal sealed class DatabaseTunnels : BackgroundService
 {
     private readonly Dictionary<string, ServiceTunnel> tunnels = [];

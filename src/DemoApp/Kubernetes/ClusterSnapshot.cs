@@ -50,7 +50,8 @@ internal sealed record ClusterSnapshot(
     public ImmutableArray<FoundRec>? OtherRecs { get; init; }
 
     /// <summary>The missing permission that hides the rec, or null.</summary>
-    public AccessAnswer? RecDenial => NotAllowed.FirstOrDefault(answer => answer.Need is { Verb: "list", Resource: "redisenterpriseclusters" });
+    public AccessAnswer? RecDenial =>
+        NotAllowed.FirstOrDefault(answer => answer.Need is { Verb: "list", Resource: "redisenterpriseclusters" });
 
     /// <summary>The pods behind <see cref="Endpoints"/>.</summary>
     public ImmutableArray<PodPort> ReadyPods { get; init; } = [];

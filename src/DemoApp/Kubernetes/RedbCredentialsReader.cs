@@ -50,7 +50,8 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
     {
         try
         {
-            return ResourceTable<RecResource>.From(await api.ListAsync(ResourceQuery.Recs.Named(calls.Config.Rec), ct)).Find(calls.Config.Rec);
+            return ResourceTable<RecResource>.From(await api.ListAsync(ResourceQuery.Recs.Named(calls.Config.Rec), ct))
+                .Find(calls.Config.Rec);
         }
         catch (ApiAnswerException e) when (e.Forbidden)
         {

@@ -24,7 +24,11 @@ internal sealed partial class TestdbMonitor
         var now = time.GetUtcNow();
         sites = options.Sites;
         current = [.. new[] { TestdbRoute.Own, TestdbRoute.Federated, TestdbRoute.Group }.SelectMany(service => options.Sites.Select(site =>
-            new TestdbHealth(site.Name, TestdbStatus.Unknown, now, null, "not asked yet", now) { Service = service, NeverAnswered = true }))];
+            new TestdbHealth(site.Name, TestdbStatus.Unknown, now, null, "not asked yet", now)
+            {
+                Service = service,
+                NeverAnswered = true,
+            }))];
     }
 
     /// <summary>The site's own database, one entry a site, in the order of the configuration.</summary>
@@ -46,7 +50,9 @@ internal sealed partial class TestdbMonitor
     {
         var (status, latency, detail) = seen;
         var hasAnswered = seen.IsServing || seen.Talks;
-        var tunnelError = hasAnswered || route.Service != TestdbRoute.Own ? null : sites.First(site => site.Name == route.Site).GetTunnelError();
+        var tunnelError = hasAnswered || route.Service != TestdbRoute.Own
+            ? null
+            : sites.First(site => site.Name == route.Site).GetTunnelError();
         if (tunnelError is not null)
         {
             (status, detail) = (TestdbStatus.Refused, $"the port-forward is broken: {tunnelError}");

@@ -47,7 +47,8 @@ internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogg
         }
     }
 
-    private async Task<WriteResult> WriteAsync(string site, string key, Dictionary<string, TestdbConnection> connections, CancellationToken ct)
+    private async Task<WriteResult> WriteAsync(
+        string site, string key, Dictionary<string, TestdbConnection> connections, CancellationToken ct)
     {
         try
         {

@@ -15,7 +15,8 @@ export function createNotices(list) {
       const notices = feed.clusters.flatMap((cluster) => {
         const staleness = lost ? null : clusterStaleness(cluster, since(cluster.observedAt));
         const tunnel = cluster.database?.tunnelBroken ? cluster.database.detail : null;
-        const text = [staleness, cluster.error ?? tunnel, ...(cluster.notAllowed ?? []), refusedRoute(cluster.route)].filter(Boolean).join(" ");
+        const text =
+            [staleness, cluster.error ?? tunnel, ...(cluster.notAllowed ?? []), refusedRoute(cluster.route)].filter(Boolean).join(" ");
         return text ? [{ key: cluster.name, text: `${cluster.name}: ${text}` }] : [];
       });
       if (feed.clusters.length === 0) notices.push({ key: "", text: NO_CLUSTERS });

@@ -19,7 +19,8 @@ internal static class ConsoleEndpoints
         {
             http.Response.Headers.CacheControl = "no-store";
             var isPlainRedis = states.Current.IsPlainRedis;
-            return new HtmlResult(ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes, isPlainRedis)));
+            return new HtmlResult(
+                ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes, isPlainRedis)));
         }).ExcludeFromDescription();
 }
 

@@ -39,10 +39,14 @@ internal sealed record ClusterHealth(string Name, Health Health, Symptom? Sympto
     public bool IsImpaired => Symptom is not null;
 
     public static ClusterHealth From(ClusterSnapshot cluster, TestdbStatus testdb) =>
-        cluster.HasKubernetes ? From(cluster.Name, cluster.IsCurrent, cluster.Rec, cluster.Pods, testdb) : FromPlainRedis(cluster.Name, testdb);
+        cluster.HasKubernetes
+            ? From(cluster.Name, cluster.IsCurrent, cluster.Rec, cluster.Pods, testdb)
+            : FromPlainRedis(cluster.Name, testdb);
 
     public static ClusterHealth FromPlainRedis(string name, TestdbStatus testdb) =>
-        testdb == TestdbStatus.Serving ? new(name, Health.Healthy, null, null, Serves: true) : From(name, isCurrent: true, null, [], testdb);
+        testdb == TestdbStatus.Serving
+            ? new(name, Health.Healthy, null, null, Serves: true)
+            : From(name, isCurrent: true, null, [], testdb);
 
     public static ClusterHealth From(string name, bool isCurrent, RecSnapshot? rec, IEnumerable<PodSnapshot> pods, TestdbStatus testdb)
     {

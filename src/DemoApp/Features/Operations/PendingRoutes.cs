@@ -88,7 +88,9 @@ internal sealed partial class PendingRoutes(TestdbSites sites, ObservedStates st
 
     private static partial class Log
     {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Could not store the route of {Site}, so only this replica uses it; retrying: {Reason}")]
+        [LoggerMessage(
+            Level = LogLevel.Warning,
+            Message = "Could not store the route of {Site}, so only this replica uses it; retrying: {Reason}")]
         public static partial void NotStored(ILogger logger, string site, string reason);
     }
 }

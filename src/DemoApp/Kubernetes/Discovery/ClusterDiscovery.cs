@@ -4,7 +4,9 @@ using k8s.Exceptions;
 
 namespace DemoApp.Kubernetes.Discovery;
 
-/// <summary>Completes entries of the section <c>Clusters</c> with the rec and the database in their contexts. It overwrites no setting.</summary>
+/// <summary>
+/// Completes entries of the section <c>Clusters</c> with the rec and the database in their contexts. It overwrites no setting.
+/// </summary>
 internal static partial class ClusterDiscovery
 {
     private const int MaxNameLength = 40;
@@ -88,7 +90,9 @@ internal static partial class ClusterDiscovery
         return null;
     }
 
-    /// <summary>Names the clusters after their recs. If those names collide, it uses the contexts, and as the last resort numbers.</summary>
+    /// <summary>
+    /// Names the clusters after their recs. If those names collide, it uses the contexts, and as the last resort numbers.
+    /// </summary>
     internal static void ChooseNames(IReadOnlyList<IConfigurationSection> entries)
     {
         Func<IConfigurationSection, string>[] schemes =
@@ -107,7 +111,8 @@ internal static partial class ClusterDiscovery
         }
     }
 
-    private static async Task<(ImmutableArray<FoundRec>, ImmutableArray<FoundDatabase>)> ListAsync(ClusterConfig config, CancellationToken ct)
+    private static async Task<(ImmutableArray<FoundRec>, ImmutableArray<FoundDatabase>)> ListAsync(
+        ClusterConfig config, CancellationToken ct)
     {
         using var client = new ClusterClient(config);
         // A sign-in may take longer than a call's timeout.

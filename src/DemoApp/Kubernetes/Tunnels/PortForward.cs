@@ -5,7 +5,7 @@ using k8s;
 namespace DemoApp.Kubernetes.Tunnels;
 
 /// <summary>
-/// Carries one TCP connection to a pod through the API server. The first byte of each WebSocket message names its channel. KubernetesClient's
+/// Carries a connection to a pod through the API server. The first byte of each WebSocket message names its channel. KubernetesClient's
 /// demultiplexer is not used, because it blocks a thread for each connection.
 /// </summary>
 internal static class PortForward

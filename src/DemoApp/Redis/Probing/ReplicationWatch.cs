@@ -87,7 +87,8 @@ internal sealed partial class ReplicationWatch(
         {
             if (isFirst && options.Sites.Length > 1)
             {
-                connection.Access.ServerId = await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+                connection.Access.ServerId =
+                    await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
             }
 
             // One that answers with errors is no use to replication, but its applications are still there, and get them.

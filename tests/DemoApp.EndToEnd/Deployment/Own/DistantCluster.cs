@@ -17,7 +17,8 @@ internal sealed class DistantCluster : IDisposable
     /// <summary>Points the context's cluster in this kubeconfig at a new proxy.</summary>
     public static async Task<DistantCluster> StartAsync(string kubeconfig, string context)
     {
-        var cluster = (await ConfigAsync("view", "--minify", "-o", "jsonpath={.clusters[0].name} {.clusters[0].cluster.server}")).Split(' ');
+        var cluster =
+            (await ConfigAsync("view", "--minify", "-o", "jsonpath={.clusters[0].name} {.clusters[0].cluster.server}")).Split(' ');
         var proxy = new DistantCluster();
         proxy.listener.Start();
         _ = proxy.AcceptAsync(new Uri(cluster[1]).Port);

@@ -16,7 +16,8 @@ internal static class OwnSetup
         $"--Clusters:0:Kubeconfig={kubeconfig}", $"--Clusters:1:Kubeconfig={kubeconfig}",
     ];
 
-    public static DemoProgram Start(params string[] args) => DemoProgram.Host("1", [.. TargetFlags.Expand(args).Args, "--Report:Keep=none"]);
+    public static DemoProgram Start(params string[] args) =>
+        DemoProgram.Host("1", [.. TargetFlags.Expand(args).Args, "--Report:Keep=none"]);
 
     public static Task<SetupReport> CheckAsync(params string[] args)
     {

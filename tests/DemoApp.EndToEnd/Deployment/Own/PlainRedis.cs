@@ -14,7 +14,8 @@ internal sealed class PlainRedis : IDisposable
     public async Task StartAsync(params string[] options)
     {
         Dispose();
-        server = Tool.Start("redis-server", ["--port", $"{port}", "--bind", "127.0.0.1", "--save", "", "--loglevel", "warning", .. options]);
+        server =
+            Tool.Start("redis-server", ["--port", $"{port}", "--bind", "127.0.0.1", "--save", "", "--loglevel", "warning", .. options]);
         await Until.SeenAsync("redis-server", () => CallAsync("PING"), answer => answer.Error == "");
     }
 

@@ -2,7 +2,9 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>Describes the problems between DemoApp and a database, which no operation fixes. A method returns null if it finds none.</summary>
+/// <summary>
+/// Describes the problems between DemoApp and a database, which no operation fixes. A method returns null if it finds none.
+/// </summary>
 internal static class AddressGuard
 {
     public static string? BrokenTunnel(ClusterSnapshot cluster, ObservedState world)
@@ -18,7 +20,9 @@ internal static class AddressGuard
     public static OperationRefusal? TunnelRefusal(ClusterSnapshot cluster, ObservedState world) =>
         BrokenTunnel(cluster, world) is { } problem ? OperationRefusal.Conflict("Port-forward broken", problem) : null;
 
-    /// <summary>This is only a suspicion, because DemoApp may have started after a break. An outage that it has seen rules it out.</summary>
+    /// <summary>
+    /// This is only a suspicion, because DemoApp may have started after a break. An outage that it has seen rules it out.
+    /// </summary>
     public static string? NeverAnswered(ClusterSnapshot cluster, ObservedState world)
     {
         var isBroken = cluster.Rec is not null && world.History(cluster.Name).IsInOutage;
@@ -54,7 +58,8 @@ internal static class AddressGuard
     public static string CredentialsAdvice(ClusterSnapshot cluster, ObservedState world)
     {
         var section = world.Route(cluster.Name).Section;
-        return $"The password and TLS are set by {AddressSetting(cluster, world)}, {section}:TestdbPasswordFile and {section}:TestdbCaFile.";
+        return $"The password and TLS are set by {AddressSetting(cluster, world)}, {section}:TestdbPasswordFile "
+            + $"and {section}:TestdbCaFile.";
     }
 
     private static string AddressSetting(ClusterSnapshot cluster, ObservedState world) =>

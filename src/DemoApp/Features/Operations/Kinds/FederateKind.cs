@@ -33,7 +33,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         if (routes.FirstOrDefault(route => !route.Known.Contains(ClusterConfig.Federated)) is { } routeless)
         {
             throw OperationRefusedException.NotPossible(
-                $"The shop in {routeless.Site} has no address for {ClusterConfig.Federated}, because {WhyNot(routeless.Site, world)}. {UseGroup}");
+                $"The shop in {routeless.Site} has no address for {ClusterConfig.Federated}, because {WhyNot(routeless.Site, world)}. "
+                + UseGroup);
         }
         return shops;
     }

@@ -13,7 +13,8 @@ internal static class ImpactSummary
 
     /// <summary>Returns whether the cluster is one of the broken ones, or shares its database with one of them.</summary>
     public static bool IsHit(ClusterSnapshot cluster, IEnumerable<string> broken, ObservedState world) =>
-        broken.Contains(cluster.Name) || world.Routes.Any(route => broken.Contains(route.Site) && route.SameServerAs.Contains(cluster.Name));
+        broken.Contains(cluster.Name)
+        || world.Routes.Any(route => broken.Contains(route.Site) && route.SameServerAs.Contains(cluster.Name));
 
     public static PlanLine Of(IEnumerable<string> broken, ObservedState world)
     {

@@ -11,7 +11,8 @@ namespace DemoApp.Features.Operations.Stories;
 /// </summary>
 internal sealed partial class StoryRunner(
     OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, OperationEngine engine,
-    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup, TimeProvider time, ILogger<StoryRunner> logger)
+    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup,
+    TimeProvider time, ILogger<StoryRunner> logger)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
