@@ -92,6 +92,9 @@ public sealed class DrillTests
         Assert.Contains("tolerate the cordon", $"{(await drill.HintsAsync())[2]!["text"]}", StringComparison.Ordinal);
         await lab.AskAsync("{}", "/stop");
         await AssertLeftUntilAResetAsync(drill, before);
+        using var lift = new HttpRequestMessage(HttpMethod.Delete, "/api/v1/operations/stop");
+        lift.Headers.Authorization = new("Bearer", DemoProgram.Passcode);
+        (await lab.Http.SendAsync(lift, Ct)).EnsureSuccessStatusCode();
 
         // The next drill waits for a pod that is still starting.
         var slowStart = """{"spec":{"template":{"spec":{"initContainers":[{"name":"slow","image":"busybox","command":["sleep","3"]}]}}}}""";

@@ -33,8 +33,8 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
         var phone = await browsers.OpenAsync(
             $"{Lab.Address}", new BrowserNewContextOptions { ServiceWorkers = ServiceWorkerPolicy.Block },
             context => context.RouteAsync("**/failure-pods.js", pods.SetResult));
-        // After a 204 the browser stays on the page, as it does during a slow reload.
-        await phone.RouteAsync(phone.Url, reload => reload.FulfillAsync(new() { Status = 204 }));
+        // The browser stays on the page, as it does during a slow reload.
+        await phone.EvaluateAsync("navigation.addEventListener('navigate', (reload) => reload.preventDefault())");
         await Lab.DoAsync(Requests.Reset);
         await Expect(phone.Locator("#next")).ToContainTextAsync("Redis is back");
 
