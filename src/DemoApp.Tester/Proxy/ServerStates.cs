@@ -24,7 +24,8 @@ internal static class ServerStates
 
     /// <summary>Clients read the server's state from HELLO, INFO and ROLE, so these must agree with the errors.</summary>
     /// <returns>The reply to send; null if it is unchanged.</returns>
-    public static byte[]? Rewrite(RedisCommand command, RespValue reply, byte[] frame, bool isLoading, bool isReplica) => command.Name switch
+    public static byte[]? Rewrite(
+        RedisCommand command, RespValue reply, byte[] frame, bool isLoading, bool isReplica) => command.Name switch
     {
         // In a transaction the reply is QUEUED.
         _ when reply is { Type: '+' } or { Error: not null } => null,

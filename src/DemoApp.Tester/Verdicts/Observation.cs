@@ -44,7 +44,8 @@ internal sealed record Observation(
     public TimeSpan FaultEndedAt => Scenario.IsPermanent ? Now : ReturnedAt;
 
     /// <summary>A slow page gets its usual time on top, and an application that starts during the fault its startup time.</summary>
-    public TimeSpan BackWithin => Options.BackWithin + Baseline.Latency + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
+    public TimeSpan BackWithin =>
+        Options.BackWithin + Baseline.Latency + (Scenario.StartsApplication ? Baseline.StartupTime : TimeSpan.Zero);
 
     /// <summary>After a lasting fault, a rare command may only find its old connection broken when it is first due.</summary>
     public TimeSpan GetLimit(Expectation expected) =>
