@@ -26,6 +26,14 @@ public sealed class MismatchTests
     public void MasterName_IsExplained_IfTheClientGetsToNoMaster(string line, string? requested, string message) =>
         Assert.Matches(message, Mismatches.FindOtherMaster(Send(line), new(["app"]), requested, Now) ?? "");
 
+    [Fact]
+    public void MasterName_IsNotBlamed_ForSlowHandshakes()
+    {
+        var handshakes = Send("SENTINEL SENTINEL SENTINEL").Select((exchange, i) => exchange with { Connection = i });
+
+        Assert.Null(Mismatches.FindOtherMaster([.. handshakes], new(["app"]), null, Now));
+    }
+
     private static List<Exchange> Send(string line) =>
     [
         .. line.Split(' ').Select((command, i) => new Exchange(new(ActivityKind.Housekeeping, command, ""), 0, 1, TimeSpan.FromSeconds(i))

@@ -83,7 +83,10 @@ internal static class Mismatches
             return $"The application asks for the master {requested}, but the Sentinels call it {options.MasterName}. "
                 + $"Add --master-name {requested}.";
         }
-        if (questions[^1].SentAt - questions[0].SentAt < Grace || !exchanges.All(IsSentinelCommand))
+        // StackExchange.Redis lists the masters once in each handshake, which takes seconds on a busy machine.
+        var keepsAsking = questions.GroupBy(question => question.Connection)
+            .Any(asked => asked.Count() > 2 && asked.Last().SentAt - asked.First().SentAt >= Grace);
+        if (!keepsAsking)
         {
             return null;
         }
