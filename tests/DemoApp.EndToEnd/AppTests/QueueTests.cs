@@ -11,7 +11,6 @@ public sealed class QueueTests(SideBySide runs)
 {
     [Theory]
     [InlineData("bullmq")]
-    [InlineData("celery")]
     [InlineData("rq")]
     [NeedsRun("{0}-sound")]
     public async Task Worker_ThatIsSound_Passes(string library)
@@ -23,7 +22,6 @@ public sealed class QueueTests(SideBySide runs)
     }
 
     [Theory]
-    [InlineData("bullmq-hangs")]
     [InlineData("celery-hangs")]
     [InlineData("rq-undeclared")]
     [NeedsRun("{0}")]

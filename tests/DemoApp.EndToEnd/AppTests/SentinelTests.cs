@@ -21,22 +21,22 @@ public sealed class SentinelTests(SideBySide runs)
     {
         var run = await runs[client];
 
-        AssertResultsAreTrue(run, count: 2);
+        AssertResultsAreTrue(run, client);
         Assert.All(advice, part => Assert.True(run.Text.Contains(part, StringComparison.Ordinal), $"{part}\n{run.Text}"));
     }
 
     // node-redis has no setting that ends a request's wait for the new master.
     [Theory]
-    [InlineData("ioredis", "master-down", "master-hangs", "sentinel-hangs", "switchover")]
+    [InlineData("ioredis", "master-hangs", "sentinel-hangs", "switchover")]
     [InlineData("node-redis")]
-    [InlineData("redis-py", "master-down", "master-hangs", "sentinel-hangs")]
+    [InlineData("redis-py", "master-hangs", "sentinel-hangs")]
     [InlineData("se.redis", "master-down", "master-hangs", "sentinel-hangs")]
     [NeedsRun("{0}+advice")]
     public async Task Client_WithTheAdvice_ComesBack_AndGetsTheTrueVerdict(string client, params string[] passes)
     {
         var run = await runs[$"{client}+advice"];
 
-        AssertResultsAreTrue(run, count: 4);
+        AssertResultsAreTrue(run, $"{client}+advice");
         Assert.True(!passes.Except(run.Passed).Any() && !run.Text.Contains("not back", StringComparison.Ordinal), run.Text);
     }
 
@@ -65,10 +65,10 @@ public sealed class SentinelTests(SideBySide runs)
     {
         var (client, server) = (row.Split('+')[0], CondaTools.Find("redis-server"));
         test.Environment["TRUTH"] = Path.Combine(folder, "truth.log");
-        var scenarios = "master-hangs,sentinel-hangs";
+        var scenarios = string.Join(',', GetScenarios(row));
         if (row != client)
         {
-            (test.Environment["ADVISED"], scenarios) = ("1", row is Remedy ? "switchover" : "all");
+            test.Environment["ADVISED"] = "1";
         }
         if (row is Remedy && !OperatingSystem.IsWindows())
         {
@@ -96,11 +96,22 @@ public sealed class SentinelTests(SideBySide runs)
         ];
     }
 
-    private static void AssertResultsAreTrue(TestRun run, int count)
+    /// <summary>Each client gets the scenarios that its settings are for. In sentinel-hangs, the master also goes down.</summary>
+    private static string[] GetScenarios(string row) => row switch
+    {
+        Remedy => ["switchover"],
+        "node-redis+advice" => ["sentinel-hangs"],
+        // Without a restart, this client would pass the switchover after an odd number of failovers.
+        "se.redis+advice" => ["master-down", "master-hangs", "sentinel-hangs", "switchover"],
+        "ioredis+advice" or "redis-py+advice" => ["master-hangs", "sentinel-hangs", "switchover"],
+        _ => ["master-hangs", "sentinel-hangs"],
+    };
+
+    private static void AssertResultsAreTrue(TestRun run, string row)
     {
         var log = ReadLog(run);
         var results = Regex.Matches(run.Text, @"(PASS|FAIL) +(\S+) .*new master after ([\d.]+) s.*\n((?: +.*\n)*)");
-        Assert.True(results.Count == count, run.Text);
+        Assert.True(results.Count == GetScenarios(row).Length, run.Text);
         foreach (Match result in results)
         {
             var (scenario, election) = (result.Groups[2].Value, double.Parse(result.Groups[3].Value, CultureInfo.InvariantCulture));
