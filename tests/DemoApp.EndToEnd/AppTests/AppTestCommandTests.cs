@@ -124,7 +124,9 @@ public sealed class AppTestCommandTests : IDisposable
         Assert.Matches(
             @"PASS  out-of-memory .*
 .* × 503.*
+ +No worker took what the requests queued with RPUSH jobs.*
 PASS  data-loss .*
+.*
 .*
 FAIL  slow .*
  +The check during the fault exited with code 3\.",
