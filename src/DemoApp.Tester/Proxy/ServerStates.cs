@@ -26,16 +26,17 @@ internal static class ServerStates
     /// <returns>The reply to send; null if it is unchanged.</returns>
     public static byte[]? Rewrite(
         RedisCommand command, RespValue reply, byte[] frame, bool isLoading, bool isReplica) => command.Name switch
-    {
-        // In a transaction the reply is QUEUED.
-        _ when reply is { Type: '+' } or { Error: not null } => null,
-        "INFO" when isLoading => Replace(reply, "\nloading:0", "\nloading:1"),
-        "INFO" when isReplica => Replace(reply, "\nrole:master", "\nrole:slave"),
-        "HELLO" when isReplica =>
-            Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(frame).Replace("$6\r\nmaster", "$7\r\nreplica", StringComparison.Ordinal)),
-        "ROLE" when isReplica => "*5\r\n$5\r\nslave\r\n$9\r\n127.0.0.1\r\n:0\r\n$9\r\nconnected\r\n:0\r\n"u8.ToArray(),
-        _ => null,
-    };
+        {
+            // In a transaction the reply is QUEUED.
+            _ when reply is { Type: '+' } or { Error: not null } => null,
+            "INFO" when isLoading => Replace(reply, "\nloading:0", "\nloading:1"),
+            "INFO" when isReplica => Replace(reply, "\nrole:master", "\nrole:slave"),
+            "HELLO" when isReplica =>
+                Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(frame)
+                    .Replace("$6\r\nmaster", "$7\r\nreplica", StringComparison.Ordinal)),
+            "ROLE" when isReplica => "*5\r\n$5\r\nslave\r\n$9\r\n127.0.0.1\r\n:0\r\n$9\r\nconnected\r\n:0\r\n"u8.ToArray(),
+            _ => null,
+        };
 
     private static byte[] Replace(RespValue info, string field, string with) =>
         RespValue.EncodeString(info.Type, Encoding.UTF8.GetBytes(info.Text.Replace(field, with, StringComparison.Ordinal)));
