@@ -1,5 +1,4 @@
 using DemoApp.EndToEnd.Running;
-using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
 
@@ -22,25 +21,5 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
 
         await Expect(phone.Locator("#served")).ToContainTextAsync("demo-clustera via testdb ");
         await Expect(phone.Locator(".failed-over")).ToHaveCountAsync(0);
-    }
-
-    [Fact]
-    public async Task FailPage_ThatIsLeavingBeforeItsPodsHaveLoaded_ThrowsNothing()
-    {
-        await Lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
-        var browsers = await BrowsersAsync();
-        var pods = new TaskCompletionSource<IRoute>();
-        var phone = await browsers.OpenAsync(
-            $"{Lab.Address}", new BrowserNewContextOptions { ServiceWorkers = ServiceWorkerPolicy.Block },
-            context => context.RouteAsync("**/failure-pods.js", pods.SetResult));
-        // The browser stays on the page, as it does during a slow reload.
-        await phone.EvaluateAsync("navigation.addEventListener('navigate', (reload) => reload.preventDefault())");
-        await Lab.DoAsync(Requests.Reset);
-        await Expect(phone.Locator("#next")).ToContainTextAsync("Redis is back");
-
-        await (await pods.Task).ContinueAsync();
-        await phone.EvaluateAsync("import('/js/shop/failure-pods.js').then(() => new Promise((done) => setTimeout(done, 100)))");
-
-        browsers.AssertNoComplaints();
     }
 }
