@@ -23,8 +23,10 @@ internal static class ClusterServices
         this IServiceCollection services, Func<IServiceProvider, ImmutableArray<ClusterConfig>> getClusters)
     {
         services.AddSingletonWithRunningClock<ClusterApis>(provider => [getClusters(provider)]);
-        services.AddSingletonWithRunningClock<ClusterWatchers>().AddHostedService(provider => provider.GetRequiredService<ClusterWatchers>());
-        services.AddSingletonWithRunningClock<ClusterRecords>().AddHostedService(provider => provider.GetRequiredService<ClusterRecords>());
+        services.AddSingletonWithRunningClock<ClusterWatchers>();
+        services.AddHostedService(provider => provider.GetRequiredService<ClusterWatchers>());
+        services.AddSingletonWithRunningClock<ClusterRecords>();
+        services.AddHostedService(provider => provider.GetRequiredService<ClusterRecords>());
         return services;
     }
 

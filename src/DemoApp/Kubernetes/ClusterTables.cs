@@ -6,7 +6,7 @@ using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
-/// <summary>The watched objects of one cluster. A table is replaced only if an object changes, so record equality detects a change.</summary>
+/// <summary>The watched objects of one cluster. A table is replaced only if an object changes, so equality detects a change.</summary>
 internal sealed record ClusterTables
 {
     public ResourceTable<RecResource> Recs { get; init; } = ResourceTable<RecResource>.Empty;

@@ -124,7 +124,8 @@ internal static class SnapshotBuilder
     }
 
     private static string ReadRoute(ResourceTable<V1ConfigMap> routes) =>
-        PlainText.Of(routes.Find(ClusterConfig.RouteMap)?.Data?.AsReadOnly().GetValueOrDefault(ClusterConfig.RouteKey)) ?? ClusterConfig.Own;
+        PlainText.Of(routes.Find(ClusterConfig.RouteMap)?.Data?.AsReadOnly().GetValueOrDefault(ClusterConfig.RouteKey))
+        ?? ClusterConfig.Own;
 
     private static bool IsNode(V1Pod pod) => pod.GetLabel("redis.io/role") == "node";
 }

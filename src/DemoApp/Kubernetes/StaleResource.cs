@@ -8,5 +8,6 @@ internal sealed record StaleResource(string Resource, DateTimeOffset? SyncedAt, 
 {
     public static string Describe(IEnumerable<StaleResource> stale) => string.Join(
         "; ",
-        stale.GroupBy(item => item.Error, item => item.Resource).Select(byError => $"cannot read {string.Join(", ", byError)}: {byError.Key}"));
+        stale.GroupBy(item => item.Error, item => item.Resource)
+            .Select(byError => $"cannot read {string.Join(", ", byError)}: {byError.Key}"));
 }

@@ -16,8 +16,8 @@ internal sealed class ClusterViews(
 
     public ImmutableArray<ClusterPulse> Pulses =>
     [
-        .. clusters.Current.Select(
-            cluster => new ClusterPulse(cluster.Name, cluster.Connected, cluster.ObservedAt, testdb[cluster.Name].Latency?.TotalMilliseconds)),
+        .. clusters.Current.Select(cluster =>
+            new ClusterPulse(cluster.Name, cluster.Connected, cluster.ObservedAt, testdb[cluster.Name].Latency?.TotalMilliseconds)),
     ];
 
     public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);

@@ -21,7 +21,7 @@ internal sealed record ClusterView(
     /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
     public bool Kubernetes { get; init; } = true;
 
-    /// <summary>The resources that cannot be read although the API server answers. Their objects are shown as they were last seen.</summary>
+    /// <summary>The resources that cannot be read although the API server answers. Their objects are the last ones seen.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
 
     /// <summary>Whether the operator is done, and the database waits for a person. It is false while the cause is hidden.</summary>

@@ -11,8 +11,8 @@ namespace DemoApp.Features.Live;
 /// called before the source goes on, so an operation is in the feed and the timeline when its caller gets the 202. They must not block.
 /// </summary>
 internal sealed class ObservationStream(
-    ClusterViews views, ClusterWatchers watchers, TestdbMonitor testdb, EndpointProbes endpoints, OperationLog operations, TimeProvider time)
-    : IHostedService
+    ClusterViews views, ClusterWatchers watchers, TestdbMonitor testdb, EndpointProbes endpoints, OperationLog operations,
+    TimeProvider time) : IHostedService
 {
     private readonly Lock gate = new();
     private readonly List<Action<Observation>> subscribers = [];

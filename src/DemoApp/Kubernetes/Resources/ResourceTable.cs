@@ -5,7 +5,8 @@ namespace DemoApp.Kubernetes.Resources;
 /// <summary>The objects of one resource by name, with the cells that the API server prints for them.</summary>
 internal sealed record ResourceTable<T>(ImmutableArray<Column> Columns, ImmutableSortedDictionary<string, ResourceRow<T>> Rows)
 {
-    public static readonly ResourceTable<T> Empty = new([], ImmutableSortedDictionary.Create<string, ResourceRow<T>>(StringComparer.Ordinal));
+    public static readonly ResourceTable<T> Empty =
+        new([], ImmutableSortedDictionary.Create<string, ResourceRow<T>>(StringComparer.Ordinal));
 
     /// <summary>Whether the server returned a list. It returns none if the resource is forbidden or not installed.</summary>
     public bool IsServed { get; init; }
@@ -28,7 +29,8 @@ internal sealed record ResourceTable<T>(ImmutableArray<Column> Columns, Immutabl
         IsServed = true,
     };
 
-    public ResourceTable<T> Without(IEnumerable<ResourceRow<T>> rows) => this with { Rows = Rows.RemoveRange(rows.Select(row => row.Name)) };
+    public ResourceTable<T> Without(IEnumerable<ResourceRow<T>> rows) =>
+        this with { Rows = Rows.RemoveRange(rows.Select(row => row.Name)) };
 
     /// <summary>Compares names and resource versions. The cells may differ all the same, because they contain ages.</summary>
     public bool HasSameObjects(ResourceTable<T> other) => IsServed == other.IsServed && Versions().SequenceEqual(other.Versions());

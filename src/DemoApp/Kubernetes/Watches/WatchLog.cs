@@ -37,7 +37,7 @@ internal sealed partial class WatchLog(ILogger logger, string cluster, string re
         [LoggerMessage(Message = "{Cluster}: the watch of {Resource} has recovered")]
         public static partial void Recovered(ILogger logger, LogLevel level, string cluster, string resource);
 
-        [LoggerMessage(Level = LogLevel.Warning, Message = "{Cluster}: {Resource}/{Name} is malformed, so its fields are ignored: {Reason}")]
+        [LoggerMessage(Level = LogLevel.Warning, Message = "{Cluster}: {Resource}/{Name} is malformed; ignoring its fields: {Reason}")]
         public static partial void Malformed(ILogger logger, string cluster, string resource, string name, string reason);
     }
 }

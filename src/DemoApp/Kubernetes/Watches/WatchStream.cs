@@ -8,7 +8,7 @@ internal sealed class WatchStream(Stream body) : IDisposable
 {
     private readonly StreamReader lines = new(body);
 
-    /// <summary>Whether the connection was cut or the server sent an error, such as 410 Gone. Both are routine, and need a new list.</summary>
+    /// <summary>Whether the connection was cut or the server sent an error, such as 410 Gone. Both need a new list.</summary>
     public bool IsBroken { get; private set; }
 
     /// <returns>Null at the end of the stream.</returns>

@@ -53,7 +53,7 @@ internal static class FailureAnswer
 
     private static ProblemDetails ToProblem(Failure failure)
     {
-        var problem = new ProblemDetails { Type = "about:blank", Title = failure.Title, Status = failure.Status, Detail = failure.Sentence };
+        ProblemDetails problem = new() { Type = "about:blank", Title = failure.Title, Status = failure.Status, Detail = failure.Sentence };
         problem.Extensions["kind"] = failure.Kind.ToString();
         if (failure.IsOutage)
         {
