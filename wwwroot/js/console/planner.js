@@ -36,7 +36,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
   function observe(feed) {
     const state = JSON.stringify([
       feed.clusters.map((cluster) => [
-        cluster.name, cluster.state, cluster.rec?.state, cluster.rec?.nodes, cluster.connected, cluster.route?.service,
+        cluster.name, cluster.state, cluster.rec?.state, cluster.rec?.nodes, cluster.connected, cluster.stale?.length, cluster.route?.service,
         cluster.federated, cluster.faults, cluster.faultKinds,
       ]),
       feed.operations.map(({ id, status }) => [id, status]), feed.stop]);
