@@ -110,7 +110,10 @@ public sealed class HiddenStoryTests : IAsyncLifetime
         {
             answers.Add((row.Address, await TextAsync(row.Address)));
         }
-        answers.Add(("the operation", await TextAsync($"/api/v1/operations/{operation}")));
+        // The field instance only repeats the caller's own URL.
+        var refusal = JsonNode.Parse(await TextAsync($"/api/v1/operations/{operation}"))!.AsObject();
+        refusal.Remove("instance");
+        answers.Add(("the operation", refusal.ToJsonString()));
         answers.Add(("the hub", await HubAsync(presenter: false)));
         Assert.Contains(operation, await HubAsync(presenter: true), StringComparison.Ordinal);
         foreach (var tool in new[] { "get_clusters", "get_timeline", "get_report", "list_reports", "list_operations" })
