@@ -27,6 +27,14 @@ public sealed class OperationGuardsTests(RunningApplication program) : IClassFix
     }
 
     [Fact]
+    public void LastClusterThatServes_NeedsItsName_AlthoughNoneIsHealthy()
+    {
+        var refusal = BreakGuard.UnconfirmedLast(["a"], confirm: null, Worlds.Of(Worlds.Cluster("a", state: "Error")));
+
+        Assert.Equal("a", refusal?.Confirm);
+    }
+
+    [Fact]
     public async Task Stop_AllowsOnlyWhatHeals()
     {
         log.Say(new(DateTimeOffset.UnixEpoch, "presenter", null, Kept: true));
