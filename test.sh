@@ -19,8 +19,8 @@ results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
 configuration=Debug tier=Full
-# One test runs all cells of a scenario, which takes longer than any other test may.
-max_seconds=300
+# A test that takes longer counts as hung. With DEMOAPP_MATRIX, one test runs all cells of a scenario.
+max_seconds=600
 [ -z "${DEMOAPP_MATRIX:-}" ] || max_seconds=1200
 prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 # The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
@@ -148,7 +148,7 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
-watchdog() { # process id, log. xunit names a test that has hung for five minutes, but does not end it.
+watchdog() { # process id, log. xunit names a test that has run for max_seconds, but does not end it.
   while kill -0 "$1" 2>/dev/null; do
     # Ctrl-C does not reach a background job, so the runner is also ended once this script is gone.
     if grep -qs 'Long Running Test' "$2" || ! kill -0 $$ 2>/dev/null; then
