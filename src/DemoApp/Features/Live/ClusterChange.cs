@@ -1,4 +1,5 @@
 using System.Text.Json;
+using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Live;
 
@@ -14,8 +15,15 @@ internal sealed record ClusterChange(ClusterView Before, ClusterView After)
         {
             ObservedAt = null,
             Database = view.Database with { ObservedAt = default, LatencyMs = null },
+            RecTable = WithoutAge(view.RecTable),
             Pods = [.. view.Pods.Select(pod => pod with { Age = "" })],
         };
         return JsonSerializer.SerializeToUtf8Bytes(withoutAges, json);
+    }
+
+    private static TableSnapshot WithoutAge(TableSnapshot table)
+    {
+        var age = table.Columns.IndexOf("AGE");
+        return age < 0 ? table : table with { Rows = [.. table.Rows.Select(row => row.RemoveAt(age))] };
     }
 }
