@@ -13,6 +13,17 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
+    [Theory]
+    [InlineData("Running", false)]
+    [InlineData("Error", true)]
+    public void Rec_ThatGotOlder_HasChangedOnlyIfAnotherCellHas(string state, bool hasChanged)
+    {
+        var before = program.Services.GetRequiredService<ClusterViews>().Current[0] with { RecTable = new(["STATE", "AGE"], [["Running", "5s"]]) };
+        var after = before with { RecTable = before.RecTable with { Rows = [[state, "7s"]] } };
+
+        Assert.Equal(hasChanged, new ClusterChange(before, after).IsVisibleIn(LiveMessage.Options));
+    }
+
     [Fact]
     public async Task Drill_IsObservedInOrder_AndMovesAttendeesToTheFeedWithoutItsCause()
     {
