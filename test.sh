@@ -265,7 +265,7 @@ coverage() { # Coverlet instruments the program in the test project's folder, ru
   local folder=tests/$project/bin/$configuration/net10.0
   build "tests/$project" || { fail "the build failed"; finish; }
   echo "Running $project with Coverlet. This takes several minutes."
-  dotnet tool exec --yes coverlet.console@10.1.1 -- "$folder" --include '[DemoApp]*' --exclude-by-file '**/obj/**' --single-hit \
+  dotnet tool exec --yes coverlet.console@3.1.2 -- "$folder" --include '[DemoApp]*' --exclude-by-file '**/obj/**' --single-hit \
     --exclude-assemblies-without-sources None --format cobertura --output test-output/coverage.xml \
     --target dotnet --targetargs "$folder/$project.dll -noLogo -result-trx $results/$project.trx" >"$results/$project.log" 2>&1
   echo $? >"$results/$project.exit"
