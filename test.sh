@@ -260,17 +260,19 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   finish
 }
 
-coverage() { # Coverlet instruments the program in the test project's folder, runs the tests, and restores the program
-  local project=DemoApp.Tests
-  local folder=tests/$project/bin/$configuration/net10.0
+coverage() { # Coverlet's collector needs "dotnet test"
+  local project=DemoApp.Tests setting=DataCollectionRunSettings.DataCollectors.DataCollector.Configuration
   build "tests/$project" || { fail "the build failed"; finish; }
   echo "Running $project with Coverlet. This takes several minutes."
-  dotnet tool exec --yes coverlet.console@3.1.2 -- "$folder" --include '[DemoApp]*' --exclude-by-file '**/obj/**' --single-hit \
-    --exclude-assemblies-without-sources None --format cobertura --output test-output/coverage.xml \
-    --target dotnet --targetargs "$folder/$project.dll -noLogo -result-trx $results/$project.trx" >"$results/$project.log" 2>&1
+  dotnet test "tests/$project" --no-build -p:Tier=Full --collect "XPlat Code Coverage" \
+    --results-directory "$results" --logger "trx;LogFileName=$project.trx" \
+    -- "$setting.Include=[DemoApp]*" "$setting.ExcludeByFile=**/obj/**" "$setting.SingleHit=true" >"$results/$project.log" 2>&1
   echo $? >"$results/$project.exit"
   report "$project"
-  grep -E '^\| (Module|DemoApp) ' "$results/$project.log" && echo "test-output/coverage.xml has each line, in Cobertura's format."
+  mkdir -p test-output
+  cp "$results"/*/coverage.cobertura.xml test-output/coverage.xml || { fail "Coverlet wrote no report"; finish; }
+  awk -F'"' '/<coverage / { printf "src/DemoApp: %.1f %% of lines, %.1f %% of branches. See %s.\n", $2 * 100, $4 * 100, FILENAME }' \
+    test-output/coverage.xml
   finish
 }
 
