@@ -14,6 +14,7 @@
  * @property {"Healthy" | "Degraded" | "Broken" | "Unknown"} health
  * @property {boolean} needsRepair
  * @property {string[]} [notAllowed]
+ * @property {{ resource: string, syncedAt: string | null, error: string }[]} [stale]
  * @property {{ resource: string }[]} [missingRights]
  * @property {{ name: string, state: string | null, nodes: number, createdAt: string, clusterRecovery?: boolean } | null} rec
  * @property {{ columns: string[], rows: string[][] }} [recTable]
