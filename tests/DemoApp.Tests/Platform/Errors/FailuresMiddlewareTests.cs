@@ -27,6 +27,19 @@ public sealed class FailuresMiddlewareTests
         Assert.Empty(log.Exceptions);
     }
 
+    [Theory]
+    [InlineData("text/html")]
+    [InlineData("application/problem+json")]
+    public async Task Outage_IsNeverCached(string mediaType)
+    {
+        http.Request.Headers.Accept = mediaType;
+
+        await InvokeAsync(_ => throw new OutageException(FailureKind.NoAnswer, "a", "testdb", DateTimeOffset.UnixEpoch));
+
+        Assert.StartsWith(mediaType, http.Response.ContentType, StringComparison.Ordinal);
+        Assert.Equal("no-store", http.Response.Headers.CacheControl);
+    }
+
     [Fact]
     public async Task Bug_IsLoggedWithItsException()
     {
