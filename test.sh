@@ -24,7 +24,8 @@ max_seconds=600
 [ -z "${DEMOAPP_MATRIX:-}" ] || max_seconds=1200
 prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 # The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
-export PATH=$prefix/kubectl:$PATH
+# Debian has nginx and HAProxy in /usr/sbin, which only root has on the PATH.
+export PATH=$prefix/kubectl:$PATH:/usr/sbin
 
 finish() {
   local tail=""
