@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using DemoApp.Features.Operations;
 using DemoApp.Redis;
 
@@ -31,6 +32,8 @@ internal sealed class StrategyLab(
         try
         {
             await CloseAsync();
+            // The comparison outlives the request, and its calls fail by design, so they stay out of that trace.
+            Activity.Current = null;
             current = new(site, options, time, loggers);
             return View;
         }

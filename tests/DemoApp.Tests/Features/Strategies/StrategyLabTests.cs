@@ -1,0 +1,33 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using DemoApp.Features.Strategies;
+using DemoApp.Redis;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Strategies;
+
+public sealed class StrategyLabTests(RunningApplication program) : IClassFixture<RunningApplication>
+{
+    [Fact]
+    public async Task Comparison_StartedByARequest_AddsNoSpanToItsTrace()
+    {
+        var spans = new ConcurrentQueue<Activity>();
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name.StartsWith("DemoApp", StringComparison.Ordinal),
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStarted = spans.Enqueue,
+        };
+        ActivitySource.AddActivityListener(listener);
+        var lab = program.Services.GetRequiredService<StrategyLab>();
+        using var request = new Activity("request").Start();
+
+        await lab.BeginAsync(program.Services.GetRequiredService<TestdbOptions>().Sites[0], TestContext.Current.CancellationToken);
+        await Until.SeenAsync("a request that succeeds", () => Task.FromResult(lab.View.Strategies[0]), own => own.Requests > own.Failed);
+
+        Assert.DoesNotContain(spans, span => span.TraceId == request.TraceId);
+        Assert.Same(request, Activity.Current);
+    }
+}
