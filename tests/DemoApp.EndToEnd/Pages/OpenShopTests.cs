@@ -1,10 +1,11 @@
 using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>The status line of a shop page that nobody refreshes stays true.</summary>
+/// <summary>An attendee's page that nobody refreshes stays true.</summary>
 [Collection(Labs.Console)]
 public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
 {
@@ -21,5 +22,27 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
 
         await Expect(phone.Locator("#served")).ToContainTextAsync("demo-clustera via testdb ");
         await Expect(phone.Locator(".failed-over")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task FailPage_WhosePodsModuleLoadsAfterRedisIsBack_ThrowsNothing()
+    {
+        const string module = "/js/shop/failure-pods.js";
+        var browsers = await BrowsersAsync();
+        await Lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
+        var phone = await browsers.OpenAsync("about:blank", how: new() { ServiceWorkers = ServiceWorkerPolicy.Block });
+        var request = new TaskCompletionSource<IRoute>();
+        await phone.RouteAsync($"**{module}", route => request.TrySetResult(route));
+        // The page reloads after a random delay, which must outlast this test.
+        await phone.AddInitScriptAsync("Math.random = () => 1000");
+        await phone.GotoAsync($"{Lab.Address}", new() { WaitUntil = WaitUntilState.DOMContentLoaded });
+        await Expect(phone.Locator("h1")).ToContainTextAsync("504");
+
+        await Lab.DoAsync("""{"kind":"endFault","clusters":["demo-clustera"]}""");
+        await Expect(phone.Locator("#next")).ToContainTextAsync("Redis is back");
+        await (await request.Task).ContinueAsync();
+
+        await phone.EvaluateAsync($"import('{module}').then(() => new Promise(requestAnimationFrame))");
+        browsers.AssertNoComplaints();
     }
 }
