@@ -1,5 +1,3 @@
-using Xunit;
-
 namespace DemoApp.Testing;
 
 /// <summary>The programs that <c>./test.sh --all</c> installs from conda-forge: Kubernetes, etcd and a current redis-server.</summary>
@@ -11,9 +9,7 @@ internal static class CondaTools
         var path = Path.Combine(Environment.GetEnvironmentVariable("DEMOAPP_TOOLS") ?? DefaultPrefix(), "bin", program);
         if (!File.Exists(path))
         {
-            var reason = $"{path} is missing. Install micromamba and run ./test.sh --all, which gets it from conda-forge";
-            Assert.False(Environment.GetEnvironmentVariable("CI") == "true", $"{reason}; with CI=true no test may skip.");
-            Assert.Skip(reason);
+            MissingTool.Skip($"{path} is missing. Install micromamba and run ./test.sh --all, which gets it from conda-forge");
         }
         return path;
     }

@@ -1,22 +1,28 @@
-using Xunit;
-
 namespace DemoApp.Testing;
 
 /// <summary>Finds the programs on the PATH that the full tier needs.</summary>
 internal static class PathTools
 {
-    /// <summary>Returns the program's full path. If it is missing, the test skips; with CI=true it fails.</summary>
-    public static string Find(string program)
+    /// <summary>Returns the full path of the first name that is installed. Without any, the test skips; with CI=true it fails.</summary>
+    public static string Find(params string[] names)
     {
-        var file = OperatingSystem.IsWindows() ? $"{program}.exe" : program;
+        var suffix = OperatingSystem.IsWindows() ? ".exe" : "";
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        var path = folders.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
+        var path = names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name + suffix))).FirstOrDefault(File.Exists);
         if (path is null)
         {
-            Assert.False(Environment.GetEnvironmentVariable("CI") == "true", $"{program} is not installed; with CI=true no test may skip.");
-            Assert.Skip($"{program} is not installed");
+            MissingTool.Skip($"{string.Join(" or ", names)} is not installed");
         }
 
         return path;
+    }
+
+    /// <summary>Skips the test unless all are installed. A script that lacks a program would fail, or loop until its timeout.</summary>
+    public static void Require(params string[] programs)
+    {
+        foreach (var program in programs)
+        {
+            Find(program);
+        }
     }
 }

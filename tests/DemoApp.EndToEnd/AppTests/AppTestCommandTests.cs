@@ -26,6 +26,7 @@ public sealed class AppTestCommandTests : IDisposable
     [Fact]
     public async Task WorkerWithTimeout_Passes_UntilCtrlC_WhichEndsItsChildren()
     {
+        await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
         using var process = test.Start(["--max-wait", "3s", "--scenario", "dead-connections,outage,slow", "--", .. WorkerWithOrphan]);
         using var lines = new Lines(process);
         await Until.TrueAsync(
@@ -48,6 +49,7 @@ public sealed class AppTestCommandTests : IDisposable
     [InlineData("600", "FAIL  node-failure  longest wait unknown, not back after ")]
     public async Task WorkerThatBlocks_IsBackWithASingleCommand(string retryDelay, string verdict)
     {
+        await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
         const string worker = """
             import os, sys, time, redis
             jobs = redis.Redis.from_url(os.environ["REDIS_URL"])
@@ -66,6 +68,7 @@ public sealed class AppTestCommandTests : IDisposable
     [Fact]
     public async Task Worker_ThatNeedsAStream_IsNotTestedOnTestdb()
     {
+        PathTools.Require("redis-cli");
         var answer = await test.RunAsync("--", "sh", "-c", "while sleep 0.2; do redis-cli -u $REDIS_URL XADD events '*' a 1; done");
 
         Assert.True(answer.ExitCode == 2, answer.Output + answer.Error);
@@ -75,6 +78,7 @@ public sealed class AppTestCommandTests : IDisposable
     [Fact]
     public async Task Worker_AtAFixedPort_GetsItsCheck_AndSigterm()
     {
+        PathTools.Require("redis-cli");
         var (port, farewell) = (FreePort.Next(), Path.Combine(folder.FullName, "farewell"));
         var worker = $"trap 'sleep 0.5; touch {farewell}; exit' TERM; while :; do redis-cli -p {port} INCR visits; sleep 0.1; done";
 
@@ -113,6 +117,7 @@ public sealed class AppTestCommandTests : IDisposable
     [Fact]
     public async Task Checks_SeeTheFault_UntilTheyEnd_AndDataLossEmptiesTestdb()
     {
+        PathTools.Require("redis-cli");
         const string during = "sleep 2; redis-cli -u $REDIS_URL SET marker 1 2>&1 | grep -E 'refused|^OOM' || exit 3";
         const string after = """[ "$(redis-cli -u $REDIS_URL GETSET marker $DEMOAPP_SCENARIO)" = "" ] || [ $DEMOAPP_SCENARIO = slow ]""";
 
@@ -136,6 +141,7 @@ FAIL  slow .*
     [Fact]
     public async Task Application_ThatExitsDuringTheCheck_Fails()
     {
+        PathTools.Require("redis-cli");
         var worker = $"echo $$ >{PidFile}; while :; do redis-cli -u $REDIS_URL INCR visits; sleep 0.1; done";
 
         var answer = await test.RunAsync(
@@ -148,6 +154,7 @@ FAIL  slow .*
     [Fact]
     public async Task Application_ThatKeepsSendingARefusedCommand_IsToldBeforeTheTimeout()
     {
+        PathTools.Require("redis-cli");
         var answer = await test.RunAsync(
             "--url", test.Url, "--start-timeout", "1h",
             "--", "sh", "-c", "while sleep 0.2; do redis-cli -u $REDIS_URL CLIENT TRACKING ON; done");
@@ -163,6 +170,7 @@ FAIL  slow .*
     [Fact]
     public async Task ServiceThatOnlyConnects_DoesNotPass()
     {
+        await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
         const string service = """
             import os, http.server, redis
             redis = redis.Redis.from_url(os.environ["REDIS_URL"], client_name="cart")

@@ -65,6 +65,7 @@ public sealed class ExampleTests(SideBySide runs)
         {
             // A second address would hide a connection that stays on the replica.
             const string start = "REDIS_URLS=rediss://default:any@localhost:$REDIS_PORT/3 exec \"$@\" --resilient";
+            PathTools.Require("redis-cli");
             const string expires = "[ $(redis-cli --tls --cacert $REDIS_CA_FILE -p $REDIS_PORT -n 3 TTL kettles) -gt 0 ]";
             return
             [
@@ -89,7 +90,7 @@ public sealed class ExampleTests(SideBySide runs)
     private static string[] GetCommand(string language) => language switch
     {
         "csharp" => ["dotnet", Example("csharp", "bin", Repository.Configuration, "net10.0", "Cart.dll")],
-        "node" => ["node", Example("node", "server.mjs")],
+        "node" => [PathTools.Find("node"), Example("node", "server.mjs")],
         _ => [CondaTools.Find("python3"), Example("python", "server.py")],
     };
 

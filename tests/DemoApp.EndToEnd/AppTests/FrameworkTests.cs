@@ -97,10 +97,10 @@ public sealed class FrameworkTests(SideBySide runs)
         }
         string[] command = name switch
         {
-            "bullmq" => ["node", Source("bullmq.mjs")],
-            "socket.io" => ["node", Source("socket-io.mjs")],
+            "bullmq" => [PathTools.Find("node"), Source("bullmq.mjs")],
+            "socket.io" => [PathTools.Find("node"), Source("socket-io.mjs")],
             "celery" or "django" => [CondaTools.Find("python3"), Source($"{name}_app.py")],
-            "sidekiq" => ["sidekiq", "--concurrency", "2", "--require", Source("sidekiq_app.rb")],
+            "sidekiq" => [PathTools.Find("sidekiq"), "--concurrency", "2", "--require", Source("sidekiq_app.rb")],
             _ => ["dotnet", DotNetFrameworks, name],
         };
         string[] url = name is "sidekiq" ? [] : ["--url", variant is "cached" ? test.Url : $"{test.Url}?id={{n}}"];

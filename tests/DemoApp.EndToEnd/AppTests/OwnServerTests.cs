@@ -41,6 +41,7 @@ public sealed class OwnServerTests : IDisposable
     [Fact]
     public async Task Server_WithTlsAndPassword_IsTested_AndLeftAsItWas()
     {
+        await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
         var certificate = await StartWithTlsAsync();
         var url = $"rediss://:{Password}@localhost:{tlsPort}/1";
 

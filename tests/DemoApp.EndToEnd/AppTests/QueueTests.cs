@@ -63,7 +63,7 @@ public sealed class QueueTests(SideBySide runs)
     internal static string[] GetArguments(string row, AppTestCommand test, string folder)
     {
         var (name, variant) = (row.Split('-')[0], row.Split('-')[1]);
-        var python = CondaTools.Find("python3");
+        var python = $"'{CondaTools.Find("python3")}'";
         test.Environment["PYTHONDONTWRITEBYTECODE"] = "1";
         if (name is "packer")
         {
@@ -74,13 +74,17 @@ public sealed class QueueTests(SideBySide runs)
             return ["-X", "POST", "--url", $"{test.Url}/{{id}}", "--scenario", "node-failure", .. start];
         }
 
+        if (name is "bullmq")
+        {
+            PathTools.Require("node");
+        }
         (test.Environment["QUEUE"], test.Environment["TRUTH"]) = (name, Path.Combine(folder, "truth.log"));
         var (web, worker) = name switch
         {
             "bullmq" when variant is "missing" => ("node bullmq.mjs", "node missing.mjs"),
             "bullmq" => ("node bullmq.mjs", "node bullmq.mjs worker"),
             "celery" => ($"{python} web.py", $"{python} -m celery -A web worker --pool=solo --without-mingle --without-gossip"),
-            _ => ($"{python} web.py", $"{CondaTools.Find("rq")} worker --url $REDIS_URL --worker-class rq.worker.SimpleWorker"),
+            _ => ($"{python} web.py", $"'{CondaTools.Find("rq")}' worker --url $REDIS_URL --worker-class rq.worker.SimpleWorker"),
         };
         var source = Path.Combine(Repository.Root, "tests", "libraries", "queues");
         worker = $"cd '{source}'; {worker} & echo $! >\"$TRUTH.pid\"";

@@ -10,6 +10,8 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-tls-");
     private readonly AppTestCommand test = new();
 
+    public SentinelAndTlsCommandTests() => PathTools.Require("redis-cli", "redis-server");
+
     public void Dispose() => folder.Delete(true);
 
     [Theory]
@@ -21,7 +23,7 @@ public sealed class SentinelAndTlsCommandTests : IDisposable
         test.Environment["TRUTH"] = Path.Combine(folder.FullName, "log");
         string[] command = runtime switch
         {
-            "node" => ["node", Path.Combine(Repository.Root, "examples", "node", "server.mjs")],
+            "node" => [PathTools.Find("node"), Path.Combine(Repository.Root, "examples", "node", "server.mjs")],
             "python" => [CondaTools.Find("python3"), Path.Combine(Repository.Root, "examples", "python", "server.py")],
             _ => ["dotnet", FrameworkTests.DotNetFrameworks, "orders"],
         };

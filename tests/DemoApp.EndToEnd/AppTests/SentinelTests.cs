@@ -63,6 +63,7 @@ public sealed class SentinelTests(SideBySide runs)
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder)
     {
+        PathTools.Require("redis-cli");
         var (client, server) = (row.Split('+')[0], CondaTools.Find("redis-server"));
         test.Environment["TRUTH"] = Path.Combine(folder, "truth.log");
         var scenarios = string.Join(',', GetScenarios(row));
@@ -72,7 +73,7 @@ public sealed class SentinelTests(SideBySide runs)
         }
         if (row is Remedy && !OperatingSystem.IsWindows())
         {
-            var script = $"#!/bin/sh\nexec {server} \"$@\" --min-replicas-to-write 1\n";
+            var script = $"#!/bin/sh\nexec '{server}' \"$@\" --min-replicas-to-write 1\n";
             File.WriteAllText(server = Path.Combine(folder, "redis-server"), script);
             File.SetUnixFileMode(server, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         }
@@ -81,7 +82,7 @@ public sealed class SentinelTests(SideBySide runs)
         {
             "redis-py" => [CondaTools.Find("python3"), Path.Combine(source, "redis_py.py")],
             "se.redis" => ["dotnet", FrameworkTests.DotNetFrameworks, "orders"],
-            _ => ["node", Path.Combine(source, "clients.mjs"), client],
+            _ => [PathTools.Find("node"), Path.Combine(source, "clients.mjs"), client],
         };
         const string check = """
             echo "$(date +%s%3N) check $DEMOAPP_SCENARIO" >>"$TRUTH"

@@ -20,7 +20,7 @@ public sealed class UnpackedArchive : IAsyncLifetime
             Assert.SkipUnless(OperatingSystem.IsLinux(), "Only the Linux archive is tested.");
             if (string.IsNullOrEmpty(archive))
             {
-                Tool.Missing("DEMOAPP_ARCHIVE is not set. ./test.sh EndToEnd/Installation builds an archive and sets it");
+                MissingTool.Skip("DEMOAPP_ARCHIVE is not set. ./test.sh EndToEnd/Installation builds an archive and sets it");
             }
             return archive!;
         }

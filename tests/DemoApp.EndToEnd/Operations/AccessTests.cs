@@ -29,6 +29,8 @@ public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica lim
 
     private DemoProgram Replica => limited.Program;
 
+    public override ValueTask InitializeAsync() => limited.StartOnceAsync();
+
     [Fact]
     public async Task Role_WithoutOneRule_HasTheOneFeatureSayWhatIsMissing_AndDoesNothing()
     {
@@ -128,16 +130,17 @@ public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica lim
     }
 
     /// <summary>A replica whose rights the tests change while it runs.</summary>
-    public sealed class LimitedReplica(SharedLab shared) : IAsyncLifetime
+    public sealed class LimitedReplica(SharedLab shared) : IAsyncDisposable
     {
         internal LimitedAccess Access { get; private set; } = null!;
 
         internal DemoProgram Program { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync()
+        /// <summary>Tests call this, because a missing kubectl skips a test but fails a fixture.</summary>
+        internal async ValueTask StartOnceAsync()
         {
-            Access = await LimitedAccess.CreateAsync(shared.Program);
-            Program = await shared.Program.ReplicaAsync(Access.Kubeconfig);
+            Access ??= await LimitedAccess.CreateAsync(shared.Program);
+            Program ??= await shared.Program.ReplicaAsync(Access.Kubeconfig);
         }
 
         public async ValueTask DisposeAsync()

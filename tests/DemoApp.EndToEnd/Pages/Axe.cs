@@ -21,7 +21,7 @@ internal sealed class Axe
     {
         if (!System.IO.File.Exists(File))
         {
-            Tool.Missing("axe-core is not installed; run npm ci in tests/js-axe");
+            MissingTool.Skip("axe-core is not installed; run npm ci in tests/js-axe");
         }
         return new(await System.IO.File.ReadAllTextAsync(File));
     }
@@ -32,9 +32,11 @@ internal sealed class Axe
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light, ReducedMotion = ReducedMotion.Reduce });
         await RunAsync(page.ReadAsync<string>, $"{where}, light", Rules);
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
-        await RunAsync(page.ReadAsync<string>, $"{where}, dark", Colours);
+        await CheckColoursAsync(page, $"{where}, dark");
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
     }
+
+    public Task CheckColoursAsync(IPage page, string where) => RunAsync(page.ReadAsync<string>, where, Colours);
 
     /// <summary>Checks the page in the theme that it shows.</summary>
     public Task CheckAsync(FirefoxPage page, string where, bool coloursOnly) =>

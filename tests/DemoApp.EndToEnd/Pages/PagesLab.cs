@@ -5,28 +5,14 @@ using Xunit;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>One program and one browser for all that can be tried while nothing is broken.</summary>
-public sealed class PagesLab : IAsyncLifetime
+public sealed class PagesLab : SharedLab
 {
-    internal DemoProgram Program { get; private set; } = null!;
-
-    internal Browsers Browsers { get; private set; } = null!;
-
-    public async ValueTask InitializeAsync()
-    {
-        Browsers = await Browsers.StartAsync();
-        Program = await DemoProgram.StartAsync("0.1", "--Audience:Refresh=1");
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await (Program?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await (Browsers?.DisposeAsync() ?? ValueTask.CompletedTask);
-    }
+    protected override string[] Settings => ["--Audience:Refresh=1"];
 
     /// <param name="worker">With the service worker, which plain http beyond this machine does not have.</param>
-    internal Task<IPage> OpenAsync(
+    internal async Task<IPage> OpenAsync(
         string path = "/", bool script = true, bool worker = false, Func<IBrowserContext, Task>? prepare = null) =>
-        Browsers.OpenAsync(
+        await (await BrowsersAsync()).OpenAsync(
             new Uri(Program.Address, path).ToString(),
             new()
             {
@@ -45,7 +31,7 @@ public abstract class PagesLabTests(PagesLab lab) : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await lab.Browsers.ClosePagesAsync();
+        await lab.ClosePagesAsync();
         GC.SuppressFinalize(this);
     }
 }

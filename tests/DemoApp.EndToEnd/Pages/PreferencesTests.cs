@@ -34,7 +34,7 @@ public sealed class PreferencesTests(PagesLab lab) : PagesLabTests(lab)
     [Fact]
     public async Task Console_InTheUsersOwnColours_KeepsTheShapesAndTheOpenActApart()
     {
-        var page = await Lab.Browsers.OpenAsync(Lab.Program.SignInLink);
+        var page = await (await Lab.BrowsersAsync()).OpenAsync(Lab.Program.SignInLink);
         await page.DatabaseIsAsync("Serving");
 
         await page.EmulateMediaAsync(new() { ForcedColors = ForcedColors.Active });

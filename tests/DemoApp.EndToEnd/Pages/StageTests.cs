@@ -65,7 +65,8 @@ public sealed class StageTests(PagesLab lab) : PagesLabTests(lab)
         await Expect(stage.Locator("#stop")).ToBeHiddenAsync();
     }
 
-    private Task<IPage> OpenAsync() => Lab.Browsers.OpenAsync(new Uri(Lab.Program.Address, "/stage").ToString(), 1920, 1080);
+    private async Task<IPage> OpenAsync() =>
+        await (await Lab.BrowsersAsync()).OpenAsync(new Uri(Lab.Program.Address, "/stage").ToString(), 1920, 1080);
 
     private async Task SendAsync(HttpMethod method, HttpContent? content)
     {

@@ -8,11 +8,7 @@ namespace DemoApp.EndToEnd.Running;
 internal sealed class Browsers : IAsyncDisposable
 {
     /// <summary>The headless shell first: it is the same engine, and builds no browser window around each page.</summary>
-    private static readonly string[] Known =
-    [
-        "/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome",
-        "/snap/bin/chromium",
-    ];
+    private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
 
     private readonly ConcurrentQueue<string> complaints = [];
     private readonly IPlaywright playwright;
@@ -22,11 +18,7 @@ internal sealed class Browsers : IAsyncDisposable
 
     public static async Task<Browsers> StartAsync()
     {
-        var path = Known.FirstOrDefault(File.Exists);
-        if (path is null)
-        {
-            Tool.Missing("Chromium is not installed");
-        }
+        var path = PathTools.Find(Names);
         Assertions.SetDefaultExpectTimeout((float)Until.Patience.TotalMilliseconds);
         var playwright = await Playwright.CreateAsync();
         return new(playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = path, Args = ["--no-sandbox", "--disable-gpu"] }));

@@ -7,8 +7,6 @@ namespace DemoApp.EndToEnd.Running;
 /// <summary>The Firefox of the machine, without a window, driven by WebDriver BiDi, which it speaks itself.</summary>
 internal sealed partial class Firefox : IAsyncDisposable
 {
-    private static readonly string[] Known = ["/usr/bin/firefox-esr", "/usr/bin/firefox"];
-
     /// <summary>Before any script of a page: what breaks its policy is kept there.</summary>
     private const string Watch = """
         () => {
@@ -39,12 +37,7 @@ internal sealed partial class Firefox : IAsyncDisposable
 
     public static async Task<Firefox> StartAsync()
     {
-        var path = Known.FirstOrDefault(File.Exists);
-        if (path is null)
-        {
-            Tool.Missing("Firefox is not installed (Debian package firefox-esr)");
-        }
-        var firefox = new Firefox(path!);
+        var firefox = new Firefox(PathTools.Find("firefox-esr", "firefox"));
         try
         {
             await Until.TrueAsync("Firefox's address", () => Listening().IsMatch(firefox.lines.Text), () => firefox.lines.Text);

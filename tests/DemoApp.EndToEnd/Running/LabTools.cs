@@ -6,6 +6,13 @@ internal static class LabTools
     public static Task<ToolAnswer> KubectlAsync(this DemoProgram program, params string[] arguments) =>
         Tool.RunAsync("kubectl", arguments, environment: Environment(program));
 
+    /// <summary>Runs a line that uses kubectl, in the repository's folder.</summary>
+    public static Task<ToolAnswer> ShellAsync(this DemoProgram program, string line)
+    {
+        PathTools.Require("kubectl");
+        return Tool.RunAsync("sh", ["-c", $"cd '{Repository.Root}' && {line}"], environment: Environment(program));
+    }
+
     /// <summary>How the first cluster is reached, from the lab's kubeconfig.</summary>
     public static async Task<string> ClusterFieldAsync(this DemoProgram program, string path) => (await program.KubectlAsync(
         "config", "view", "--raw", "--minify", "--context", "demo-clustera", "-o", $"jsonpath={{.{path}}}")).Succeeded().Output;
@@ -36,5 +43,7 @@ internal static class LabTools
     public static Task<ToolAnswer> RedisAsync(this DemoProgram program, int cluster, params string[] command) =>
         Tool.RunAsync("redis-cli", ["-p", $"{program.TestdbPorts[cluster]}", .. command]);
 
-    private static Dictionary<string, string> Environment(DemoProgram program) => new() { ["KUBECONFIG"] = program.Kubeconfig, ["HOME"] = program.Folder };
+    /// <summary>With its own home folder, kubectl neither reads nor fills the user's cache.</summary>
+    public static Dictionary<string, string> Environment(DemoProgram program) =>
+        new() { ["KUBECONFIG"] = program.Kubeconfig, ["HOME"] = program.Folder };
 }

@@ -26,10 +26,12 @@ public class SharedLab : IAsyncLifetime
     /// <summary>Starts Chromium when the first test needs it.</summary>
     internal async Task<Browsers> BrowsersAsync() => browsers ??= await Browsers.StartAsync();
 
+    internal Task ClosePagesAsync() => browsers?.ClosePagesAsync() ?? Task.CompletedTask;
+
     /// <summary>Undoes what a test did. Its operations, events, reports and keys stay.</summary>
     internal async Task ResetAsync()
     {
-        await (browsers?.ClosePagesAsync() ?? Task.CompletedTask);
+        await ClosePagesAsync();
         await Program.AskAsync("", "/stop", HttpMethod.Delete);
 
         // This program learns only a moment later that another replica's reset has ended.

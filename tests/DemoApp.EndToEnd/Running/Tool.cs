@@ -20,6 +20,8 @@ internal sealed record ToolAnswer(int? ExitCode, string Output, string Error)
 /// <summary>Runs a stranger's program. Where it is missing the test skips with its reason; under CI that is a failure.</summary>
 internal static partial class Tool
 {
+    private const int FileNotFound = 2;
+
     public static async Task<ToolAnswer> RunAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan? patience = null, IReadOnlyDictionary<string, string>? environment = null)
     {
@@ -40,6 +42,15 @@ internal static partial class Tool
         }
     }
 
+    /// <summary>Skips the test unless the command succeeds, which shows that a library is installed.</summary>
+    public static async Task RequireAsync(string program, params string[] arguments)
+    {
+        if ((await RunAsync(program, arguments)).ExitCode != 0)
+        {
+            MissingTool.Skip($"a library is missing for: {program} {string.Join(' ', arguments)}");
+        }
+    }
+
     public static Process Start(string program, IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
     {
         var how = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true, RedirectStandardInput = true };
@@ -53,20 +64,11 @@ internal static partial class Tool
             process.StandardInput.Close();
             return process;
         }
-        catch (Win32Exception e)
+        catch (Win32Exception e) when (e.NativeErrorCode == FileNotFound)
         {
-            Missing($"{program} is not installed ({e.Message})");
+            MissingTool.Skip($"{program} is not installed");
             throw;
         }
-    }
-
-    public static void Missing(string reason)
-    {
-        if (Environment.GetEnvironmentVariable("CI") == "true")
-        {
-            Assert.Fail($"{reason}; with CI=true no test may skip.");
-        }
-        Assert.Skip(reason);
     }
 
     /// <summary>

@@ -16,7 +16,7 @@ public sealed class FullHouseTests(SmallHouse house) : IClassFixture<SmallHouse>
     [Fact]
     public async Task Visitors_MoreThanTheProcessHasFilesFor_AreTurnedAwayAndAllElseWorks()
     {
-        var program = house.Program;
+        var program = await house.StartOnceAsync();
         var visitors = new List<HttpClient>();
         var answers = new List<HttpStatusCode>();
         try
@@ -54,7 +54,7 @@ public sealed class FullHouseTests(SmallHouse house) : IClassFixture<SmallHouse>
     [Fact]
     public async Task ClientsOfTestdb_MoreThanTheProcessHasFilesFor_AreToldSoAsRedisDoes()
     {
-        var program = house.Program;
+        var program = await house.StartOnceAsync();
         var clients = new List<TcpClient>();
         var answer = "";
         try

@@ -41,7 +41,7 @@ internal static partial class TestdbPasswordCheck
         Assert.StartsWith("AUTH failed: WRONGPASS", wrong.Error, StringComparison.Ordinal);
 
         using var forward = new Lines(
-            Tool.Start("kubectl", ["--kubeconfig", program.Kubeconfig, "-n", "redis", "port-forward", "svc/testdb", ":11069"]));
+            Tool.Start("kubectl", ["-n", "redis", "port-forward", "svc/testdb", ":11069"], LabTools.Environment(program)));
         await Until.TrueAsync("the forwarded port", () => ForwardedPort().IsMatch(forward.Text), () => forward.Text);
         Assert.Equal("1", await RedisCliAsync("-p", ForwardedPort().Match(forward.Text).Groups[1].Value, "GET", "guarded"));
 

@@ -10,7 +10,7 @@ public sealed partial class ApiWalkthroughTests
     [Fact]
     public async Task Commands_PastedFromTopToBottom_PrintTheResponsesThatThePageShows()
     {
-        (await Tool.RunAsync("jq", ["--version"])).Succeeded();
+        PathTools.Require("curl", "jq");
         // At this pace, the shop answers 500 for several of the walkthrough's polls.
         await using var program = await DemoProgram.StartAsync(pace: "0.3");
         var document = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "api.md"), TestContext.Current.CancellationToken);

@@ -98,8 +98,7 @@ public sealed class FederationStoryTests
         KubectlAsync(program, "get", made.Split('/')[0], made.Split('/')[1], "--ignore-not-found", "-o", "name");
 
     /// <summary>A line as a person copies it from the plan into a shell.</summary>
-    private static async Task ShellAsync(DemoProgram program, string line) => (await Tool.RunAsync(
-        "sh", ["-c", $"cd '{Repository.Root}' && export KUBECONFIG='{program.Kubeconfig}' && {line}"])).Succeeded();
+    private static async Task ShellAsync(DemoProgram program, string line) => (await program.ShellAsync(line)).Succeeded();
 
     private static async Task<string> KubectlAsync(DemoProgram program, params string[] arguments) =>
         (await program.KubectlAsync(["--context", "demo-clustera", "-n", "redis", .. arguments])).Succeeded().Output;

@@ -16,7 +16,7 @@ public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shar
     {
         if (!Directory.Exists(Path.Combine(Packages, "openapi-typescript")))
         {
-            Tool.Missing("openapi-typescript is not installed; run npm ci in tests/js-openapi");
+            MissingTool.Skip("openapi-typescript is not installed; run npm ci in tests/js-openapi");
         }
 
         await NodeAsync(

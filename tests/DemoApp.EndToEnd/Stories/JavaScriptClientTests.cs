@@ -14,7 +14,7 @@ public sealed class JavaScriptClientTests(SharedLab shared) : SharedLabTests(sha
     {
         if (!Directory.Exists(Path.Combine(Folder, "node_modules", "@kubernetes", "client-node")))
         {
-            Tool.Missing("@kubernetes/client-node is not installed; run npm ci in tests/js-client");
+            MissingTool.Skip("@kubernetes/client-node is not installed; run npm ci in tests/js-client");
         }
         var settings = new Dictionary<string, string> { ["KUBECONFIG"] = Lab.Kubeconfig, ["HOME"] = Lab.Folder };
 

@@ -15,7 +15,7 @@ public sealed class JavaScriptRedisTests(SharedLab shared) : SharedLabTests(shar
     {
         if (!Directory.Exists(Path.Combine(Folder, "node_modules", "ioredis")))
         {
-            Tool.Missing("ioredis is not installed; run npm ci in tests/js-redis");
+            MissingTool.Skip("ioredis is not installed; run npm ci in tests/js-redis");
         }
         var settings = new Dictionary<string, string>
         {

@@ -11,6 +11,7 @@ public sealed partial class TerminalDocumentTests
     [Fact]
     public async Task Commands_PastedFromTopToBottom_PrintTheStatusCodesThatThePagePromises()
     {
+        PathTools.Require("curl", "kubectl", "redis-cli");
         await using var program = await DemoProgram.StartAsync(pace: "1");
         var document = await File.ReadAllTextAsync(
             Path.Combine(Repository.Root, "docs", "terminal.md"), TestContext.Current.CancellationToken);

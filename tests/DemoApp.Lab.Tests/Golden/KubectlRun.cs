@@ -15,7 +15,7 @@ internal sealed class KubectlRun : IDisposable
     {
         var script = Path.Combine(tools.FullName, "kubectl");
         var real = PathTools.Find("kubectl");
-        File.WriteAllText(script, $"#!/bin/sh\nexec {real} --kubeconfig {api.Kubeconfig} --cache-dir {Cache} $AS \"$@\"\n");
+        File.WriteAllText(script, $"#!/bin/sh\nexec '{real}' --kubeconfig '{api.Kubeconfig}' --cache-dir '{Cache}' $AS \"$@\"\n");
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);

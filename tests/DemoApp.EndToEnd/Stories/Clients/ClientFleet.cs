@@ -42,16 +42,10 @@ internal sealed class ClientFleet : IAsyncDisposable
         _ = CondaTools.Find("python3");
         if (!Directory.Exists(Path.Combine(Folder, "..", "node_modules", "ioredis")))
         {
-            Tool.Missing("ioredis is not installed; run npm ci in tests/libraries");
+            MissingTool.Skip("ioredis is not installed; run npm ci in tests/libraries");
         }
-        if ((await Tool.RunAsync("ruby", ["-e", "require 'redis'"])).ExitCode != 0)
-        {
-            Tool.Missing("ruby-redis is not installed");
-        }
-        if ((await Tool.RunAsync("php", ["--ri", "redis"])).ExitCode != 0)
-        {
-            Tool.Missing("php-redis is not installed");
-        }
+        await Tool.RequireAsync("ruby", "-e", "require 'redis'");
+        await Tool.RequireAsync("php", "--ri", "redis");
     }
 
     public async ValueTask DisposeAsync()

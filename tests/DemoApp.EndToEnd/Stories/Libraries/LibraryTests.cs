@@ -12,11 +12,11 @@ public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
     [Fact]
     public async Task Libraries_ThroughABreak_FailWhileItLasts_AndWorkAgainAfterTheRepair()
     {
-        await NeedAsync("/usr/bin/python3", "-c", "import celery, redis");
-        await NeedAsync("ruby", "-e", "require 'sidekiq'");
+        await Tool.RequireAsync("/usr/bin/python3", "-c", "import celery, redis");
+        await Tool.RequireAsync("ruby", "-e", "require 'sidekiq'");
         if (!Directory.Exists(Path.Combine(Repository.Root, "tests", "libraries", "node_modules", "redlock")))
         {
-            Tool.Missing("redlock is not installed; run npm ci in tests/libraries");
+            MissingTool.Skip("redlock is not installed; run npm ci in tests/libraries");
         }
         var libraries = Files.Select(file => new Library(file, Lab.TestdbPorts[0])).ToList();
         try
@@ -42,13 +42,5 @@ public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
     {
         var answers = await Task.WhenAll(libraries.Select(async library => (library.Name, Said: await ask(library))));
         Assert.All(answers, answer => Assert.True(answer.Said.StartsWith(word, StringComparison.Ordinal), $"{answer.Name}: {answer.Said}"));
-    }
-
-    private static async Task NeedAsync(string program, params string[] arguments)
-    {
-        if ((await Tool.RunAsync(program, arguments)).ExitCode != 0)
-        {
-            Tool.Missing($"{program} lacks what {arguments[^1]} asks for");
-        }
     }
 }

@@ -1,7 +1,5 @@
-using System.ComponentModel;
 using System.Diagnostics;
 using StackExchange.Redis;
-using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
@@ -21,23 +19,15 @@ internal sealed class RedisServer : IDisposable
     /// <summary>Returns when the server listens: a client that comes earlier is refused, and connects at some later time.</summary>
     public static Process Launch(IEnumerable<string> settings)
     {
-        try
+        string[] arguments = ["--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath(), .. settings];
+        var server = Process.Start(new ProcessStartInfo(PathTools.Find("redis-server"), arguments) { RedirectStandardOutput = true })!;
+        var log = "";
+        while (!log.Contains("ready to accept connections", StringComparison.OrdinalIgnoreCase))
         {
-            string[] arguments = ["--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath(), .. settings];
-            var server = Process.Start(new ProcessStartInfo("redis-server", arguments) { RedirectStandardOutput = true })!;
-            var log = "";
-            while (!log.Contains("ready to accept connections", StringComparison.OrdinalIgnoreCase))
-            {
-                log += (server.StandardOutput.ReadLine() ?? throw new InvalidOperationException($"redis-server ended:\n{log}")) + "\n";
-            }
-            _ = server.StandardOutput.BaseStream.CopyToAsync(Stream.Null);
-            return server;
+            log += (server.StandardOutput.ReadLine() ?? throw new InvalidOperationException($"redis-server ended:\n{log}")) + "\n";
         }
-        catch (Win32Exception) when (Environment.GetEnvironmentVariable("CI") != "true")
-        {
-            Assert.Skip("redis-server is not installed (Debian: apt-get install redis-server)");
-            throw;
-        }
+        _ = server.StandardOutput.BaseStream.CopyToAsync(Stream.Null);
+        return server;
     }
 
     public void Start() => process = Launch(["--port", $"{Port}"]);
