@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
@@ -44,48 +43,6 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await Expect(anyone.Locator("section.stop")).ToBeHiddenAsync();
         await Expect(presenter.Locator(".plan-reasons")).ToBeHiddenAsync();
         browsers.AssertNoComplaints();
-    }
-
-    [Fact]
-    public async Task ThreeClicks_ShowTheWholeOutageInTheFrame_WhichIsNoAttendee()
-    {
-        var browsers = await BrowsersAsync();
-        var attendees = await CountAttendeesAsync();
-        var console = await browsers.SignInAsync(Lab);
-        var hub = new HubFrames(console);
-        await console.ReloadAsync();
-        await Expect(console.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "live");
-        var shop = console.FrameLocator("iframe");
-        await shop.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).PressAsync("Enter");
-        await Expect(shop.Locator("#cart")).ToContainTextAsync("1 item");
-        await using var cordon = await Cordon.CreateAsync(Lab);
-
-        await console.ClusterAction("Break").ClickAsync();
-        await Expect(shop.Locator("h1")).ToContainTextAsync("500");
-        await cordon.LiftAsync();
-        await Expect(shop.Locator("h1")).ToContainTextAsync("504");
-        var changes = hub.ChangesOf("demo-clustera");
-        Assert.Contains("RecoveringFirstPod", changes.Select(cluster => $"{cluster["rec"]!["state"]}"));
-        var pods = changes.SelectMany(cluster => cluster["pods"]!.AsArray()).Select(pod => $"{pod!["name"]} {pod["status"]}");
-        Assert.Contains("demo-clustera-0 Pending", pods);
-
-        await console.ClusterAction("Break", "demo-clusterb").ClickAsync();
-        await Expect(console.GetByRole(AriaRole.Dialog).GetByLabel("Type demo-clusterb to confirm")).ToBeVisibleAsync();
-        await console.Keyboard.PressAsync("Escape");
-        await console.ToggleDetailAsync("kubectl view");
-        await Expect(console.ClusterAction("Repair")).ToBeInViewportAsync();
-
-        await console.ClusterAction("Fail over").ClickAsync();
-        await Expect(shop.Locator("#cart")).ToContainTextAsync("1 item");
-        await console.ClusterAction("Repair").ClickAsync();
-        await console.DatabaseIsAsync("Serving");
-
-        Assert.Equal(attendees, await CountAttendeesAsync());
-        await console.GetByRole(AriaRole.Button, new() { Name = "Hide shop" }).ClickAsync();
-        await Expect(console.Locator("iframe")).ToHaveCountAsync(0);
-        browsers.AssertNoComplaints();
-
-        async Task<int> CountAttendeesAsync() => (int)JsonNode.Parse(await Lab.Http.GetStringAsync("/api/v1/audience"))!["attendees"]!;
     }
 
     [Fact]

@@ -13,6 +13,8 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
 {
     private readonly List<string> tooWide = [];
 
+    public IPage Console => console;
+
     public IEnumerable<string> Findings => axe.Violations.Concat(tooWide).Concat(witness.Notes);
 
     public static async Task<ChromiumPages> OpenAsync(Browsers browsers, DemoProgram program)
@@ -20,7 +22,7 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         var witness = new Witness(program.Address);
         Task<IPage> Open(string path, int width, bool script = true) => browsers.OpenAsync(
             new Uri(program.Address, path).ToString(),
-            new() { ViewportSize = new() { Width = width, Height = 900 }, JavaScriptEnabled = script },
+            new() { ViewportSize = new() { Width = width, Height = 900 }, JavaScriptEnabled = script, ReducedMotion = ReducedMotion.Reduce },
             script ? witness.FollowAsync : null);
 
         return new(
@@ -83,7 +85,8 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         foreach (var sheet in new[] { "dark", "contrast", "light" })
         {
             await stage.Keyboard.PressAsync("t");
-            await CheckAsync(stage, $"stage, silent, {sheet}");
+            await Expect(stage.Locator("html")).ToHaveAttributeAsync("data-theme", $"stage-{sheet}");
+            await axe.CheckColoursAsync(stage, $"stage, silent, {sheet}");
         }
         await stage.Keyboard.PressAsync("q");
         await CheckAsync(stage, "stage, invitation");
@@ -125,14 +128,6 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         await CheckAsync(attendee, "shop, offline");
         await Expect(console.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "stale");
         await CheckAsync(console, "console, offline");
-    }
-
-    public async Task BreakByKeyboardAsync()
-    {
-        var button = console.ClusterAction("Break");
-        await Expect(button).ToBeEnabledAsync();
-        await console.TabToAsync(button);
-        await console.Keyboard.PressAsync("Enter");
     }
 
     /// <summary>At 200 % a laptop's page has half its width; the attendees' are made for 320 px.</summary>

@@ -4,8 +4,8 @@ using Microsoft.Playwright;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>
-/// Notes what must not happen in any page, whatever it shows: a broken policy, a request to strangers, an answer without the
-/// policy.
+/// Notes what must not happen in any page, whatever it shows: an uncaught exception, a broken policy, a request to strangers, an
+/// answer without the policy.
 /// </summary>
 internal sealed class Witness(Uri address)
 {
@@ -17,6 +17,7 @@ internal sealed class Witness(Uri address)
         await context.AddInitScriptAsync(
             "document.addEventListener('securitypolicyviolation',"
             + " e => witness(`policy: ${e.violatedDirective} ${e.blockedURI} ${e.sample} on ${e.documentURI}`))");
+        context.WebError += (_, error) => Notes.Add($"exception: {error.Error}");
         context.Request += (_, request) =>
         {
             if (new Uri(request.Url) is { Scheme: not "data" } asked && asked.Authority != address.Authority)

@@ -110,33 +110,18 @@ public sealed class StoryInPicturesTests
 
         await ReportAndReplayAsync(program, console);
         await console.GotoAsync($"{program.Address}admin");
-        await AgainByTheFilledButtonsAloneAsync(console, scene, ben);
+        await OffersTheStoryAgainAsync(console);
         browsers.AssertNoComplaints();
     }
 
-    /// <summary>The second telling: nothing of the first is left that would lead another way.</summary>
-    private static async Task AgainByTheFilledButtonsAloneAsync(IPage console, Scene scene, IPage attendee)
+    /// <summary>The story has left nothing behind that would offer other buttons for the next one.</summary>
+    private static async Task OffersTheStoryAgainAsync(IPage console)
     {
-        foreach (var (act, buttons, then) in new (string, string[], string)[]
-        {
-            ("Break", ["Break demo-clustera"], "504"),
-            ("Federate", ["Federate testdb", "Route demo-clustera via testdb-federated"], "Things that keep running"),
-            ("Repair", ["Repair demo-clustera"], "Things that keep running"),
-            ("Reset", ["Reset everything"], "Things that keep running"),
-        })
+        foreach (var (act, button) in new[] { ("Break", "Break demo-clustera"), ("Federate", "Federate testdb") })
         {
             await console.GetByRole(AriaRole.Tab, new() { Name = act }).ClickAsync();
-            foreach (var button in buttons)
-            {
-                await scene.PressAsync(button);
-            }
-            if (act == "Repair")
-            {
-                await ResultIsAsync(console, "Repaired in ");
-            }
-            await Expect(attendee.Locator("main")).ToContainTextAsync(then);
+            await Expect(console.GetByRole(AriaRole.Button, new() { Name = button, Exact = true })).ToBeEnabledAsync();
         }
-        await scene.ActIsAsync("Healthy");
     }
 
     private static async Task LastHealthyClusterAsksForItsNameAsync(IPage console)

@@ -3,12 +3,16 @@ using Microsoft.Playwright;
 
 namespace DemoApp.EndToEnd.Stories.Pictures;
 
-/// <summary>Shows a page in each of its themes. SCREENSHOTS=1 keeps the pictures.</summary>
+/// <summary>With SCREENSHOTS=1, keeps a picture of a page in each of its themes.</summary>
 internal static class Gallery
 {
     /// <summary>Most pages follow the browser's preference.</summary>
     public static async Task KeepAsync(IPage page, string name)
     {
+        if (!Repository.KeepsScreenshots)
+        {
+            return;
+        }
         foreach (var colours in new[] { ColorScheme.Dark, ColorScheme.Light })
         {
             await page.EmulateMediaAsync(new() { ColorScheme = colours, ReducedMotion = ReducedMotion.Reduce });
@@ -19,6 +23,10 @@ internal static class Gallery
     /// <summary>The stage changes its theme by a key.</summary>
     public static async Task KeepStageAsync(IPage stage, string name)
     {
+        if (!Repository.KeepsScreenshots)
+        {
+            return;
+        }
         await stage.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
         foreach (var theme in new[] { "dark", "contrast", "light" })
         {
