@@ -75,7 +75,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
     private async Task RunSeedAsync(int seed)
     {
         var random = new Random(seed);
-        var (lab, replica) = (shared.Program, shared.Replica);
+        var (lab, replica) = (shared.Program, await shared.StartReplicaOnceAsync());
         var foreign = new HashSet<(string Cluster, string Name)>();
         for (var move = 0; move < Moves; move++)
         {
@@ -229,17 +229,15 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
 
     public sealed class RecordedLab : SharedLab
     {
-        internal RecordedReplica Replica { get; private set; } = null!;
+        private RecordedReplica? replica;
 
-        public override async ValueTask InitializeAsync()
-        {
-            await base.InitializeAsync();
-            Replica = await RecordedReplica.StartAsync(Program, ReplicaSettings);
-        }
+        /// <summary>Tests call this, because a missing kubectl skips a test but fails a fixture.</summary>
+        internal async Task<RecordedReplica> StartReplicaOnceAsync() =>
+            replica ??= await RecordedReplica.StartAsync(Program, ReplicaSettings);
 
         public override async ValueTask DisposeAsync()
         {
-            await (Replica?.DisposeAsync() ?? ValueTask.CompletedTask);
+            await (replica?.DisposeAsync() ?? ValueTask.CompletedTask);
             await base.DisposeAsync();
         }
     }

@@ -7,6 +7,7 @@ public sealed class ToolTests
     [Fact]
     public async Task Shell_ThatHangs_IsEndedWithItsChildren()
     {
+        PathTools.Require("node");
         const string script = """node -e "setTimeout(console.log, 60_000, 'survived')" & wait""";
 
         var answer = await Tool.RunAsync("sh", ["-c", script], TimeSpan.FromSeconds(1));
