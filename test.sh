@@ -12,6 +12,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_UI_LANGUAGE=en
 # Compilers and tested programs live for seconds, so collecting profiles for the JIT costs more time than it saves.
 export DOTNET_TieredPGO=0
+# Many .NET processes share the cores, so an idle thread that spins takes time from the others.
+export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 export DEMOAPP_ARCHIVE
 units=(DemoApp.Tests DemoApp.Tester.Tests DemoApp.Lab.Tests DemoApp.Lab.KubeApi.Tests DemoApp.Lab.Database.Tests)
 stories=DemoApp.EndToEnd
@@ -26,6 +28,8 @@ prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 # The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
 # Debian has nginx and HAProxy in /usr/sbin, which only root has on the PATH.
 export PATH=$prefix/kubectl:$PATH:/usr/sbin
+# A user's kuberc would change the defaults of kubectl.
+export KUBERC=off
 
 finish() {
   local tail=""
@@ -174,8 +178,8 @@ run() { # project, filters of xunit. Each project is a program; "dotnet test" wo
 }
 
 unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
-  { run DemoApp.Lab.Tests; run DemoApp.Lab.KubeApi.Tests; } &
-  run DemoApp.Tests; run DemoApp.Tester.Tests; run DemoApp.Lab.Database.Tests
+  { run DemoApp.Lab.Tests; run DemoApp.Lab.KubeApi.Tests; run DemoApp.Lab.Database.Tests; } &
+  run DemoApp.Tests; run DemoApp.Tester.Tests
   wait $!
   for project in "${units[@]}"; do report "$project"; done
 }
