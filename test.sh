@@ -179,8 +179,9 @@ run() { # project, filters of xunit. Each project is a program; "dotnet test" wo
 
 unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
   { run DemoApp.Lab.Tests; run DemoApp.Lab.KubeApi.Tests; run DemoApp.Lab.Database.Tests; } &
+  local queue=$!
   run DemoApp.Tests; run DemoApp.Tester.Tests
-  wait $!
+  wait "$queue"
   for project in "${units[@]}"; do report "$project"; done
 }
 
@@ -259,9 +260,10 @@ all() { # Release, so that the analyzers run and the tested program is the one t
     export DEMOAPP_PROGRAM=${DEMOAPP_PROGRAM:-$results/program/demoapp}
   fi
   nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
+  local linters=$!
   run "$stories"
   report "$stories"
-  checks $!
+  checks "$linters"
   finish
 }
 
