@@ -5,7 +5,9 @@ namespace DemoApp.Testing;
 
 internal static class MissingTool
 {
-    /// <summary>Skips the test, or fails it with CI=true. A fixture must not call this while it starts, because its tests would fail.</summary>
+    /// <summary>
+    /// Skips the test, or fails it with CI=true. A fixture must not call this while it starts, because its tests would fail.
+    /// </summary>
     [DoesNotReturn]
     public static void Skip(string reason)
     {

@@ -22,7 +22,12 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         var witness = new Witness(program.Address);
         Task<IPage> Open(string path, int width, bool script = true) => browsers.OpenAsync(
             new Uri(program.Address, path).ToString(),
-            new() { ViewportSize = new() { Width = width, Height = 900 }, JavaScriptEnabled = script, ReducedMotion = ReducedMotion.Reduce },
+            new()
+            {
+                ViewportSize = new() { Width = width, Height = 900 },
+                JavaScriptEnabled = script,
+                ReducedMotion = ReducedMotion.Reduce,
+            },
             script ? witness.FollowAsync : null);
 
         return new(

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>Plays the story with the three buttons under the console's diagram, and follows it in the shop's frame and on the hub.</summary>
+/// <summary>Plays the story with the three buttons of the console, and follows it in the shop's frame and on the hub.</summary>
 internal sealed class ThreeClicks(IPage console)
 {
     private readonly HubFrames hub = new(console);
