@@ -19,6 +19,8 @@ internal sealed partial record ApiCall(string Cluster, string Method, string Tar
 
     public bool IsLease => Target.StartsWith("leases/", StringComparison.Ordinal);
 
+    public bool MayBeRenewal => IsLease && Purpose is nameof(Phase.Running) or nameof(Phase.Ended);
+
     public bool IsRecord => Target.StartsWith("configmaps", StringComparison.Ordinal) && Target != "configmaps/demoapp-route";
 
     /// <summary>Whether the call changes what the audience sees, unlike a Lease, a record or an Event.</summary>

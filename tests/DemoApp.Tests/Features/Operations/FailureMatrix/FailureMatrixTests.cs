@@ -45,13 +45,18 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
     };
 
     /// <summary>
-    /// A run may not make the call that its cell names, such as a renewal. Such a cell has not passed: a sample draws another in its
-    /// place, and a run of all cells is reported as skipped.
+    /// A run may not make the call that its cell names. Such a cell has not passed: a sample draws another in its place,
+    /// and a run of all cells is reported as skipped.
     /// </summary>
     private async Task RunAsync(string name, Func<Perturbation, bool> filter, int? sampleSize = null)
     {
         var scenario = Scenario.Named(name);
         var recorded = await labs.RunAsync(scenario, null);
+        if (scenario.Command is { } command)
+        {
+            Assert.Contains(command, recorded.Calls.Keys.Select(call => call.Purpose));
+        }
+
         var cells = MatrixSample.Order(
             from call in recorded.Calls
             from cell in Perturbation.At(call.Key, call.Value)

@@ -27,7 +27,7 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
 
     public CancellationToken Caller => caller.Token;
 
-    /// <summary>Whether the run has made the perturbed call. A renewal, for example, depends on how long the run takes.</summary>
+    /// <summary>Whether the run has made the perturbed call.</summary>
     public bool HasStruck => hits > 0;
 
     /// <summary>The operations that were running at the perturbed call; null before it.</summary>
@@ -69,6 +69,12 @@ internal sealed class Saboteur(TestReplica replica, Scenario scenario, Perturbat
         if (operations.Any(view => view.TimeLimit is not null && !view.IsRunning))
         {
             CallsOfTimeLimit.Add(call);
+        }
+
+        // A fast operation would end before the renewal that is to be recorded or perturbed.
+        if (call.IsChange && !HasStruck && perturbation is null or { Call.MayBeRenewal: true })
+        {
+            await replica.StallAsync(Task.Delay(2 * replica.Get<OperationOptions>().Renewal, clock));
         }
 
         return call == perturbation?.Call ? await PerturbAsync(perturbation.Mishap, phase, send) : await send();

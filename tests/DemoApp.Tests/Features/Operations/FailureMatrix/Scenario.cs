@@ -24,6 +24,9 @@ internal sealed record Scenario(string Name, OperationRequest Request)
     /// <summary>Whether the time limit passes before the stop is lifted.</summary>
     public bool StopOutlastsLimit { get; init; }
 
+    /// <summary>A command that the undisturbed run has to execute. It shows that the setup leads to the intended path.</summary>
+    public string? Command { get; init; }
+
     /// <summary>Leaves out the calls that another scenario covers.</summary>
     public Func<ApiCall, bool> Covers { get; init; } = _ => true;
 
@@ -43,6 +46,7 @@ internal sealed record Scenario(string Name, OperationRequest Request)
                 ResetKind => [Federate, Fault],
                 _ => [],
             },
+            Command = kind is RepairKind ? "rladmin recover db testdb only_configuration" : null,
 
             // A story's acts are scenarios of their own, so it is perturbed only at its own objects and where it starts an act.
             Covers = call => kind.Subject != OperationSubject.Story
@@ -51,6 +55,12 @@ internal sealed record Scenario(string Name, OperationRequest Request)
         new("break with a limit", new BreakRequest([A], TimeLimit: "120", Then: "repair"))
         {
             Covers = call => call.IsRecord && !call.Purpose.StartsWith("break", StringComparison.Ordinal),
+        },
+        new("repair from disk", new RepairRequest(A))
+        {
+            Setup = [new FaultRequest([A], "linkCut"), Break],
+            Command = "rladmin recover all",
+            Covers = call => call.IsChange,
         },
         new("reset after a break", ResetKind.Request) { Setup = [Break], Covers = call => call.IsChange },
         new("stopped break", new BreakRequest([A], TimeLimit: "3600", Then: "federate")) { IsStopped = true },

@@ -121,9 +121,10 @@ internal sealed class TestLab : IAsyncDisposable
         return await task;
     }
 
+    /// <summary>Also waits for replication, because it decides whether the next repair resyncs or restores from disk.</summary>
     public Task UntilHealthyAsync() => UntilAsync("healthy clusters", () => Replica.State is var state && state.Clusters.All(cluster =>
         ClusterHealth.From(cluster, state.Health(cluster.Name)!.Status).Health == Health.Healthy && Quorum.Of(cluster).Ready == 3
-        && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate));
+        && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate && state.History(cluster.Name).WasReplicating));
 
     public Task UntilAsync(string what, Func<bool> holds, TimeSpan? within = null) =>
         UntilAsync(what, () => Task.FromResult(holds()), within);

@@ -39,6 +39,7 @@ internal sealed class TestReplica : IAsyncDisposable
             [$"Clusters:{n}:Kubeconfig"] = lab.Kubeconfig,
             [$"Clusters:{n}:Testdb"] = $"{cluster.Testdb}",
             [$"Clusters:{n}:Federated"] = $"{cluster.TestdbFederated}",
+            [$"Clusters:{n}:ReplicationAddress"] = cluster.Name,
         }));
         settings["Operations:RemoveNodes"] = "true";
         settings["Testdb:QuietProbeInterval"] = "150ms";
