@@ -20,6 +20,8 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
     /// <returns>What was recorded.</returns>
     public async Task<Saboteur> RunAsync()
     {
+        // A stop is identified by its time, and the clock may have stood still since the stop of the previous run.
+        lab.Clock.Advance(TimeSpan.FromMilliseconds(1));
         foreach (var request in scenario.Setup)
         {
             await lab.RunAsync(request);
@@ -180,6 +182,10 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
         {
             Assert.Contains(await lab.RecordsAsync(), record => record.Metadata.Name == "demoapp-stop");
             Assert.False((await Replica.Engine.PlanAsync(new KillPodsRequest(Scenario.B, 1), Presenter, Ct)).Allowed, "The stop is gone.");
+            if (scenario.IsStopped)
+            {
+                Assert.Equal(OperationStatus.Cancelled, saboteur.NewOperations(Replica).Last().Status);
+            }
         }
 
         // A lane that runs beside the perturbed call may have passed its last check already. Rollbacks delete a fault or patch a rec.
