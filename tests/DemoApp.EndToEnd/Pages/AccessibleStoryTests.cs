@@ -37,8 +37,8 @@ public sealed class AccessibleStoryTests
         // The three phones count as attendees, and the frames of the two consoles do not.
         var audience = await program.Http.GetFromJsonAsync<JsonNode>("/api/v1/audience", TestContext.Current.CancellationToken);
         Assert.Equal(3, (int)audience!["attendees"]!);
-        await chromium.CheckOfflineAsync();
         await presenter.HideShopAsync();
+        await chromium.CheckOfflineAsync();
 
         string[] findings = [.. chromium.Findings.Concat(firefox.Findings).Distinct().Order(StringComparer.Ordinal)];
         Assert.True(findings.Length == 0, string.Join('\n', findings));

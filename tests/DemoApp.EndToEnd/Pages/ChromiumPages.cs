@@ -125,6 +125,7 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         }
     }
 
+    /// <summary>Comes last, because the pages stay offline and a banner covers the console's header.</summary>
     public async Task CheckOfflineAsync()
     {
         await attendee.Context.SetOfflineAsync(true);
@@ -132,6 +133,7 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         await Expect(attendee.Locator("dialog.away")).ToBeVisibleAsync();
         await CheckAsync(attendee, "shop, offline");
         await Expect(console.Locator("[data-part=link]")).ToHaveAttributeAsync("data-link", "stale");
+        await Expect(console.Locator(".lost")).ToBeVisibleAsync();
         await CheckAsync(console, "console, offline");
     }
 
