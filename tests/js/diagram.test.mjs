@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bandsOf, ticksOf } from "../../wwwroot/js/shared/band-data.js";
+import { bandsOf, bandsOfRun, ticksOf } from "../../wwwroot/js/shared/band-data.js";
 import { layoutOf, wayOf } from "../../wwwroot/js/shared/diagram/layout.js";
 import { describeSite, serversOf, sitesOf, staleSite } from "../../wwwroot/js/shared/diagram/model.js";
 import { trimHistory } from "../../wwwroot/js/shared/history.js";
-import { podsOf } from "../../wwwroot/js/shared/pods.js";
-import { at, fault, feedOf, record, START, STORY } from "./clusters.mjs";
+import { at, feedOf, record, reportOf, START } from "./clusters.mjs";
 
 const sitesAt = (history, second) => sitesOf(feedOf(history, second), at(second), history);
-const story = record(STORY);
+const story = record("story");
 
 test("The text alternative tells the chain from the shop to the pods", () => {
   assert.equal(describeSite(sitesAt(story, 23)[0]), "a: the shop returns 500 Error via testdb. Database: down for 12 s. "
@@ -27,35 +26,24 @@ test("The group route leads where the client is connected, even after the local 
 });
 
 test("Missing pods keep their places, and other pods are left out", () => {
-  const pod = (name, ready, status = "Running") => ({ name, ready, status });
-  const listed = [pod("a-0", "2/2", "Terminating"), pod("a-2", "1/2"), pod("a-3", "2/2"), pod("a-4", "2/2"), pod("web-1", "1/1")];
-  const { pods, ready, needed, quorum } = podsOf({ rec: { name: "a", nodes: 5 }, pods: listed });
-  assert.deepEqual([pods.map(({ state }) => state), ready, needed, quorum], [["gone", "gone", "starting", "ready", "ready"], 2, 3, false]);
-});
-
-test("Pods that cannot be seen are unknown, not gone", () => {
-  const rec = { name: "a", nodes: 3 };
-  assert.equal(podsOf({ rec, pods: [], connected: false }).quorum, null);
-  assert.equal(podsOf({ rec, pods: [], missingRights: [{ resource: "pods" }] }).quorum, null);
-  assert.equal(podsOf({ rec, pods: [] }).quorum, false);
+  assert.deepEqual(sitesAt(record("two-pods"), 15)[0].pods.pods.map(({ state }) => state), ["gone", "gone", "ready"]);
 });
 
 test("Replication shows its lag, and is not drawn between databases that have no peers", () => {
-  const textOf = (lagMs) => sitesAt(record([], { lagMs }), 5)[0].replication?.text;
+  const textOf = (lagMs) => sitesAt(record("healthy", { lagMs }), 5)[0].replication?.text;
   assert.deepEqual([3, 12_000, 135_000, null].map(textOf), ["lag 3 ms", "lag 12 s", "lag 2 min", undefined]);
 });
 
 test("Replication_RightAfterARepair_DoesNotShowTheOutageAsLag", () => {
-  const history = record(STORY, { lagMs: 49_000 });
+  const history = record("story", { lagMs: 49_000 });
   assert.deepEqual([72, 76].map((second) => sitesAt(history, second)[1].replication.text), ["active", "lag 49 s"]);
 });
 
 test("A fault is drawn where it acts", () => {
-  const [silent] = sitesAt(record([[1, { Faults: fault("silent"), Database: "Silent" }]]), 5);
+  const [silent] = sitesAt(record("partition"), 14);
   assert.deepEqual([silent.fault.kind, silent.replication.state, silent.database.status[0]], ["silent", "active", "silent for 4 s"]);
-  assert.equal(
-    sitesAt(record([[1, { Faults: fault("dead-connections", { label: "dead connections" }) }]]), 5)[0].fault.text, "dead connections");
-  const cut = sitesAt(record([[1, { Faults: fault("linkCut", { peers: ["b"] }) }]], { names: ["a", "b", "c"] }), 5);
+  const history = record("link-cut"), feed = feedOf(history, 5);
+  const cut = sitesOf({ ...feed, clusters: [...feed.clusters, { ...feed.clusters[1], name: "c" }] }, at(5), history);
   assert.deepEqual(cut.map((site) => [site.fault, site.replication.state]), [[null, "cut"], [null, "cut"], [null, "active"]]);
 });
 
@@ -82,7 +70,7 @@ test("On a projector no layout shrinks its text below 28 px", () => {
 });
 
 const spans = (band) => band.map(({ state, from, to }) => `${state} ${(from - START) / 1000}-${(to - START) / 1000}`);
-const bandsAt = (history, second, until = second) => bandsOf(feedOf(history, until).clusters, at(second), history, at(until));
+const bandsAt = (history, second, until = second) => bandsOf(feedOf(history, until), at(second), history, at(until));
 
 test("The bands show that the shop was back before its database", () => {
   const { shop, database } = bandsAt(story, 100);
@@ -91,7 +79,7 @@ test("The bands show that the shop was back before its database", () => {
 });
 
 test("The bands follow the cluster with the outage, and widen to hold it", () => {
-  const { cluster, from } = bandsAt(record([[10, { Database: "Refused" }, "b"]]), 200);
+  const { cluster, from } = bandsAt(record("b-refuses"), 200);
   assert.deepEqual([cluster, at(200) - from], ["b", 240_000]);
 });
 
@@ -101,15 +89,21 @@ test("A trimmed history still knows the state at its start", () => {
   assert.equal(spans(bandsAt(trimHistory(story, at(35)), 45).database).at(0), "Silent 30-45");
 });
 
+test("The bands of a run mark each step at its time, and count from the break", () => {
+  const bands = bandsOfRun({ ...reportOf("by-buttons"), seconds: { at: [], sites: [] } }, "a");
+  assert.deepEqual(bands.steps.map((step) => `${step.name} ${(step.at - START) / 1000}`), ["Break 0", "Fail over 22", "Repair 24", "Reset 27"]);
+  assert.deepEqual(ticksOf(bands, 4).map(({ text }) => text), ["0:00", "0:15"]);
+});
+
 test("The time axis has as many ticks as fit", () => {
-  assert.deepEqual(ticksOf(120_000, 4).map(({ text }) => text), ["−2 min", "−1 min", "now"]);
-  assert.deepEqual(ticksOf(60_000, 1).map(({ text }) => text), ["−1 min", "now"]);
+  assert.deepEqual(ticksOf({ from: 0, to: 120_000 }, 4).map(({ text }) => text), ["−2:00", "−1:00", "now"]);
+  assert.deepEqual(ticksOf({ from: 0, to: 60_000 }, 1).map(({ text }) => text), ["−1:00", "now"]);
 });
 
 test("Diagram_OfAFullDatabase_SaysNeitherRefusedNorPaused", () => {
-  const history = record([[1, { Database: "Refused" }]]), feed = feedOf(history, 5);
-  feed.clusters[0].database.rejects = true;
-  const [full] = sitesOf(feed, at(5), history);
+  const history = record("b-refuses"), feed = feedOf(history, 15);
+  feed.clusters[1].database.rejects = true;
+  const [, full] = sitesOf(feed, at(15), history);
   assert.deepEqual([full.failure[0], full.database.status[0], full.replication.text], ["error reply", "returns errors", "unknown"]);
   assert.deepEqual(sitesAt(story, 23)[0].failure, ["refused"]);
 });

@@ -31,12 +31,13 @@ async function refusedStage(context) {
   context.mock.method(globalThis, "fetch", async () => Response.json({ presenter: false }));
   globalThis.document = Object.assign(new EventTarget(), { createElement: () => new Element() });
   const head = { headline: new Element(), title: new Element(), text: new Element(), steps: new Element() };
-  const acts = createStageActs(head), history = record([]);
+  const acts = createStageActs(head), history = record("healthy");
 
   function captionAt(time, change = {}, status = "playing") {
     second = time;
     const story = { act: "healthy", next: "break", pause: null, nextAt: null, begunAt: null, waitsFor: null, ...change };
-    acts.show(feedOf(history, second, [{ id: "story-1", kind: "story", status, steps: [], story }]), at(second), history);
+    const feed = feedOf(history, second, [{ id: "story-1", kind: "story", status, steps: [], story }]);
+    acts.show({ ...feed, outage: { ...feed.outage, act: story.position ?? story.act } }, at(second));
     return head.text.textContent;
   }
 

@@ -4,7 +4,6 @@ import { tileSize } from "../../wwwroot/js/stage/stage-wall.js";
 import { nextTheme, themeOf } from "../../wwwroot/js/stage/stage-theme.js";
 import { previewOf, walk } from "../../wwwroot/js/stage/stage-acts.js";
 import { clickerStep, isBlankKey, isLetter } from "../../wwwroot/js/shared/keys.js";
-import { unhurried } from "../../wwwroot/js/shared/room-caption.js";
 import { audienceWords, followRefreshPrompt, shouldRefresh } from "../../wwwroot/js/shared/audience.js";
 import { rateWords, ratesWith } from "../../wwwroot/js/console/refresh-rate.js";
 
@@ -28,14 +27,6 @@ test("Preview_OfAnotherAct_KeepsTheHeadlineOfTheObservedOne", () => {
     { act: "watch", title: "Watch", text: "Preview of act 5, Repair: a person recovers the database." });
 });
 
-test("An act that is over at once is read all the same, and the next one told is the newest", () => {
-  let time = 0;
-  const told = unhurried(() => time);
-  const at = (moment, act) => { time = moment; return told(act); };
-  assert.deepEqual([at(0, "healthy"), at(9000, "break"), at(9100, "watch"), at(12000, "federate"), at(13000, "federate")],
-    ["healthy", "break", "break", "break", "federate"]);
-});
-
 test("A rate that was set elsewhere is offered too", () => {
   assert.deepEqual(ratesWith(3), [0, 1, 2, 3, 5, 10, 30]);
   assert.deepEqual([0, 1, 3].map(rateWords), ["off", "every second", "every 3 s"]);
@@ -44,7 +35,7 @@ test("A rate that was set elsewhere is offered too", () => {
 test("Attendees are counted by what they see, and those who have not refreshed apart", () => {
   assert.equal(audienceWords({ attendees: 0, outcomes: {} }), "No attendees yet");
   assert.equal(audienceWords({ attendees: 2, fresh: { refused: 2 }, stale: 0 }), "All 2 attendees see 500");
-  assert.equal(audienceWords({ attendees: 6, fresh: { ok: 1, refused: 2 }, stale: 3 }), "1 sees the shop · 2 see 500 · 3 not refreshed");
+  assert.equal(audienceWords({ attendees: 6, fresh: { ok: 1, refused: 2 }, stale: 3 }), "1 sees the shop · 2 see 500 · 3 have not refreshed");
 });
 
 test("The room is asked to refresh only while that would change what many of them see", () => {

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cueOf, linesOf, upcomingCue } from "../../wwwroot/js/console/cues.js";
-import { bandsOf, storyStart } from "../../wwwroot/js/shared/band-data.js";
+import { bandsOf } from "../../wwwroot/js/shared/band-data.js";
 import { closingFigures } from "../../wwwroot/js/shared/closing.js";
 import { lettersOf } from "../../wwwroot/js/shared/diagram/cluster.js";
 import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { actLine, clickerWord, followStory, nextLine } from "../../wwwroot/js/shared/story.js";
-import { STORY, at, feedOf, iso, record } from "./clusters.mjs";
+import { at, feedOf, iso, record } from "./clusters.mjs";
 
 const told = (change = {}, status = "playing", id = "story-1") => ({
   id, kind: "story", status, steps: ["Healthy", "Break", "Watch"].map((name) => ({ name, detail: null })),
@@ -58,40 +58,31 @@ test("Lines_FitThePhonesAndTheNumberOfClusters", () => {
 });
 
 test("Headline_IsTheLessonOfWhatWasObserved", () => {
-  const history = record(STORY);
-  const lessonAt = (second) => followCaption()(feedOf(history, second), at(second), history).caption.lesson;
+  const history = record("story");
+  const lessonAt = (second) => followCaption()(feedOf(history, second), at(second)).caption.lesson;
   assert.deepEqual([5, 12, 35, 55].map(lessonAt), [
     "The shop depends on its database.", "No pod, no quorum, no database.", "The pods are back. The database is not.",
     "A replica brings the shop back.",
   ]);
 });
 
-test("Headline_AfterARestartInActThree_IsTheSame_IfTheStorySawTheBreak", () => {
-  const history = record([], { start: { Database: "Silent" } });
-  const lessonIf = (isTentative) => {
-    const story = told({ position: "watch", next: "federate", cluster: "a", isTentative });
-    return followCaption()(feedOf(history, 5, [story]), at(5), history).caption.lesson;
-  };
-  assert.deepEqual([false, true].map(lessonIf), ["The pods are back. The database is not.", "The database is out."]);
-});
-
 test("ClosingScreen_StaysUntilSomethingElseHappens", () => {
   const ended = (change, status = "succeeded") => ({ ...told({ act: "reset", next: null, ...change }, status), finishedAt: iso(5) });
-  const closesAt = (second, operations, history = record([])) =>
-    followCaption()(feedOf(history, second, operations), at(second), history).closing;
+  const closesAt = (second, operations, history = record("healthy")) =>
+    followCaption()(feedOf(history, second, operations), at(second)).closing;
   assert.equal(closesAt(500, [ended()]), true);
   assert.equal(closesAt(500, [ended({ pause: 10 })]), false);
   assert.equal(closesAt(6, [ended({ rehearsal: true })]), false);
   assert.equal(closesAt(6, [ended({}, "cancelled")]), false);
   assert.equal(closesAt(9, [{ kind: "route", startedAt: iso(8) }, ended()]), false);
-  assert.deepEqual([9, 12, 100].map((second) => closesAt(second, [ended()], record(STORY))), [true, false, false]);
+  assert.deepEqual([9, 12, 100].map((second) => closesAt(second, [ended()], record("story"))), [true, false, false]);
 });
 
 test("ClosingFigures_ComeFromThisRunsReport_AndNameMissingWrites", () => {
   const site = { site: "a", visitor: { downtime: 48 }, requests: { total: 2000, refused500: 200, silent504: 1000 } };
   const report = { endedAt: iso(90), sites: [{ site: "b" }, site], writes: { acknowledged: 800, lost: 2, notHere: 1 } };
   const figures = (change) =>
-    closingFigures({ ...report, ...change }, told({ cluster: "a", brokenAt: iso(10) }))?.map(({ value, label }) => `${value} ${label}`);
+    closingFigures({ ...report, ...change }, { cluster: "a", brokenAt: iso(10) })?.map(({ value, label }) => `${value} ${label}`);
   assert.deepEqual(figures(), ["48 s shop downtime", "1,200 of 2,000 requests failed", "2 of 800 writes lost, 1 still missing"]);
   assert.equal(figures({ writes: null, endedAt: null })[2], "– no writes were made");
   assert.equal(figures({ endedAt: iso(9) }), undefined);
@@ -103,16 +94,16 @@ test("Clusters_WhoseNamesDifferInOneLetter_ShowThatLetter", () => {
 });
 
 test("Bands_BeforeARestart_ShowWhatTheVisitorGot", () => {
-  const history = record([], { start: { Database: "Refused" } });
+  const history = record("starting");
   history.samples = [{ at: at(-30), until: at(-5), sites: { a: { visitor: 504 } } }];
-  const { shop } = bandsOf(feedOf(history, 5).clusters, at(5), history);
+  const { shop } = bandsOf(feedOf(history, 5), at(5), history);
   assert.deepEqual(shop, [{ state: "Silent", from: at(-30), to: at(-5) }, { state: "Down", from: at(0), to: at(5) }]);
 });
 
 test("Bands_OfATalk_LeaveOutTheOutageOfItsRehearsal", () => {
-  const history = record(STORY), rehearsal = { ...told({ rehearsal: true }, "succeeded"), startedAt: iso(9), finishedAt: iso(91) };
+  const history = record("story"), rehearsal = { ...told({ rehearsal: true }, "succeeded"), startedAt: iso(9), finishedAt: iso(91) };
   const statesAt = (second, ...operations) =>
-    bandsOf(feedOf(history, second).clusters, at(second), history, at(second), storyStart(operations)).database.map(({ state }) => state);
+    bandsOf(feedOf(history, second, operations), at(second), history).database.map(({ state }) => state);
   assert.deepEqual(statesAt(100), ["Serving", "Down", "Silent", "Serving"]);
   assert.deepEqual(statesAt(80, { ...rehearsal, finishedAt: null }), ["Serving", "Down", "Silent", "Serving"]);
   assert.deepEqual(statesAt(100, rehearsal), ["Serving"]);

@@ -143,7 +143,11 @@ internal sealed record RecSnapshot(string Name, string? State, string? SpecStatu
 
     /// <summary>Whether a recovery was requested or is under way.</summary>
     [JsonIgnore]
-    public bool IsRecovering => ClusterRecovery || RecoveryStates.Contains(State ?? "");
+    public bool IsRecovering => ClusterRecovery || State is "RecoveryReset" or "RecoveringFirstPod";
+
+    /// <summary>Whether the operator is at work. A new cluster passes through Initializing too, so that state alone is no recovery.</summary>
+    [JsonIgnore]
+    public bool IsStartingPods => IsRecovering || State == "Initializing";
 
     /// <summary>Its pods are up: also while the operator replaces them one by one.</summary>
     [JsonIgnore]

@@ -20,7 +20,7 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
 
         await using var cordon = await Cordon.CreateAsync(Lab);
         await presenter.GetByLabel("Time limit").SelectOptionAsync("repair PT5M");
-        await Expect(presenter.Locator(".plan-list")).ToContainTextAsync("still down after 5 min, it is repaired once");
+        await Expect(presenter.Locator(".other-actions .plan-list")).ToContainTextAsync("still down after 5 min, it is repaired once");
         await Browsers.KeepAsync(presenter, "limit-presenter");
         await Browsers.PressAsync(presenter, "Break demo-clustera");
         await Expect(presenter.Locator(".operations")).ToContainTextAsync("time limit: will repair at");
@@ -34,14 +34,14 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
         await presenter.Keyboard.PressAsync("Enter");
         await Expect(anyone.Locator(".stop-held")).ToContainTextAsync("Emergency stop: wrong cluster");
         await Expect(anyone.GetByRole(AriaRole.Button, new() { Name = "Lift the stop" })).ToBeHiddenAsync();
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Federate" }).ClickAsync();
-        await Expect(presenter.Locator(".plan-reasons")).ToContainTextAsync("Stopped at");
+        await presenter.OpenFormAsync("Fail over");
+        await Expect(presenter.Locator(".other-actions .plan-reasons")).ToContainTextAsync("Stopped at");
         await Browsers.KeepAsync(presenter, "stopped-presenter");
         await Browsers.KeepAsync(anyone, "stopped-anyone");
 
         await presenter.GetByRole(AriaRole.Button, new() { Name = "Lift the stop" }).ClickAsync();
         await Expect(anyone.Locator("section.stop")).ToBeHiddenAsync();
-        await Expect(presenter.Locator(".plan-reasons")).ToBeHiddenAsync();
+        await Expect(presenter.Locator(".other-actions .plan-reasons")).ToBeHiddenAsync();
         browsers.AssertNoComplaints();
     }
 
@@ -68,11 +68,11 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
     {
         var browsers = await BrowsersAsync();
         var presenter = await browsers.SignInAsync(Lab);
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Federate" }).ClickAsync();
-        await presenter.GetByLabel("Route a shop").CheckAsync();
+        await presenter.OpenFormAsync("Fail over");
+        await presenter.GetByLabel("Switch a shop").CheckAsync();
         await presenter.GetByRole(AriaRole.Combobox, new() { Name = "Via" }).SelectOptionAsync("group");
 
-        await Browsers.PressAsync(presenter, "Route demo-clustera via group");
+        await Browsers.PressAsync(presenter, "Fail over demo-clustera via group");
 
         var result = presenter.Locator(".act-choose .result");
         await Expect(result).ToContainTextAsync("Route switched in ");
@@ -87,7 +87,7 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
-    public async Task Fault_StartedByItsButton_GetsTheRightAdvice_AndEndsInTheActRepair()
+    public async Task Fault_StartedByItsButton_GetsTheRightAdvice_AndEndsFromTheGuide()
     {
         var browsers = await BrowsersAsync();
         var presenter = await browsers.SignInAsync(Lab);
@@ -99,26 +99,25 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
 
         await presenter.DatabaseIsAsync("Silent");
         await Expect(presenter.Locator(".act-choose .result").GetByRole(AriaRole.Button, new() { Name = "Undo" })).ToBeVisibleAsync();
-        await Expect(presenter.ClusterAction("End fault")).ToBeVisibleAsync();
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Watch" }).ClickAsync();
-        await Expect(presenter.Locator("#act .advice")).ToContainTextAsync("delete networkchaos");
-        await Expect(presenter.Locator("#act .advice")).Not.ToContainTextAsync("rladmin");
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Repair" }).ClickAsync();
-        await Browsers.PressAsync(presenter, "End the fault in demo-clustera");
+        await presenter.BackToTheGuideAsync();
+        await Expect(presenter.Locator("#act-more > .copy-lines")).ToContainTextAsync("delete networkchaos");
+        await Expect(presenter.Locator("#act")).Not.ToContainTextAsync("rladmin");
+
+        await Browsers.PressAsync(presenter, "End fault in demo-clustera");
         await presenter.DatabaseIsAsync("Serving");
         browsers.AssertNoComplaints();
     }
 
     [Fact]
-    public async Task Fault_StartedWithKubectl_MarksTheActBreak_AndOpensWatch()
+    public async Task Fault_StartedWithKubectl_MarksTheActBreak_AndGetsItsAdvice()
     {
         var presenter = await (await BrowsersAsync()).SignInAsync(Lab);
-        var current = presenter.Locator(".act-tab[data-now] .act-title");
-        await Expect(current).ToHaveTextAsync("Healthy");
+        var current = presenter.Locator(".guide-acts [aria-current]");
+        await Expect(current).ToHaveCountAsync(0);
 
         (await Lab.KubectlAsync("apply", "-f", Path.Combine(Repository.Root, "k8s", "chaos", "testdb-dead-connections.yaml"))).Succeeded();
 
         await Expect(current).ToHaveTextAsync("Break");
-        await Expect(presenter.Locator("#act .advice")).ToContainTextAsync("until their clients replace them");
+        await Expect(presenter.Locator(".guide-next")).ToContainTextAsync("until their clients replace them");
     }
 }

@@ -16,10 +16,10 @@ public sealed class ManyClustersTests
         await Expect(console.Locator("#diagram [data-database=Serving]")).ToHaveCountAsync(6);
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Start the talk" })).ToBeEnabledAsync();
         await console.AssertFitsLaptopAsync();
-        foreach (var act in new[] { "Reset", "Federate", "Break" })
+        foreach (var act in new[] { "Reset", "Fail over", "Break" })
         {
-            await console.GetByRole(AriaRole.Tab, new() { Name = act }).ClickAsync();
-            await Expect(console.Locator(".plan-list li").First).ToBeVisibleAsync();
+            await console.OpenFormAsync(act);
+            await Expect(console.Locator(".other-actions .plan-list li").First).ToBeVisibleAsync();
             await console.AssertFitsLaptopAsync();
         }
         var student = await browsers.OpenAsync($"{program.Address}admin", 390, 844);

@@ -44,7 +44,7 @@ public sealed class PreferencesTests(PagesLab lab) : PagesLabTests(lab)
         Assert.Equal(0, await page.EvaluateAsync<int>(
             "[...document.querySelectorAll('.state[data-state=Serving]')]"
             + $".filter(e => getComputedStyle(e, '::before').backgroundColor === {paper}).length"));
-        // The presenter's controls load after the diagram.
+        await page.OpenFormAsync("Break");
         await Until.SeenAsync("one underlined act", () => page.EvaluateAsync<int>(
             $"[...document.querySelectorAll('.act-tab')].filter(e => getComputedStyle(e).borderBottomColor !== {paper}).length"),
             count => count == 1);

@@ -41,7 +41,7 @@ public sealed class ReconnectTests
         Assert.Equal(presenter.ViewportSize!.Width, (await lost.BoundingBoxAsync())!.Width);
         await Expect(button).ToBeDisabledAsync();
         await presenter.DatabaseIsAsync("Unknown");
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Reset" }).ClickAsync();
+        await presenter.OpenFormAsync("Reset");
         await Expect(presenter.Locator(".act-choose .button")).ToBeDisabledAsync();
 
         // With another key the program knows none of the sessions, as if its data had not been kept.
@@ -64,7 +64,7 @@ public sealed class ReconnectTests
         await Expect(again).ToBeVisibleAsync();
         await presenter.GetByLabel("Passcode").FillAsync(DemoProgram.Passcode);
         await presenter.Keyboard.PressAsync("Enter");
-        await presenter.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
+        await presenter.OpenFormAsync("Break");
         await Expect(button).ToBeEnabledAsync();
         await Expect(again).ToBeHiddenAsync();
     }

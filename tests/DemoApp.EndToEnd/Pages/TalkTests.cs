@@ -38,7 +38,7 @@ public sealed class TalkTests
         await stage.Keyboard.PressAsync("PageDown");
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Waiting for the pods");
         await cordon.LiftAsync();
-        await ShowsAsync("Watch", "The pods are back, but the database is not", "to start Federate");
+        await ShowsAsync("Watch", "The pods are back, but the database is not", "to start Fail over");
 
         await Expect(stage.Locator("#headline")).ToHaveTextAsync("The pods are back. The database is not.");
         await Expect(stage.FrameLocator("iframe").Locator("h1")).ToContainTextAsync("504");
@@ -48,22 +48,24 @@ public sealed class TalkTests
         await Expect(stage.Locator("#act-words")).ToContainTextAsync("Paused.");
         await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("Paused.");
         await console.Keyboard.PressAsync("b");
-        await ShowsAsync("Watch", "Every pod is green", "to start Federate");
+        await ShowsAsync("Watch", "Every pod is green", "to start Fail over");
 
         // The clicker also works while the focus is in the shop.
         await console.FrameLocator("iframe").Locator(".brand").PressAsync("ArrowRight");
-        await ShowsAsync("Federate", "my cart is still there", "to start Repair");
+        await ShowsAsync("Fail over", "my cart is still there", "to start Repair");
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "a person decides", "to start Reset");
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.GetByText("Is this real?")).ToBeVisibleAsync();
+        await Expect(console.Locator(".guide-ending")).ToBeVisibleAsync();
         await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.Locator(".talk-say")).ToContainTextAsync("Three things to take home");
+        await Expect(console.GetByText("Questions that audiences ask")).ToBeVisibleAsync();
+        await Expect(stage.Locator("#closing .step")).ToHaveTextAsync(["Break", "Fail over", "Repair", "Reset"]);
         await Expect(stage.Locator("#closing")).ToContainTextAsync("requests failed");
         await stage.Keyboard.PressAsync("PageDown");
         await Expect(stage.Locator("#act-words")).ToBeEmptyAsync();
-        await Expect(stage.Locator(".closing-lessons li")).ToHaveTextAsync(await console.Locator(".talk-say strong").AllInnerTextsAsync());
+        var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
+        await Expect(stage.Locator(".closing-lessons li")).ToHaveTextAsync(notes.Skip(1));
         await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 
@@ -81,24 +83,27 @@ public sealed class TalkTests
             await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(instruction);
             await Expect(console.Locator(".talk-say")).ToContainTextAsync(line);
             await Expect(console.Locator(".talk h2")).ToContainTextAsync(act);
-            await Expect(console.Locator(".act-tab[data-now][aria-selected=true] .act-title")).ToHaveTextAsync(act);
             await Expect(stage.Locator("#act")).ToHaveTextAsync(act);
             await console.AssertFitsLaptopAsync();
         }
     }
 
     [Fact]
-    public async Task Replay_AfterAnAbortedTalk_PlaysTheSample_UntilARehearsalHasTheWholeStory()
+    public async Task Replay_PlaysTheSample_UntilTheUserHasHadAnOutage()
     {
         await using var program = await DemoProgram.StartAsync("0.05");
         await program.ReadyToReportAsync();
         await using var browsers = await Browsers.StartAsync();
         var console = await browsers.OpenAsync(program.SignInLink);
+        var projector = await browsers.OpenAsync($"{program.Address}replay", 1920, 1080);
+        await Expect(projector.Locator(".replay-mark")).ToHaveTextAsync("SAMPLE REPLAY");
         await Browsers.PressAsync(console, "Start the talk");
         await Expect(console.Locator(".talk-instruction")).ToContainTextAsync("to start Break");
         await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.Locator(".talk-next")).ToContainTextAsync("Next: Federate");
+        await Expect(console.Locator(".talk-next")).ToContainTextAsync("Next: Fail over");
         await console.GetByRole(AriaRole.Button, new() { Name = "Stop the story" }).ClickAsync();
+        await projector.ReloadAsync();
+        await Expect(projector.Locator("#title")).ToHaveTextAsync("Outage in demo-clustera");
         var bar = console.Locator(".story-bar");
         await Expect(bar).ToContainTextAsync("The database in demo-clustera is down.");
         await bar.GetByRole(AriaRole.Button, new() { Name = "Reset" }).ClickAsync();
@@ -106,11 +111,9 @@ public sealed class TalkTests
         await Expect(bar).ToBeHiddenAsync();
         await RunsHaveEndedAsync(program, 1);
 
-        var projector = await browsers.OpenAsync($"{program.Address}replay", 1920, 1080);
-        await Expect(projector.Locator(".replay-mark")).ToHaveTextAsync("SAMPLE REPLAY");
-
         await projector.GotoAsync($"{program.Address}stage");
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Healthy" }).ClickAsync();
+        await Browsers.PressAsync(console, "Again");
+        await console.GetByText("Rehearsal and choices").ClickAsync();
         await Browsers.PressAsync(console, "Rehearse");
         var checks = console.Locator(".verdict li");
         await Expect(checks).ToHaveCountAsync(5);
@@ -131,7 +134,7 @@ public sealed class TalkTests
             await projector.Keyboard.PressAsync("PageUp");
             acts.Add(await projector.Locator("#act").InnerTextAsync());
         }
-        Assert.Equal(["Reset", "Repair", "Federate", "Watch", "Break", "Healthy"], acts.Distinct());
+        Assert.Equal(["Reset", "Repair", "Fail over", "Watch", "Break", "Healthy"], acts.Distinct());
         browsers.AssertNoComplaints();
     }
 

@@ -53,10 +53,14 @@ internal sealed class ThreeClicks(IPage console)
     {
         await console.ClusterAction("Repair").ClickAsync();
         await console.DatabaseIsAsync("Serving");
+        await Expect(console.Locator(".button:visible")).ToHaveTextAsync("Again");
+        await Expect(console.Locator(".guide-ending")).ToContainTextAsync("shop downtime");
+        await Expect(console.Locator("#bands .step")).ToHaveTextAsync(["Break", "Fail over", "Repair"]);
     }
 
     public async Task HideShopAsync()
     {
+        await console.OpenMenuAsync();
         await console.GetByRole(AriaRole.Button, new() { Name = "Hide shop" }).ClickAsync();
         await Expect(console.Locator("iframe")).ToHaveCountAsync(0);
     }

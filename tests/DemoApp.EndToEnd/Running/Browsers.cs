@@ -58,7 +58,7 @@ internal sealed class Browsers : IAsyncDisposable
         var console = await OpenAsync($"{program.Address}admin/sign-in");
         await console.GetByLabel("Passcode").FillAsync(DemoProgram.Passcode);
         await console.Keyboard.PressAsync("Enter");
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
+        await console.OpenFormAsync("Break");
         return console;
     }
 

@@ -21,6 +21,7 @@ public sealed class IssuerTests
         var page = await browsers.OpenAsync($"{program.Address}admin/sign-in");
         await Browsers.KeepAsync(page, "sign-in-issuer");
         await page.GetByRole(AriaRole.Link, new() { Name = "Sign in with the workshop's accounts" }).ClickAsync();
+        await page.OpenMenuAsync();
         var leave = page.GetByRole(AriaRole.Button, new() { Name = "Sign out" });
         await Expect(leave).ToBeVisibleAsync();
         var session = Assert.Single(await page.Context.CookiesAsync(), cookie => cookie.Name == "demoapp-presenter");

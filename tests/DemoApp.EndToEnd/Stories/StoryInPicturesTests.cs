@@ -45,7 +45,7 @@ public sealed class StoryInPicturesTests
         await Expect(stage.Locator("#wall-words")).ToHaveTextAsync("All 3 attendees see the shop");
         await scene.KeepAsync("1-healthy");
 
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
+        await console.OpenFormAsync("Break");
         await Expect(console.Locator(".act-kubectl")).ToContainTextAsync("clusterRecovery");
         await using var cordon = await Cordon.CreateAsync(program);
         await scene.PressAsync("Break demo-clustera");
@@ -64,21 +64,18 @@ public sealed class StoryInPicturesTests
         await cordon.LiftAsync();
         await scene.ActIsAsync("Watch");
         await scene.SitesAreAsync("Silent", "Silent");
-        await Expect(column.Locator(".cluster-next")).ToContainTextAsync("rladmin recover all");
+        await Expect(console.Locator(".guide-next")).ToContainTextAsync("Waiting will not bring it back");
         await Expect(ada.Locator("main")).ToContainTextAsync("504");
         await Expect(ben.Locator("main")).ToContainTextAsync("504");
         await Expect(cleo.Locator("#state")).ToHaveTextAsync("Serving");
         await Expect(stage.Locator("#wall-words")).ToHaveTextAsync("1 sees the shop · 2 see 504");
-        // A clicker walks the acts; the one before it is where the room is.
-        await console.Locator("h1").ClickAsync();
-        await console.Keyboard.PressAsync("PageDown");
-        await Expect(console.GetByRole(AriaRole.Tab, new() { Name = "Watch" })).ToHaveAttributeAsync("aria-selected", "true");
+        await console.BackToTheGuideAsync();
         await scene.KeepAsync("3-watch");
 
-        await console.Keyboard.PressAsync("PageDown");
-        await scene.PressAsync("Federate testdb");
+        await console.OpenFormAsync("Fail over");
+        await scene.PressAsync("Create testdb-federated");
         await Expect(console.Locator(".federated").First).ToContainTextAsync("demo-clusterb");
-        await scene.PressAsync("Route demo-clustera via testdb-federated");
+        await scene.PressAsync("Fail over demo-clustera via testdb-federated");
         await Expect(ada.Locator("#served")).ToContainTextAsync("testdb-federated");
         await Expect(ben.Locator("#served")).ToContainTextAsync("testdb-federated");
         await Expect(ben.Locator(".failed-over")).ToHaveTextAsync("Your data now comes from demo-clusterb");
@@ -89,7 +86,7 @@ public sealed class StoryInPicturesTests
         await Expect(stage.Locator("#wall-words")).ToHaveTextAsync("All 3 attendees see the shop");
         await scene.KeepAsync("4-federate");
 
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Repair" }).ClickAsync();
+        await console.OpenFormAsync("Repair");
         await scene.PressAsync("Repair demo-clustera");
         await scene.SitesAreAsync("Serving", "Serving");
         await ResultIsAsync(console, "Repaired in ");
@@ -99,7 +96,7 @@ public sealed class StoryInPicturesTests
         await Expect(stage.Locator("#act-words")).ToContainTextAsync(fromDisk ? "restored from disk" : "resynced from demo-clusterb");
         await scene.KeepAsync("5-repair");
 
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Reset" }).ClickAsync();
+        await console.OpenFormAsync("Reset");
         await scene.PressAsync("Reset everything");
         await scene.ActIsAsync("Healthy");
         await ResultIsAsync(console, "Reset in ");
@@ -117,9 +114,9 @@ public sealed class StoryInPicturesTests
     /// <summary>The story has left nothing behind that would offer other buttons for the next one.</summary>
     private static async Task OffersTheStoryAgainAsync(IPage console)
     {
-        foreach (var (act, button) in new[] { ("Break", "Break demo-clustera"), ("Federate", "Federate testdb") })
+        foreach (var (act, button) in new[] { ("Break", "Break demo-clustera"), ("Fail over", "Create testdb-federated") })
         {
-            await console.GetByRole(AriaRole.Tab, new() { Name = act }).ClickAsync();
+            await console.OpenFormAsync(act);
             await Expect(console.GetByRole(AriaRole.Button, new() { Name = button, Exact = true })).ToBeEnabledAsync();
         }
     }
@@ -135,7 +132,7 @@ public sealed class StoryInPicturesTests
         foreach (var width in new[] { 320, 390, console.ViewportSize!.Width })
         {
             await console.SetViewportSizeAsync(width, 1000);
-            Assert.Equal(1, await console.Locator(".guard code").EvaluateAsync<int>(Lines));
+            Assert.Equal(1, await console.Locator(".other-actions .guard code").EvaluateAsync<int>(Lines));
         }
         await name.FillAsync("demo-clustera");
         await Expect(button).ToHaveTextAsync("Break demo-clusterb");
@@ -150,7 +147,7 @@ public sealed class StoryInPicturesTests
     private static async Task ResultIsAsync(IPage console, string sentence)
     {
         await Expect(console.Locator(".act-choose .result-words")).ToContainTextAsync(sentence);
-        await Expect(console.Locator(".plan-reasons")).ToBeHiddenAsync();
+        await Expect(console.Locator(".other-actions .plan-reasons")).ToBeHiddenAsync();
     }
 
     private static async Task ReportAndReplayAsync(DemoProgram program, IPage console)
@@ -158,6 +155,7 @@ public sealed class StoryInPicturesTests
         await Until.SeenAsync(
             "the run's end", () => program.Http.GetStringAsync("/api/v1/report"),
             report => System.Text.Json.Nodes.JsonNode.Parse(report)!["endedAt"] is not null);
+        await console.OpenMenuAsync();
         await console.GetByRole(AriaRole.Link, new() { Name = "Report" }).ClickAsync();
         await Expect(console.Locator(".figures")).ToContainTextAsync("Pods back, database not");
         await Gallery.KeepAsync(console, "7-report");

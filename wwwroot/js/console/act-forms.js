@@ -1,7 +1,6 @@
 // @ts-check
 // The choices of each act. A form turns them into the request that its button sends.
 import { el } from "../shared/dom.js";
-import { federateNext, hasFaults, repairable, serves } from "../shared/acts.js";
 import { FEDERATED, OWN } from "../shared/words.js";
 import { createBreakForm } from "./break-form.js";
 import { createChoices, createSelect } from "./form-fields.js";
@@ -16,9 +15,9 @@ export const FORMS = {
 /** @param {Feed} feed */
 const namesOf = (feed) => feed.clusters.map(({ name }) => name);
 
-/** Keeps the selected cluster, or selects the first one. @param {ReturnType<typeof createChoices>} choices @param {Feed} feed */
+/** Keeps the selected cluster, or selects that of the outage. @param {ReturnType<typeof createChoices>} choices @param {Feed} feed */
 function showClusters(choices, feed) {
-  choices.show(namesOf(feed), choices.selected().length > 0 ? choices.selected() : namesOf(feed).slice(0, 1));
+  choices.show(namesOf(feed), choices.selected().length > 0 ? choices.selected() : [feed.outage.cluster ?? ""]);
 }
 
 /** @param {() => void} onChange @returns {ActForm} */
@@ -30,7 +29,6 @@ function createScaleForm(onChange) {
   let shown = "";
   return {
     element: el("div.act-fields", {}, cluster.element, nodes.element),
-    optional: true,
     show(feed) {
       showClusters(cluster, feed);
       const [name] = cluster.selected();
@@ -50,7 +48,7 @@ function createScaleForm(onChange) {
 
 /** @param {() => void} onChange @returns {ActForm} */
 function createFederateForm(onChange) {
-  const ACTIONS = { federate: "Federate testdb", route: "Route a shop", unfederate: "Remove the federation" };
+  const ACTIONS = { federate: `Create ${FEDERATED}`, route: "Switch a shop", unfederate: `Remove ${FEDERATED}` };
   const SERVICES = { [OWN]: OWN, [FEDERATED]: FEDERATED, group: "group (client failover)" };
   const ALL = "every cluster";
   const action = createChoices("Action", "radio", onChange);
@@ -60,11 +58,11 @@ function createFederateForm(onChange) {
     element: el("div.act-fields", {}, action.element, shop.element, service.element),
     show(feed) {
       // The form moves on to the next step when that changes. Otherwise it keeps the user's choice.
-      const next = federateNext(feed.clusters), step = next !== null && next.kind !== suggested ? next : null;
-      suggested = next?.kind ?? suggested;
-      action.show(Object.keys(ACTIONS), step ? [step.kind] : action.selected(), (kind) => ACTIONS[kind]);
-      shop.show([...namesOf(feed), ALL], step ? step.page : shop.value());
-      service.show(Object.keys(SERVICES), step ? FEDERATED : service.value(), (name) => SERVICES[name]);
+      const next = feed.clusters.every(({ federated }) => federated) ? "route" : "federate", hasMoved = next !== suggested;
+      suggested = next;
+      action.show(Object.keys(ACTIONS), hasMoved ? [next] : action.selected(), (kind) => ACTIONS[kind]);
+      shop.show([...namesOf(feed), ALL], hasMoved ? feed.outage.cluster ?? "" : shop.value());
+      service.show(Object.keys(SERVICES), hasMoved ? FEDERATED : service.value(), (name) => SERVICES[name]);
       shop.element.hidden = service.element.hidden = action.selected()[0] !== "route";
     },
     request() {
@@ -74,25 +72,23 @@ function createFederateForm(onChange) {
     },
     label() {
       const [kind = "federate"] = action.selected();
-      return kind === "route" ? `Route ${shop.value() === ALL ? "every shop" : shop.value()} via ${service.value()}` : ACTIONS[kind];
+      if (kind !== "route") return ACTIONS[kind];
+      const shops = shop.value() === ALL ? "every shop" : shop.value();
+      return service.value() === OWN ? `Fail back ${shops}` : `Fail over ${shops} via ${service.value()}`;
     },
   };
 }
 
 /** @param {() => void} onChange @returns {ActForm} */
 function createRepairForm(onChange) {
-  const ACTIONS = { endFault: "End the network fault", repair: "Recover the database" };
+  const ACTIONS = { endFault: "End the network fault", repair: "Repair the database" };
   const cluster = createChoices("Cluster", "radio", onChange), action = createChoices("Action", "radio", onChange);
   const endsFault = () => !action.element.hidden && action.selected()[0] === "endFault";
   return {
     element: el("div.act-fields", {}, cluster.element, action.element),
     show(feed) {
-      const { clusters } = feed;
-      // Once every cluster serves, the repaired one stays selected, next to its result.
-      const worst = repairable(clusters)[0] ?? clusters.find((one) => !serves(one)) ?? clusters.find(hasFaults);
-      if (worst && !cluster.touched()) cluster.show(namesOf(feed), [worst.name]);
-      else showClusters(cluster, feed);
-      action.element.hidden = !clusters.some((one) => one.name === cluster.selected()[0] && hasFaults(one));
+      showClusters(cluster, feed);
+      action.element.hidden = !feed.clusters.some(({ name, faults }) => name === cluster.selected()[0] && faults?.length);
       const selected = action.touched() && !action.element.hidden ? action.selected() : ["endFault"];
       action.show(Object.keys(ACTIONS), selected, (kind) => ACTIONS[kind]);
     },
@@ -101,7 +97,7 @@ function createRepairForm(onChange) {
       if (name === undefined) return null;
       return endsFault() ? { kind: "endFault", clusters: [name] } : { kind: "repair", cluster: name };
     },
-    label: () => `${endsFault() ? "End the fault in" : "Repair"} ${cluster.selected()[0] ?? "a cluster"}`,
+    label: () => `${endsFault() ? "End fault in" : "Repair"} ${cluster.selected()[0] ?? "a cluster"}`,
   };
 }
 

@@ -19,7 +19,7 @@ export function createActPanel(act, { onSignedOut }) {
   });
   const { reasons, effects } = planner;
   const label = el("span");
-  const button = el(choices.optional ? "button.button-quiet" : "button.button", { type: "submit", disabled: true }, label);
+  const button = el("button.button", { type: "submit", disabled: true }, label);
   const result = createResultLine({ onSignedOut });
   const hint = el("p.plan-hint", { hidden: true }), title = el("h3"), steps = el("ol.steps"), lines = el("div.copy-lines");
   const planBlock = el("div.act-plan", { hidden: true }, title, reasons, effects, steps);

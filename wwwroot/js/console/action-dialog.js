@@ -6,11 +6,10 @@ import { el, setText } from "../shared/dom.js";
 import { controls } from "./connection.js";
 import { createPlanner } from "./planner.js";
 
-/** @import { Action } from "./next-actions.js" */
-/** @import { Feed, OperationRequest } from "./types.js" */
+/** @import { Action, Feed, OperationRequest } from "./types.js" */
 
-/** @param {{ onSignedOut: () => void, onStarted: (act: string) => void }} options */
-export function createActionDialog({ onSignedOut, onStarted }) {
+/** @param {{ onSignedOut: () => void }} options */
+export function createActionDialog({ onSignedOut }) {
   /** @type {OperationRequest | null} */
   let request = null;
   let isLab = false, isBusy = false;
@@ -31,20 +30,18 @@ export function createActionDialog({ onSignedOut, onStarted }) {
   async function onsubmit(event) {
     event.preventDefault();
     const operation = await planner.start(request);
-    if (operation === null) return;
-    dialog.close();
-    onStarted(operation.act);
+    if (operation !== null) dialog.close();
   }
 
-  /** @param {Action} action @param {string} cluster */
-  async function run(action, cluster) {
+  /** @param {Action} action */
+  async function run(action) {
     const chosen = await choose(action);
     const isRoutine = isLab && chosen.plan !== null && !chosen.plan.warnings?.length;
     const response = isRoutine ? await startOperation(chosen.request) : null;
-    if (response?.ok) return onStarted(response.body.act);
+    if (response?.ok) return;
     ({ request } = chosen);
-    setText(title, `${action.label}: ${cluster}`);
-    setText(confirm, action.label);
+    setText(title, action.label);
+    setText(confirm, action.name);
     planner.onChoice();
     if (response) planner.showError(response.sentence);
     document.body.append(dialog);
@@ -52,11 +49,11 @@ export function createActionDialog({ onSignedOut, onStarted }) {
   }
 
   return {
-    /** @param {Action} action @param {string} cluster */
-    start(action, cluster) {
+    /** @param {Action} action */
+    start(action) {
       if (isBusy) return;
       isBusy = true;
-      void run(action, cluster).finally(() => { isBusy = false; });
+      void run(action).finally(() => { isBusy = false; });
     },
     /** @param {Feed} feed */
     show(feed) {

@@ -8,7 +8,7 @@ import { createChoices, createSelect } from "./form-fields.js";
 
 const OUTAGE = "recovery", NO_LIMIT = "never", MAX_PODS = 3, LIMIT_MINUTES = [1, 2, 5];
 /** What can happen when the time limit is reached, by kind of operation. */
-const REMEDIES = { break: { federate: "federate", repair: "repair" }, fault: { endFault: "end the fault" }, killPods: {} };
+const REMEDIES = { break: { federate: "fail over", repair: "repair" }, fault: { endFault: "end the fault" }, killPods: {} };
 
 /**
  * Returns the failures that all of these clusters support. A value is "recovery", "killPods 2" or "fault silent".
@@ -48,8 +48,10 @@ export function createBreakForm(onChange) {
   return {
     element: el("div.act-fields", {}, clusters.element, failures.element, limit.element),
     show(feed) {
-      const home = feed.clusters.find((cluster) => cluster.home) ?? feed.clusters[0];
-      clusters.show(feed.clusters.map(({ name }) => name), clusters.touched() || !home ? clusters.selected() : [home.name]);
+      const suggested = feed.outage.cluster;
+      // The choice must not move to another cluster under the pointer.
+      const hasChoice = clusters.touched() || clusters.selected().length > 0;
+      clusters.show(feed.clusters.map(({ name }) => name), hasChoice || suggested === null ? clusters.selected() : [suggested]);
       const selected = feed.clusters.filter(({ name }) => clusters.selected().includes(name));
       const offered = failuresFor(selected.length > 0 ? selected : feed.clusters);
       // A failure that is no longer offered stays selected, and its plan says why. Falling back to a full outage would be dangerous.

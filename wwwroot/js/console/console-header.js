@@ -11,6 +11,7 @@ export function createHeader(root) {
   const badge = part("badge"), link = part("link"), linkSaid = part("link-said");
   const visitor = part("visitor"), presenter = part("presenter");
   let lastLink = "";
+  part("menu").addEventListener("click", () => part("menu").hidePopover());
 
   return {
     showFeed(feed) {
@@ -38,5 +39,5 @@ export function createHeader(root) {
 
 function titleOf(clusters) {
   const worst = SEVERITY.map((state) => clusters.find((cluster) => clusterState(cluster) === state)).find(Boolean);
-  return worst ? `${SHAPES[clusterState(worst)]} ${worst.name} ${clusterState(worst)} · Console` : "Console · Quorum Supply";
+  return worst ? `${SHAPES[clusterState(worst)]} ${worst.name} ${clusterState(worst)} · Console` : "Console · DemoApp";
 }

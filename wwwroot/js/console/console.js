@@ -4,13 +4,12 @@ import { subscribe } from "../shared/live.js";
 import { whoAmI } from "../shared/api.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
-import { setSentence, setText } from "../shared/dom.js";
-import { liveHistory } from "../shared/live-history.js";
 import { followCaption } from "../shared/room-caption.js";
 import { createClusterActions } from "./cluster-actions.js";
 import { createConnection } from "./connection.js";
 import { createHeader } from "./console-header.js";
 import { createDetails } from "./details.js";
+import { createGuideHead } from "./guide-head.js";
 import { RETRY_MS, importWithRetry } from "./lazy.js";
 import { createNotices } from "./notices.js";
 import { createOperations } from "./operations.js";
@@ -23,11 +22,11 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const onSignedOut = () => void setSignedIn(false);
 
 const header = createHeader(byId("head")), connection = createConnection(byId("tools"));
-const diagram = createDiagram(byId("diagram")), bands = createBands(byId("bands"));
+const diagram = createDiagram(byId("diagram")), bands = createBands(byId("bands"), { marksSteps: true });
 const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
 const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
-const actions = createClusterActions(byId("cluster-actions"), (action, cluster) => presenter?.startAction?.(action, cluster));
-const follow = followCaption();
+const actions = createClusterActions(byId("cluster-actions"), (action) => presenter?.startAction?.(action));
+const follow = followCaption(), head = createGuideHead(byId("caption"));
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));
 
 /** @type {ReturnType<typeof import("./presenter.js").createPresenter> | null} */
@@ -74,16 +73,16 @@ function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
   byId("diagram").removeAttribute("aria-busy");
-  const { story, act, caption, closing } = follow(feed, live.now(), liveHistory(feed));
+  const { story, caption, closing } = follow(feed, live.now());
   byId("caption").classList.toggle("stale", lost);
-  setText(byId("caption-title"), caption.lesson ?? caption.title);
-  setSentence(byId("caption-text"), caption.text);
+  const ended = head.show(feed, caption, closing ? story : null);
   diagram.update(feed, live.now(), { stale: lost });
-  bands.update(feed, live.now(), { stale: lost });
+  if (ended) bands.showRun(ended.report, ended.cluster);
+  else bands.update(feed, live.now(), { stale: lost });
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
-  presenter?.show(feed, { story, act, closing, now: live.now() });
+  presenter?.show(feed, { story, closing, now: live.now() });
 }
 
 async function checkSession() {
@@ -97,14 +96,14 @@ async function setSignedIn(value) {
   signedIn = value;
   if (value && presenter === null) {
     const { createPresenter } = await importWithRetry(() => import("./presenter.js"));
-    const hosts = { bar: byId("act-bar"), panel: byId("act"), room: byId("room"), setup: byId("detail-setup") };
+    const hosts = { more: byId("act-more"), panel: byId("act"), room: byId("room"), setup: byId("detail-setup") };
     if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut });
   }
   if (!signedIn) {
     presenter?.remove();
     presenter = null;
   }
-  byId("act").hidden = byId("act-bar").hidden = !signedIn;
+  byId("act").hidden = byId("act-more").hidden = !signedIn;
   reader.showSession(signedIn, sessionEnded(signedIn));
   header.showPresenter(signedIn);
   stop.showPresenter(signedIn);

@@ -2,20 +2,21 @@
 // Shell commands with a button that copies them.
 import { el, setText } from "../shared/dom.js";
 
-const FEEDBACK_MS = 2000, MAX_VISIBLE = 4, VISIBLE_WHEN_FOLDED = 2;
+const FEEDBACK_MS = 2000;
 
 /**
  * Fills `parent` with one box for each command. Of a long list it shows the start, and folds the rest.
  * @param {HTMLElement} parent
  * @param {string[]} commands
  * @param {string} label completes the buttons' accessible name
+ * @param {number} visible how many commands stay outside the fold
  */
-export function showCopyLines(parent, commands, label) {
+export function showCopyLines(parent, commands, label, visible = 2) {
   if (parent.dataset.lines === commands.join("\n")) return;
   parent.dataset.lines = commands.join("\n");
   const boxes = commands.map((command) => createCopyLine(command, label));
-  if (boxes.length <= MAX_VISIBLE) return parent.replaceChildren(...boxes);
-  const rest = boxes.splice(VISIBLE_WHEN_FOLDED), open = parent.querySelector("details")?.open ?? false;
+  if (boxes.length <= visible + 1) return parent.replaceChildren(...boxes);
+  const rest = boxes.splice(visible), open = parent.querySelector("details")?.open ?? false;
   const summary = el("summary", {}, `${rest.length} more commands`);
   parent.replaceChildren(...boxes, el("details.copy-more", { open }, summary, el("div.copy-lines", {}, ...rest)));
 }

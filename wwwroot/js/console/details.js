@@ -1,5 +1,5 @@
 // @ts-check
-// The row of buttons under the diagram. Each opens one view, on a laptop in the diagram's place, and the URL's fragment remembers which.
+// The buttons behind Details. Each opens one view, on a laptop in the diagram's place, and the URL's fragment remembers which.
 import { importWithRetry } from "./lazy.js";
 
 /** @import { Feed, Since } from "./types.js" */
@@ -9,7 +9,7 @@ import { importWithRetry } from "./lazy.js";
  * @param {HTMLElement} host holds the panels
  */
 export function createDetails(bar, host) {
-  const buttons = Array.from(bar.querySelectorAll("button"));
+  const buttons = Array.from(bar.querySelectorAll("button")), fold = /** @type {HTMLDetailsElement} */ (bar);
   /** @type {ReturnType<typeof import("./detail-views.js").createDetailViews> | null} */
   let views = null;
   let loading = false;
@@ -32,7 +32,11 @@ export function createDetails(bar, host) {
       open(name);
     });
   }
+  fold.addEventListener("toggle", () => {
+    if (!fold.open) buttons.find((button) => button.ariaExpanded === "true")?.click();
+  });
   open(location.hash.slice(1));
+  fold.open ||= !host.hidden;
 
   return {
     /** @param {Feed} feed @param {Since} since @param {boolean} lost */

@@ -2,9 +2,7 @@
 // Shows each cluster as kubectl prints it: rec, pods, endpoints and route.
 import { el, keyed, mark, setState, setText } from "../shared/dom.js";
 import { kubectlAge, latency } from "../shared/format.js";
-import { isTold } from "../shared/story.js";
 import { clusterStaleness, isForbidden } from "../shared/words.js";
-import { createAdviceList } from "./advice-list.js";
 import { createTable } from "./table.js";
 
 /** @import { Cluster, Feed, Since } from "./types.js" */
@@ -27,7 +25,7 @@ export function createKubectlView() {
         columns.set(name, column);
         return column.element;
       });
-      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost, feed.operations.some(isTold));
+      for (const cluster of feed.clusters) columns.get(cluster.name)?.show(cluster, since, lost);
     },
   };
 }
@@ -37,14 +35,13 @@ function createColumn(name) {
   const id = `cluster-${name}`;
   const rec = createBlock("rec (Redis Enterprise cluster)", `rec in ${name}`), pods = createBlock("pods", `Pods in ${name}`);
   const endpoints = el("p.endpoints"), probe = el("p.soft.small"), federated = el("ul.federated", { hidden: true });
-  const route = el("code.route-service"), advice = createAdviceList();
+  const route = el("code.route-service");
   const element = el("article.cluster", { "aria-labelledby": id }, el("h2", { id }, el("code", {}, name)), rec.element, pods.element,
     el("section.block", {}, el("h3", {}, "testdb endpoints"), endpoints, probe, federated),
-    el("section.block", {}, el("h3", {}, "route"), el("p.small", {}, "The shop connects via ", route)),
-    el("div.cluster-next", {}, advice.element));
+    el("section.block", {}, el("h3", {}, "route"), el("p.small", {}, "The shop connects via ", route)));
 
-  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost @param {boolean} isInStory */
-  function show(cluster, since, lost, isInStory) {
+  /** @param {Cluster} cluster @param {Since} since @param {boolean} lost */
+  function show(cluster, since, lost) {
     element.classList.toggle("is-stale", lost || clusterStaleness(cluster, since(cluster.observedAt)) !== null);
     showRec(rec, cluster, since);
     showPods(pods, cluster, since);
@@ -53,9 +50,6 @@ function createColumn(name) {
     setText(probe, `Last probe: ${cluster.database?.detail}`);
     showFederated(federated, cluster);
     if (setText(route, cluster.route?.service)) mark(route);
-    // In hidden mode the server omits clusterRecovery and the faults. Advice would then give the cause away, or be wrong.
-    // During a story it would contradict the speaker notes.
-    advice.show(isInStory || cluster.rec?.clusterRecovery === undefined ? [] : [cluster]);
   }
 
   return { element, show };

@@ -1,15 +1,15 @@
 // @ts-check
 // The controls that only a presenter gets. This module loads after sign-in, so that other visitors do not download it.
 import { createAudienceLine } from "../shared/audience.js";
-import { createActs } from "./act-story.js";
 import { createActionDialog } from "./action-dialog.js";
+import { createGuide } from "./guide.js";
 import { createRefreshRate } from "./refresh-rate.js";
 import { createSetupCheck } from "./setup-check.js";
 
 /** @import { Feed } from "./types.js" */
 
 /**
- * @param {{ bar: HTMLElement, panel: HTMLElement, room: HTMLElement, setup: HTMLElement }} hosts
+ * @param {{ more: HTMLElement, panel: HTMLElement, room: HTMLElement, setup: HTMLElement }} hosts
  * @param {{ onSignedOut: () => void }} options
  */
 export function createPresenter(hosts, { onSignedOut }) {
@@ -20,7 +20,7 @@ export function createPresenter(hosts, { onSignedOut }) {
   hosts.setup.replaceChildren(createSetupCheck({ onSignedOut }));
   return {
     startAction: operations?.startAction,
-    /** @param {Feed} feed @param {import("./act-story.js").Room} room */
+    /** @param {Feed} feed @param {import("./guide.js").Room} room */
     show(feed, room) {
       operations?.show(feed, room);
       rate.show(feed);
@@ -34,25 +34,25 @@ export function createPresenter(hosts, { onSignedOut }) {
 }
 
 /**
- * @param {{ bar: HTMLElement, panel: HTMLElement }} hosts
+ * @param {{ more: HTMLElement, panel: HTMLElement }} hosts
  * @param {{ onSignedOut: () => void }} options
  */
 function createOperationControls(hosts, { onSignedOut }) {
   const explanations = JSON.parse(hosts.panel.dataset.explanations ?? "[]"), notes = JSON.parse(hosts.panel.dataset.notes ?? "{}");
-  const acts = createActs({ onSignedOut, explanations, notes });
-  const dialog = createActionDialog({ onSignedOut, onStarted: acts.follow });
-  hosts.bar.replaceChildren(acts.tabs, acts.storyBar);
-  hosts.panel.replaceChildren(acts.panel);
+  const dialog = createActionDialog({ onSignedOut });
+  const guide = createGuide({ onSignedOut, onAction: dialog.start, explanations, notes });
+  hosts.panel.replaceChildren(...guide.main);
+  hosts.more.replaceChildren(...guide.more);
   return {
     startAction: dialog.start,
-    /** @param {Feed} feed @param {import("./act-story.js").Room} room */
+    /** @param {Feed} feed @param {import("./guide.js").Room} room */
     show(feed, room) {
-      acts.show(feed, room);
+      guide.show(feed, room);
       dialog.show(feed);
     },
     remove() {
       dialog.close();
-      hosts.bar.replaceChildren();
+      hosts.more.replaceChildren();
       hosts.panel.replaceChildren();
     },
   };

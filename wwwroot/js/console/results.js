@@ -28,11 +28,3 @@ export function isAbout(operation, request) {
 export function isInClusters(operation, request) {
   return [request?.cluster ?? request?.clusters ?? []].flat().every((name) => operation.clusters.includes(name));
 }
-
-/** Returns the mark on an act's tab. Watch starts no operation: it is done when the outage has been repaired, by whatever means. */
-export function markOf(act, operations, now) {
-  if (act.now) return "now";
-  if (act.reason === null || act.id === "healthy") return "";
-  if (act.id === "watch" && now === "repair") return "done";
-  return latestOf(act.id === "watch" ? "repair" : act.id, operations)?.status === "succeeded" ? "done" : "not yet";
-}

@@ -1,9 +1,8 @@
 // @ts-check
-// The panel of act 1 while no story plays: the ways to start one. Everything that has a good default is folded away.
+// The ways to start a story. Everything that has a good default is folded away.
 import { getInvitation } from "../shared/api.js";
 import { el, sentence, setSentence } from "../shared/dom.js";
 import { rooted } from "../shared/root.js";
-import { createActPanel } from "./act-panel.js";
 import { controls } from "./connection.js";
 import { createChoices, createSelect } from "./form-fields.js";
 import { createPlanner } from "./planner.js";
@@ -23,26 +22,25 @@ export function createStartPanel({ onSignedOut }) {
   const pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
   const story = (/** @type {object} */ fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
   const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render, onSignedOut });
-  const talk = createButton("button.start-talk", "Start the talk", () => planner.start(story({ pause: "next" })));
-  const play = createButton("button-quiet", "Play by itself", () =>
+  const talk = createButton("Start the talk", () => planner.start(story({ pause: "next" })));
+  const play = createButton("Play by itself", () =>
     planner.start(story({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" })));
-  const rehearse = createButton("button-quiet", "Rehearse", () => planner.start(story({ rehearsal: true })));
+  const rehearse = createButton("Rehearse", async () => {
+    // The checklist needs the room afterwards.
+    choices.open = await planner.start(story({ rehearsal: true })) === null;
+  });
   const real = el("p.plan-warning"), warnings = el("ul.plan-warning.small");
-  const result = createResultLine({ onSignedOut }), verdict = createVerdict(), scale = createActPanel("healthy", { onSignedOut });
+  const result = createResultLine({ onSignedOut }), verdict = createVerdict();
 
   const stage = el("a", { href: rooted("/stage"), target: "_blank" }, "Open the stage"), phones = el("span");
+  const choices = el("details.fold", {}, el("summary", {}, "Rehearsal and choices"), el("div.start-more", {},
+    controls("div.start-buttons", rehearse, el("p.small.soft", {}, "checks your setup in about a minute")),
+    cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
+    el("h3", {}, "What will happen in the talk"), planner.effects));
   const element = el("div.act-body.start", {},
-    el("p", {}, "It takes five minutes, and this panel tells you what to say and when to press your clicker."),
-    el("p", {}, stage, " on the projector. ", phones), real, warnings,
-    controls("div.start-buttons", planner.guard, talk, play, rehearse,
-      el("p.small.soft", {}, "with timed pauses"), el("p.small.soft", {}, "checks your setup")),
-    planner.reasons, planner.error, result.element, verdict.element,
-    el("p.start-by-hand", {}, el("b", {}, "On your own? "), "Press Break under a cluster, and watch what happens to its shop."),
-    el("details.fold", {}, el("summary", {}, "More choices"),
-      el("div.start-more", {},
-        cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
-        el("h3", {}, "What will happen in the talk"), planner.effects,
-        el("h3", {}, "Cluster size"), scale.element)));
+    el("h3", {}, "In front of a room"),
+    el("p.small", {}, "The talk takes five minutes, and tells you what to say. ", stage, " on the projector. ", phones), real, warnings,
+    controls("div.start-buttons", planner.guard, talk, play), planner.reasons, planner.error, result.element, verdict.element, choices);
   /** @type {Feed} */
   let feed;
 
@@ -79,7 +77,6 @@ export function createStartPanel({ onSignedOut }) {
     show(next) {
       feed = next;
       cluster.show(feed.clusters.map(({ name }) => name), cluster.value());
-      scale.show(feed);
       planner.observe(feed);
     },
   };
@@ -91,7 +88,7 @@ function phonesHint(missingSettings) {
   return `For phones to join, restart with ${missingSettings.join(" ")}.`;
 }
 
-/** @param {string} classes @param {string} label @param {() => unknown} onclick @returns {HTMLButtonElement} */
-function createButton(classes, label, onclick) {
-  return el(`button.${classes}`, { type: "button", disabled: true, onclick }, label);
+/** @param {string} label @param {() => unknown} onclick @returns {HTMLButtonElement} */
+function createButton(label, onclick) {
+  return el("button.button-quiet", { type: "button", disabled: true, onclick }, label);
 }

@@ -6,7 +6,7 @@ import { rooted } from "../shared/root.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 
 const POLL_MS = 1000;
-const COLUMNS = ["Served within 1 s", "Served late", "Failed", "Latency (p50)", "Time to fail (p50)", "Downtime", "Now"];
+const COLUMNS = ["Served within 1\u00a0s", "Served late", "Failed", "Latency (p50)", "Time to fail (p50)", "Downtime", "Now"];
 const EMPTY = "No comparison yet. The next break starts one: the same requests via each route, and via a client with default settings.";
 const NOTE = "Without failover, testdb and the library defaults lose about the same requests. "
   + "The difference is the wait: the shop's routes fail fast, and the default client queues requests until they time out.";

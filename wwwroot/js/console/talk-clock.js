@@ -13,14 +13,13 @@ export function createTalkClock() {
   return {
     element: el("div.talk-clock", {}, time, button),
     /** @param {import("../shared/story.js").Story} operation @param {number} now The server's time in milliseconds. */
-    show({ story, startedAt, finishedAt }, now) {
+    show({ story, startedAt }, now) {
       lastNow = now;
       const byHand = Number(getPreference(STARTED_AT));
       const start = byHand >= Date.parse(startedAt) ? byHand : Date.parse(story.brokenAt ?? "");
-      const isRunning = !Number.isNaN(start), end = finishedAt ? Date.parse(finishedAt) : now;
-      setText(time, clockOf(isRunning ? Math.max(0, end - start) / 1000 : 0));
+      const isRunning = !Number.isNaN(start);
+      setText(time, clockOf(isRunning ? Math.max(0, now - start) / 1000 : 0));
       setText(button, isRunning ? "Restart clock" : "Start clock");
-      button.hidden = Boolean(finishedAt);
     },
   };
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The presenter's view of a story: its act and its time, what to say, what comes next, and the controls.
+// What a story adds to the guide: its act and its time, what to say, what comes next, and the controls.
 import { TITLES } from "../shared/acts.js";
 import { cancelOperation, getInvitation, tellStory } from "../shared/api.js";
 import { el, keyed, mark, setSentence, setText } from "../shared/dom.js";
@@ -14,25 +14,22 @@ import { createTalkClock } from "./talk-clock.js";
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
 const ERROR_MS = 5000;
 
-/** @param {{ notes: import("./cues.js").Notes, onSignedOut: () => void, onClose: () => void }} options */
-export function createTalkView({ notes, onSignedOut, onClose }) {
+/** @param {{ notes: import("./cues.js").Notes, onSignedOut: () => void }} options */
+export function createTalkView({ notes, onSignedOut }) {
   const heading = el("h2", { "aria-live": "polite" }), clock = createTalkClock();
-  const sayTitle = el("h3"), say = el("div.talk-say"), questions = createQuestions(notes);
-  const manualSlot = el("div"), manual = el("details.fold.talk-manual", {}, el("summary", {}, "Steps and manual controls"), manualSlot);
+  const say = el("div.talk-say"), preview = el("div.talk-preview"), questions = createQuestions(notes);
+  const allLines = el("details.fold", {}, el("summary", {}, "The lines of all acts"), preview);
   const nextTitle = el("h3"), sees = el("p.small.soft"), instruction = el("p.talk-instruction");
   const error = el("p.act-error", { role: "alert", hidden: true });
   const go = el("button", { type: "button", onclick: () => press(forwardCommand(story, shownAt)) }, "Next act");
   const pause = el("button.button-quiet", { type: "button", onclick: () => press(story.status === "paused" ? "resume" : "pause") });
   const stop = el("button.button-quiet", { type: "button", "aria-label": "Stop the story", onclick: () => press("stop") }, "Stop");
   const replay = el("a", { href: rooted("/replay"), target: "_blank" }, "the replay");
-  const next = el("section.talk-next", {}, nextTitle, sees, instruction, error, controls("div.talk-buttons", go, pause, stop),
+  const next = el("section.talk-next", { onclick: releaseFocus }, nextTitle, sees, instruction, error,
+    controls("div.talk-buttons", go, pause, stop),
     el("p.small.soft.talk-online", {}, "Keep ", replay, " open as a fallback."),
     el("p.small.talk-offline", {}, "The talk continues when DemoApp is back."));
-  const closing = el("div.talk-buttons.talk-closing", {},
-    el("a.button", { href: rooted("/report"), target: "_blank" }, "Open the report"),
-    el("button.button-quiet", { type: "button", onclick: onClose }, "Back to the start"));
-  const element = el("div.talk", { onclick: releaseFocus },
-    el("div.talk-head", {}, heading, clock.element), el("section", {}, sayTitle, say), el("div", {}, manual, questions), next, closing);
+  const lines = el("div.talk", { onclick: releaseFocus }, el("div.talk-head", {}, heading, clock.element), say);
   /** @type {Story} */
   let story;
   /** @type {string | null} */
@@ -63,7 +60,9 @@ export function createTalkView({ notes, onSignedOut, onClose }) {
   }
 
   return {
-    element,
+    lines,
+    notes: el("div", {}, allLines, questions),
+    controls: next,
     press,
     /** Asks whether phones can join, and again after each restart, which may have added --room. @param {string | null} current */
     async checkPhones(current) {
@@ -72,23 +71,21 @@ export function createTalkView({ notes, onSignedOut, onClose }) {
       hasPhones = (await getInvitation())?.startWith.length === 0;
     },
     /**
-     * @param {Story} operation A story that plays, or the talk that has just ended.
-     * @param {{ selected: string, clusters: number, now: number, manualPanel: HTMLElement | null }} state
+     * @param {Story | null} operation The running story, or else the last one.
+     * @param {{ closing: boolean, clusters: number, now: number }} state
      */
-    show(operation, { selected, clusters, now, manualPanel }) {
-      const isOver = !isTold(operation), act = currentAct(operation);
-      if (isOver !== next.hidden) questions.open = isOver;
+    show(operation, { closing, clusters, now }) {
+      lines.hidden = next.hidden = allLines.hidden = !isTold(operation);
+      questions.hidden = !isTold(operation) && !closing;
+      if (operation === null || !isTold(operation)) return;
       story = operation;
       shownAt = now;
+      const act = currentAct(story), setup = { hasPhones, clusters };
       setText(heading, actLine(act, story));
       clock.show(story, now);
-      setText(sayTitle, selected === act ? "Say" : `Preview of ${TITLES[selected]}`);
-      showLines(say, linesOf(cueOf(notes.cues, selected, story), { hasPhones, clusters }));
-      manual.hidden = isOver || manualPanel === null;
-      if (manualPanel !== null && manualSlot.firstChild !== manualPanel) manualSlot.replaceChildren(manualPanel);
-      next.hidden = isOver;
-      closing.hidden = !isOver;
-      if (!isOver) showNext();
+      showLines(say, linesOf(cueOf(notes.cues, act, story), setup));
+      showLines(preview, notes.cues.map((cue) => `**${TITLES[cue.act]}:** ${linesOf(cue, setup).join(" ")}`));
+      showNext();
     },
   };
 }

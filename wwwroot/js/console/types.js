@@ -13,6 +13,8 @@
  * @property {string | null} error
  * @property {"Healthy" | "Degraded" | "Broken" | "Unknown"} health
  * @property {boolean} needsRepair
+ * @property {import("../shared/incidents.js").Diagnosis} diagnosis
+ * @property {{ advice: string, action: Action | null, waiting: string | null, kubectl: string[], others: Action[] }} next
  * @property {string[]} [notAllowed]
  * @property {{ resource: string, syncedAt: string | null, error: string }[]} [stale]
  * @property {{ resource: string }[]} [missingRights]
@@ -37,6 +39,7 @@
  * @property {string} status
  * @property {string[]} clusters
  * @property {{ name: string, status: string, detail: string | null }[]} steps
+ * @property {{ status: string, retrying: string | null } | null} [timeLimit]
  * @property {string | null} [finishedAt]
  * @property {string | null} [undo] the kind of operation that would undo this one now
  * @property {{ next: string, verdict: object[] }} [story]
@@ -48,12 +51,14 @@
  * @property {"lab" | "real" | null} mode
  * @property {Cluster[]} clusters
  * @property {Operation[]} operations newest first
+ * @property {{ act: string, cluster: string | null, ended: boolean }} outage
  * @property {object | null} stop the emergency stop
  * @property {{ kind: string, title: string }[]} causes the kinds that a finding can name
  * @property {boolean} [hiddenMode]
  * @property {number} [refreshSeconds] the phones' auto-refresh interval; 0 means off
  */
 
+/** @typedef {{ name: string, label: string, request: OperationRequest, fallback: OperationRequest | null }} Action */
 /** @typedef {{ kind: string, cluster?: string, clusters?: string[], [field: string]: unknown }} OperationRequest */
 
 /**
@@ -64,7 +69,6 @@
  * @property {() => OperationRequest | null} request returns null while a choice is missing
  * @property {() => string} label returns the text of the button
  * @property {() => string} [hint] says which choice is missing
- * @property {boolean} [optional] the story does not need this operation, so its button is not filled
  */
 
 /** @typedef {(iso: string | null | undefined) => number | null} Since returns the age in milliseconds by the server's clock */

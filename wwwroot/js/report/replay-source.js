@@ -1,7 +1,6 @@
 // @ts-check
 // Finds the run that /replay plays.
 import { rooted } from "../shared/root.js";
-import { hasWholeStory } from "./replay-state.js";
 
 /** @typedef {{ report: any, isSample: boolean } | { error: string }} Found */
 
@@ -10,21 +9,28 @@ const SEARCH_MS = 5000;
 const SAMPLE = "/recordings/story.json";
 
 /**
- * Without an id, it finds the latest run that has the whole story, or else the sample.
+ * Without an id, it finds the latest outage, even one that is still going on, or else the sample.
  * @param {string | undefined} id
  * @returns {Promise<Found>}
  */
 export async function findRun(id) {
   if (id !== undefined) return load(reportPath(id));
-  return await latestWholeStory(AbortSignal.timeout(SEARCH_MS)).catch(() => null) ?? load(SAMPLE);
+  return await latestOutage(AbortSignal.timeout(SEARCH_MS)).catch(() => null) ?? load(SAMPLE);
+}
+
+/** A run may also be a fault or a lost pod that stopped no database. @param {any} report */
+export function isOutage({ events }) {
+  return events.some(({ state }) => state === "Down" || state === "Silent");
 }
 
 /** @param {AbortSignal} signal @returns {Promise<Found | null>} */
-async function latestWholeStory(signal) {
+async function latestOutage(signal) {
+  const current = await load("/api/v1/report?format=json", signal);
+  if ("report" in current && isOutage(current.report)) return current;
   const response = await fetch(rooted("/api/v1/reports"), { cache: "no-store", signal });
   for (const { id } of response.ok ? await response.json() : []) {
     const found = await load(reportPath(id), signal);
-    if ("report" in found && hasWholeStory(found.report)) return found;
+    if ("report" in found && isOutage(found.report)) return found;
   }
   return null;
 }

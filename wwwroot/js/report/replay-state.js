@@ -1,12 +1,9 @@
 // A stored run at one moment, as the feed would have shown it then. Pure.
-import { followActs } from "../shared/act-now.js";
 import { captionOf } from "../shared/caption.js";
 import { frameAt, historyOf } from "../shared/history.js";
 import { clusterState, pageState } from "../shared/words.js";
 
 const ANSWERS = [["ok", "Ok"], ["refused", "Refused"], ["silent", "Silent"], ["busy", "Other"], ["other", "Other"]];
-/** A whole story has these acts, in this order. */
-const STORY = ["break", "watch", "federate", "repair"];
 /** A clicker does not stop at a moment that lasts fewer seconds than this, unless it is a lesson or ends an act. */
 const SHORTEST = 1;
 /** A stop is at least this many seconds before the next moment. */
@@ -26,16 +23,17 @@ export function historyOfRun(report) {
   return historyOf(report, momentOf(report, spanOf(report).from));
 }
 
-/** Returns { clusters, operations } at a time in milliseconds. Operations are newest first, as in the feed. */
+/** Returns { clusters, outage, operations } at a time in milliseconds. Operations are newest first, as in the feed. */
 export function feedAt(report, history, at) {
-  return { clusters: frameAt(history, at).clusters, operations: operationsAt(report, at) };
+  const { clusters, outage } = frameAt(history, at);
+  return { clusters, outage, operations: operationsAt(report, at) };
 }
 
 /** Returns [{ offset, act, states, lessons }], one for each change of the act, of a shop's state or of a cluster's lesson. */
 export function momentsOf(report, history) {
-  const follow = followActs(), moments = [];
-  for (const { at, clusters } of history.frames) {
-    const act = follow({ clusters, operations: operationsAt(report, at) }), last = moments.at(-1);
+  const moments = [];
+  for (const { at, clusters, outage: { act } } of history.frames) {
+    const last = moments.at(-1);
     const states = clusters.map(pageState), lessons = clusters.map(({ lesson }) => lesson).filter(Boolean);
     if (last?.act !== act || last.states.join() !== states.join() || last.lessons.join() !== lessons.join()) {
       moments.push({ offset: offsetOf(report, at), act, states, lessons });
@@ -45,9 +43,9 @@ export function momentsOf(report, history) {
 }
 
 /** Returns the stage's headline and caption at an offset. */
-export function captionAt(report, history, moments, offset) {
-  const { act } = moments.findLast((moment) => moment.offset <= offset) ?? moments[0], now = momentOf(report, offset);
-  return captionOf(feedAt(report, history, now), now, act ?? "healthy", history);
+export function captionAt(report, history, offset) {
+  const now = momentOf(report, offset);
+  return captionOf(feedAt(report, history, now), now);
 }
 
 /**
@@ -58,7 +56,7 @@ export function stopsOf(report, history) {
   const span = spanOf(report), moments = momentsOf(report, history);
   const endOf = (i) => moments[i + 1]?.offset ?? span.to;
   const beginsLesson = (i) => moments[i].lessons.some((lesson) => !moments[i - 1]?.lessons.includes(lesson));
-  const leadsUp = (i) => moments[i].act === "break" && moments[i + 1]?.lessons.includes("NoPods");
+  const leadsUp = (i) => moments[i].act === "break" && moments.slice(i + 1).some(({ lessons }) => lessons.includes("NoPods"));
   const onlyEndsLesson = (i) => moments[i - 1].lessons.length > 0 && moments[i - 1].act === moments[i].act
     && moments[i - 1].states.join() === moments[i].states.join();
   const isStop = (i) => beginsLesson(i) || (endOf(i) - moments[i].offset >= SHORTEST && !leadsUp(i) && !onlyEndsLesson(i));
@@ -73,36 +71,27 @@ export function stopsOf(report, history) {
   // An act gets a stop at its end, however short it was, unless the stop before already shows its outcome.
   const outcomeAt = (offset) => {
     const { clusters } = frameAt(history, momentOf(report, offset));
-    return [captionAt(report, history, moments, offset).act, clusters.map(pageState), clusters.map(clusterState)].join();
+    return [captionAt(report, history, offset).act, clusters.map(pageState), clusters.map(clusterState)].join();
   };
-  const actEnds = actsOf(report, history, moments).filter(({ act }) => act !== "healthy").map(({ end }) => end)
+  const actEnds = actsOf(report, history).filter(({ act }) => act !== "healthy").map(({ end }) => end)
     .filter((end) => outcomeAt(end) !== outcomeAt(inner.findLast((stop) => stop <= end) ?? span.from));
 
   // Of two stops in a row that tell the same, the later one stays.
   const stops = [...inner, ...actEnds, span.to].sort((a, b) => a - b);
-  const texts = stops.map((offset) => captionAt(report, history, moments, offset).text);
+  const texts = stops.map((offset) => captionAt(report, history, offset).text);
   return [span.from, ...stops.filter((_, i) => texts[i] !== texts[i + 1])];
-}
-
-/** Returns whether the stage showed the break, the return of the pods, the failover and the repair. */
-export function hasWholeStory(report) {
-  const history = historyOfRun(report), missing = [...STORY];
-  for (const { act } of actsOf(report, history, momentsOf(report, history))) {
-    if (act === missing[0]) missing.shift();
-  }
-  return missing.length === 0;
 }
 
 /**
  * Returns the acts that the stage's headline named, in order, each with the last offset at which it did.
  * @returns {{ act: string, end: number }[]}
  */
-function actsOf(report, history, moments) {
+function actsOf(report, history) {
   // An operation changes the headline too, and its start or end may have no frame.
   const operationTimes = (report.operations ?? []).flatMap(({ startedAt, finishedAt }) => [startedAt, finishedAt].filter(Boolean));
   const times = new Set([...history.frames.map(({ at }) => at), ...operationTimes.map(Date.parse)]), { to } = spanOf(report);
   const changes = [...times].map((at) => offsetOf(report, at)).filter((offset) => offset <= to).sort((a, b) => a - b);
-  const acts = changes.map((offset) => captionAt(report, history, moments, offset).act);
+  const acts = changes.map((offset) => captionAt(report, history, offset).act);
   return changes.flatMap((offset, i) => {
     const act = acts[i], end = i + 1 < changes.length ? Math.max(offset, changes[i + 1] - MARGIN) : to;
     return act !== null && act !== acts[i + 1] ? [{ act, end }] : [];

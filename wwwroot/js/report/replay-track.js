@@ -1,6 +1,6 @@
 // Draws the shops' states and the outage's marks under the slider.
 import { el } from "../shared/dom.js";
-import { marksOf, placed } from "../shared/chart-marks.js";
+import { legibleMarks, marksOf } from "../shared/chart-marks.js";
 
 const WORST_FIRST = ["Down", "Silent", "Unknown", "Serving"];
 const GAP = 12;
@@ -16,11 +16,18 @@ export function createTrack({ track, marks }, { report, site, span, moments }) {
   track.style.setProperty("--run", `linear-gradient(to right, ${bands.join(", ")})`);
   marks.replaceChildren(...named.map(({ word }) => el("span", {}, word)));
 
-  /** Moves overlapping labels apart. */
+  /** Each tick stays at its time. Only the labels move apart, and those that do not fit are left out. */
   function place() {
-    const nodes = Array.from(marks.children), width = marks.clientWidth;
-    const starts = placed(named.map(({ at }) => at * width), nodes.map((node) => node.offsetWidth), width, GAP);
-    nodes.forEach((node, i) => { node.style.transform = `translateX(${starts[i]}px)`; });
+    const width = marks.clientWidth;
+    const labels = Array.from(marks.children, (node, i) => ({ ...named[i], node, place: named[i].at * width, width: node.offsetWidth }));
+    const legible = legibleMarks(labels.map((label) => ({ ...label, place: label.place - label.width / 2 })), width, GAP, Infinity);
+    for (const { node, place: x } of labels) {
+      const start = legible.find((label) => label.node === node)?.start;
+      node.style.visibility = start === undefined ? "hidden" : "";
+      node.style.transform = `translateX(${start ?? 0}px)`;
+      node.style.setProperty("--tick", `${x - (start ?? 0)}px`);
+    }
   }
+
   new ResizeObserver(place).observe(marks);
 }

@@ -3,7 +3,7 @@ import { el, setText } from "../shared/dom.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
 import { clockOf } from "../shared/format.js";
-import { findRun } from "./replay-source.js";
+import { findRun, isOutage } from "./replay-source.js";
 import { SEEN_S, answersAt, captionAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
 import { startKeys } from "./replay-keys.js";
 import { createPlayer } from "./replay-player.js";
@@ -40,7 +40,7 @@ function begin(report, isSample) {
   const player = createPlayer({
     span, stops: stopsOf(report, history), speed: () => Number(part("speed").value),
     onMove(offset) {
-      show({ report, history, moments, span }, offset);
+      show({ report, history, span }, offset);
       showRecord(offset);
     },
     onPlaying: (isPlaying, isOver) => setText(part("play"), isPlaying ? "Pause" : isOver ? "Play again" : "Play"),
@@ -52,7 +52,7 @@ function begin(report, isSample) {
 }
 
 function name(report, site) {
-  const title = `${report.events.some(({ state }) => state === "Down" || state === "Silent") ? "Outage" : "Run"} in ${site}`;
+  const title = `${isOutage(report) ? "Outage" : "Run"} in ${site}`;
   setText(part("title"), title);
   document.title = `REPLAY · ${title} · Quorum Supply`;
   const cause = `${report.causeLabel}, ${report.by ? `by ${report.by}` : "observed"}`;
@@ -64,13 +64,13 @@ function name(report, site) {
 function markAsSample() {
   setText(part("mark"), "SAMPLE REPLAY");
   setText(part("title"), "A recording that comes with DemoApp");
-  setText(part("facts"), "No saved run has the whole story, so this one was recorded in the lab. A rehearsal replaces it with your own.");
+  setText(part("facts"), "You have had no outage yet, so this one was recorded in the lab. Your first outage replaces it.");
   part("report").href = rooted("/report");
 }
 
-function show({ report, history, moments, span }, offset) {
+function show({ report, history, span }, offset) {
   const now = momentOf(report, offset), feed = feedAt(report, history, now);
-  showCaption(head, captionAt(report, history, moments, offset));
+  showCaption(head, captionAt(report, history, offset));
   diagram.update(feed, now, { history });
   bands.update(feed, now, { history });
   const answers = answersAt(report, offset, SEEN_S);

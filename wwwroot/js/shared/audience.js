@@ -6,7 +6,7 @@ const EVERY_MS = 1000, TIMEOUT_MS = 4000, PROMPT_MS = 15_000;
 
 const OUTCOMES = [["ok", "the shop"], ["refused", "500"], ["silent", "504"], ["other", "another error"]];
 
-/** "All 3 attendees see 500", or "2 see 500 · 1 not refreshed". Stale attendees have not refreshed since their shop's state changed. */
+/** "All 3 attendees see 500", or "2 see 500 · 1 has not refreshed". Stale attendees last refreshed before their shop changed. */
 export function audienceWords({ attendees, outcomes, fresh = outcomes, stale = 0 }) {
   if (attendees === 0) return "No attendees yet";
   const parts = OUTCOMES.filter(([key]) => fresh[key] > 0).map(([key, what]) => ({ count: fresh[key], what }));
@@ -14,7 +14,7 @@ export function audienceWords({ attendees, outcomes, fresh = outcomes, stale = 0
     return parts[0].count === 1 ? `1 attendee sees ${parts[0].what}` : `All ${parts[0].count} attendees see ${parts[0].what}`;
   }
   const seen = parts.map(({ count, what }) => `${count} ${count === 1 ? "sees" : "see"} ${what}`);
-  return [...seen, ...(stale > 0 ? [`${stale} not refreshed`] : [])].join(" · ");
+  return [...seen, ...(stale > 0 ? [`${stale} ${stale === 1 ? "has" : "have"} not refreshed`] : [])].join(" · ");
 }
 
 /** Whether to ask the room to refresh: their phones do not do it by themselves, and many still show an earlier state. */

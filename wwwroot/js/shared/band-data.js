@@ -1,53 +1,82 @@
 // @ts-check
 // The last minutes of one cluster as spans of state, for its shop and for its database. Pure.
-import { incidentsAt } from "./history.js";
+import { clockOf } from "./format.js";
+import { historyOf } from "./history.js";
 import { clusterState, pageState } from "./words.js";
 
 /** @typedef {{ state: string, from: number, to: number }} Span */
+/**
+ * @typedef {object} Bands
+ * @property {string} cluster
+ * @property {number} from
+ * @property {number} to
+ * @property {Span[]} shop
+ * @property {Span[]} database
+ * @property {{ name: string, at: number }[]} steps what somebody did
+ * @property {number} [beganAt] the axis of a finished run counts from its break, and otherwise back from now
+ */
 
 const MINUTE = 60_000, WINDOWS = [1, 2, 3, 4, 6, 10, 15].map((minutes) => minutes * MINUTE), DEFAULT_WINDOW = 2 * MINUTE;
-/** The window starts at least this long before an outage, and stays wide this long after it. */
-const LEAD_MS = 10_000, LINGER_MS = 2 * MINUTE;
+/** The window starts at least this long before an outage. */
+const LEAD_MS = 10_000;
+const TICK_STEPS = [5, 15, 30, 60, 120, 300, 600, 1800].map((seconds) => seconds * 1000);
 const VISITOR_STATES = { 200: "Serving", 500: "Down", 504: "Silent" };
 
 /**
- * Picks the cluster with the latest outage, and a window that holds that outage.
- * @param {any[]} clusters
+ * Returns the bands of the cluster that the outage is in, in a window that holds the outage.
+ * @param {any} feed
  * @param {number} now
  * @param {import("./history.js").History} history
  * @param {number} knownUntil Earlier than `now` while the feed is stale.
- * @param {number} since Outages that were over by then are left out.
- * @returns {{ cluster: string, from: number, shop: Span[], database: Span[] }}
+ * @returns {Bands}
  */
-export function bandsOf(clusters, now, history, knownUntil = now, since = -Infinity) {
-  const incidents = incidentsAt(history, clusters, knownUntil);
-  const outages = clusters.flatMap(({ name }) => {
-    const { incident } = incidents[name];
-    if (!incident?.downtime) return [];
-    return incident.endedAt === null || (incident.readyBefore !== null && incident.endedAt > since) ? [{ name, ...incident }] : [];
-  });
-  const outage = outages.sort((a, b) => (b.endedAt ?? now) - (a.endedAt ?? now) || a.beganAt - b.beganAt).at(0);
-  const current = clusters.find(({ name }) => name === outage?.name) ?? clusters.find(({ home }) => home) ?? clusters[0];
-  const outageAge = outage && now - (outage.endedAt ?? now) < LINGER_MS ? now - outage.beganAt + LEAD_MS : 0;
-  const observedFrom = history.frames[0]?.at ?? now, oldest = Math.min(observedFrom, history.samples[0]?.at ?? now);
-  const needed = Math.max(outageAge, Math.min(DEFAULT_WINDOW, now - oldest));
+export function bandsOf({ clusters, operations, outage }, now, history, knownUntil = now) {
+  const { name, diagnosis: { incident } } = clusters.find((cluster) => cluster.name === outage.cluster);
+  const isShown = incident?.downtime && (incident.endedAt === null || outage.ended || outage.act === "repair");
+  const oldest = Math.min(history.frames[0]?.at ?? now, history.samples[0]?.at ?? now);
+  const needed = Math.max(isShown ? now - Date.parse(incident.beganAt) + LEAD_MS : 0, Math.min(DEFAULT_WINDOW, now - oldest));
   const from = now - (WINDOWS.find((length) => length >= needed) ?? WINDOWS[WINDOWS.length - 1]);
+  return { ...spansOf(name, history, from, knownUntil, storyStart(operations)), to: now };
+}
 
+/**
+ * Returns the bands of a whole run.
+ * @param {any} report
+ * @param {string} cluster
+ * @returns {Bands}
+ */
+export function bandsOfRun(report, cluster) {
+  const beganAt = Date.parse(report.beganAt), from = beganAt - LEAD_MS / 2, history = historyOf(report, from);
+  const to = Math.max(history.frames[history.frames.length - 1].at, history.samples.at(-1)?.until ?? beganAt);
+  return { ...spansOf(cluster, history, from, to, -Infinity), to, beganAt };
+}
+
+/**
+ * @param {string} cluster
+ * @param {import("./history.js").History} history
+ * @param {number} from
+ * @param {number} knownUntil
+ * @param {number} since Outages that were over by then are left out.
+ */
+function spansOf(cluster, history, from, knownUntil, since) {
+  const observedFrom = history.frames[0]?.at ?? knownUntil;
   const past = history.frames.filter((frame) => frame.at <= knownUntil);
   const observed = (stateOf) => past.map((frame, i) => ({
-    state: stateOf(frame.clusters.find(({ name }) => name === current.name) ?? {}), from: frame.at, to: past[i + 1]?.at ?? knownUntil,
+    state: stateOf(frame.clusters.find(({ name }) => name === cluster) ?? {}), from: frame.at, to: past[i + 1]?.at ?? knownUntil,
   }));
   // The recorded events do not always show how a federated route did, and none are from before a restart. The built-in visitor
   // measured both.
   const measured = history.samples.filter((sample) => sample.until > from && sample.at < knownUntil).flatMap((sample) => {
-    const state = VISITOR_STATES[sample.sites[current.name]?.visitor ?? 0];
+    const state = VISITOR_STATES[sample.sites[cluster]?.visitor ?? 0];
     return state ? [{ state, from: sample.at, to: Math.min(sample.until, knownUntil) }] : [];
   });
   const shop = [{ state: "Unknown", from, to: observedFrom }, ...observed(pageState)]
     .flatMap((span) => (span.state === "Unknown" ? clip(measured, span.from, span.to) : [span]));
   const database = merge(observed(clusterState));
   const start = Math.max(from, database.findLast((span) => span.state !== "Serving" && span.to <= since)?.to ?? from);
-  return { cluster: current.name, from, shop: merge(clip(shop, start, now)), database: clip(database, start, now) };
+  const steps = past.flatMap(({ at, step }) =>
+    (step && at >= Math.max(from, since) && (step.cluster ?? cluster) === cluster ? [{ name: step.name, at }] : []));
+  return { cluster, from, steps, shop: merge(clip(shop, start, knownUntil)), database: clip(database, start, knownUntil) };
 }
 
 /**
@@ -61,16 +90,18 @@ export function storyStart(operations) {
 }
 
 /**
- * Returns the ticks of the time axis, which ends now.
- * @param {number} length
+ * Returns the ticks of the time axis, as minutes and seconds.
+ * @param {Pick<Bands, "from" | "to" | "beganAt">} bands
  * @param {number} maxTicks
- * @returns {{ ago: number, text: string }[]}
+ * @returns {{ at: number, text: string }[]}
  */
-export function ticksOf(length, maxTicks) {
-  const step = [15, 30, 60, 120, 180, 300].map((seconds) => seconds * 1000)
-    .find((one) => length % one === 0 && length / one + 1 <= maxTicks) ?? length;
-  return Array.from({ length: length / step + 1 }, (_, i) => length - i * step)
-    .map((ago) => ({ ago, text: ago === 0 ? "now" : ago % MINUTE === 0 ? `−${ago / MINUTE} min` : `−${ago / 1000} s` }));
+export function ticksOf({ from, to, beganAt }, maxTicks) {
+  const length = to - from, origin = beganAt ?? to, ticks = [];
+  const step = TICK_STEPS.find((candidate) => length / candidate + 1 <= maxTicks) ?? length;
+  for (let at = origin - Math.floor((origin - from) / step) * step; at <= to; at += step) {
+    ticks.push({ at, text: at === to && beganAt === undefined ? "now" : clockOf((at - origin) / 1000) });
+  }
+  return ticks;
 }
 
 /** @param {Span[]} spans */

@@ -1,6 +1,7 @@
 // @ts-check
 // The last minutes as two bands of state on one time axis: what the shop returned, and how its database did.
-import { bandsOf, storyStart, ticksOf } from "./band-data.js";
+import { bandsOf, bandsOfRun, ticksOf } from "./band-data.js";
+import { placed } from "./chart-marks.js";
 import { duration } from "./format.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas, label, shape, textWidth } from "./svg.js";
@@ -10,20 +11,24 @@ const ROWS = /** @type {const} */ ([
   { key: "database", title: "Database", words: { Serving: "serving", Down: "down", Silent: "silent" } },
 ]);
 
-/** @param {HTMLElement} host The bands fill it, and use its font size. */
-export function createBands(host) {
+/**
+ * @param {HTMLElement} host The bands fill it, and use its font size.
+ * @param {{ marksSteps?: boolean }} options Whether a row above the bands names what somebody did.
+ */
+export function createBands(host, { marksSteps = false } = {}) {
   const paint = createCanvas(host, "bands", draw);
   /** @type {ReturnType<typeof bandsOf> | null} */
   let bands = null;
-  let now = 0, knownUntil = 0;
+  let knownUntil = 0;
 
   function draw() {
     if (bands === null || host.clientWidth === 0) return;
-    const { cluster, from } = bands, { clientWidth: width, clientHeight: height } = host, spans = bands;
+    const { cluster, from, to } = bands, { clientWidth: width, clientHeight: height } = host, spans = bands;
     const size = Math.min(parseFloat(getComputedStyle(host).fontSize), width / 22), gap = size / 4;
-    const left = textWidth("Database", size) + 0.6 * size, rowHeight = Math.min(2.2 * size, (height - 2.7 * size - gap) / 2);
-    const top = (height - 2 * rowHeight - gap) / 2, xOf = (at) => left + ((at - from) / (now - from)) * (width - left);
-    const ticks = ticksOf(now - from, (width - left) / (6.5 * size) + 1);
+    const stepsHeight = marksSteps ? 1.4 * size : 0;
+    const left = textWidth("Database", size) + 0.6 * size, rowHeight = Math.min(2.2 * size, (height - 2.7 * size - stepsHeight - gap) / 2);
+    const top = (height + stepsHeight - 2 * rowHeight - gap) / 2, xOf = (at) => left + ((at - from) / (to - from)) * (width - left);
+    const bottom = top + 2 * rowHeight + gap, ticks = ticksOf(bands, (width - left) / (6.5 * size) + 1);
 
     const rows = ROWS.map(({ key, title, words }, i) => {
       const y = top + i * (rowHeight + gap), middle = y + rowHeight / 2;
@@ -39,15 +44,23 @@ export function createBands(host) {
             text ? label(text, { x: x + length / 2, y: middle, size, anchor: "middle", style: "bold" }) : null);
         }));
     });
-    const axis = ticks.map(({ ago, text }, i) => label(text, {
-      x: xOf(now - ago), y: height - top + 0.75 * size, size, anchor: i === 0 ? "start" : ago === 0 ? "end" : "middle", style: "soft",
+    const axis = ticks.map(({ at, text }) => label(text, {
+      x: Math.min(xOf(at), width - textWidth(text, size) / 2), y: bottom + 0.75 * size, size, anchor: "middle", style: "soft",
     }));
+
+    // A label may move aside for its neighbour, but its line always ends at the step's time.
+    const steps = marksSteps ? bands.steps.slice(-Math.floor(width / (5 * size))) : [];
+    const widths = steps.map(({ name }) => textWidth(name, size, "bold"));
+    const starts = placed(steps.map(({ at }, i) => xOf(at) - widths[i] / 2), widths, width, size / 2);
+    const marks = steps.map(({ name, at }, i) => shape("g.step", {},
+      label(name, { x: starts[i], y: top - size, size, style: "bold" }),
+      shape("path", { d: `M${starts[i] + widths[i] / 2} ${top - 0.5 * size} L${xOf(at)} ${top} v${gap}` })));
     const sentences = ROWS.map(({ key, title, words }) => {
       const parts = spans[key].map((span) => `${words[span.state] ?? span.state} for ${duration(span.to - span.from)}`);
-      return `${title} in ${cluster}, last ${(now - from) / 60_000} min: ${parts.join(", then ") || "not observed yet"}.`;
+      return `${title} in ${cluster}, over ${duration(to - from)}: ${parts.join(", then ") || "not observed yet"}.`;
     });
-    const heading = label(cluster, { x: 0, y: top - 0.75 * size, size, width, style: "code bold" });
-    paint(`0 0 ${width} ${height}`, [heading, ...rows, shape("g", {}, ...axis)], sentences);
+    const heading = label(cluster, { x: 0, y: top - stepsHeight - 0.75 * size, size, width, style: "code bold" });
+    paint(`0 0 ${width} ${height}`, [heading, ...rows, shape("g", {}, ...axis), shape("g", {}, ...marks)], sentences);
   }
 
   return {
@@ -57,9 +70,14 @@ export function createBands(host) {
      * @param {{ stale?: boolean, history?: import("./history.js").History }} options A replay passes its own history.
      */
     update(feed, nowMs, { stale = false, history = liveHistory(feed) } = {}) {
-      now = Math.round(nowMs ?? Date.now());
+      const now = Math.round(nowMs ?? Date.now());
       if (!stale) knownUntil = now;
-      bands = feed.clusters.length > 0 ? bandsOf(feed.clusters, now, history, knownUntil, storyStart(feed.operations)) : null;
+      bands = feed.clusters.length > 0 ? bandsOf(feed, now, history, knownUntil) : null;
+      draw();
+    },
+    /** Shows a whole run instead of the last minutes. @param {any} report @param {string} cluster */
+    showRun(report, cluster) {
+      bands = bandsOfRun(report, cluster);
       draw();
     },
   };

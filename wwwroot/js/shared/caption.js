@@ -4,10 +4,8 @@ import { TITLES } from "./acts.js";
 import { connectionNews } from "./connection-caption.js";
 import { serversOf } from "./diagram/model.js";
 import { latency, listOf } from "./format.js";
-import { incidentsAt } from "./history.js";
-import { AFTERMATH_MS, awaitsRepair, isFailing, repairOf } from "./incidents.js";
-import { isRecovering, podsOf } from "./pods.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from "./words.js";
+import { AFTERMATH_MS, endsAfter, repairOf, sinceEnd } from "./incidents.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
 
 /** @typedef {import("./incidents.js").Incident} Incident */
 /**
@@ -16,7 +14,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  */
 /**
  * What one cluster has to tell. A `title` replaces that of the act.
- * @typedef {{ text: string, title?: string, lesson?: string, act?: string }} News
+ * @typedef {{ text: string, title?: string, lesson?: string }} News
  */
 
 const FAULT = "Network fault";
@@ -35,54 +33,39 @@ const LESSONS = {
 const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." };
 
 /**
- * @param {{ clusters: any[], operations: any[] }} feed
+ * @param {{ clusters: any[], operations: any[], outage: any }} feed
  * @param {number} now
- * @param {string} act The act that the room is in.
- * @param {import("./history.js").History} history
  * @returns {Caption}
  */
-export function captionOf(feed, now, act, history) {
+export function captionOf(feed, now) {
   /** @type {News} */
-  const news = connectionNews(feed.clusters) ?? newsOf(feed, now, act, incidentsAt(history, feed.clusters, now));
-  const shown = news.act ?? act;
-  return { title: news.title ?? TITLES[shown], lesson: news.lesson, text: news.text, act: news.title ? null : shown };
+  const news = connectionNews(feed.clusters) ?? newsOf(feed, now);
+  const { act } = feed.outage;
+  return { title: news.title ?? TITLES[act], lesson: news.lesson, text: news.text, act: news.title ? null : act };
 }
 
 /** @returns {News} */
-function newsOf({ clusters, operations }, now, act, incidents) {
-  if (operations.some((one) => one.kind === "reset" && one.status === "running")) {
-    const text = "Restoring the initial state: every shop goes back to the database in its own cluster.";
-    return { act: "reset", lesson: LESSONS.reset, text };
+function newsOf({ clusters, operations, outage: { act, cluster: name, ended } }, now) {
+  if (operations.some(({ kind, status }) => kind === "reset" && status === "running")) {
+    return { lesson: LESSONS.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
   }
-  // A shop that fails matters most, then a database that fails, then whatever else is going on.
-  const rank = (cluster) => (isFailing(pageState(cluster)) ? 2 : 0) + (isFailing(clusterState(cluster)) ? 1 : 0);
-  const [worst] = clusters.filter((one) => rank(one) > 0 || incidents[one.name].incident?.endedAt === null)
-    .sort((a, b) => rank(b) - rank(a));
-  if (worst) {
-    const { incident } = incidents[worst.name];
-    if (rank(worst) === 0) return degraded(worst, incident);
-    const news = { act: actOfOutage(worst, act), ...outage(worst, clusters, incident, operations) };
-    if (!news.title && isFailing(clusterState(worst))) news.lesson ??= LESSONS.outage;
-    const more = clusters.filter((one) => one !== worst && isFailing(clusterState(one))).map(({ name }) => name);
+
+  const cluster = clusters.find((candidate) => candidate.name === name), incident = cluster?.diagnosis.incident;
+  if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
+    const news = outage(cluster, clusters, incident, operations);
+    if (!news.title && isFailing(clusterState(cluster))) news.lesson ??= LESSONS.outage;
+    const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
-  const unknown = clusters.filter((one) => clusterState(one) !== "Serving").map(({ name }) => name);
+  if (incident?.endedAt === null) return degraded(cluster, incident);
+
+  const unknown = clusters.filter((one) => clusterState(one) !== "Serving").map((other) => other.name);
   if (unknown.length > 0) return { title: "Connecting", text: `Waiting for the first probe of the database in ${listOf(unknown)}.` };
   const [inactive] = clusters.flatMap((one) => one.faults ?? []);
   if (inactive) return { title: FAULT, text: inactive.caption };
-  const isRouted = clusters.some((one) => one.federated || (one.route?.service ?? OWN) !== OWN);
-  const calmAct = act === "break" || act === "watch" ? isRouted ? "federate" : "healthy" : act;
-  const calm = { act: calmAct, ...routing(clusters, act) };
-  // A restart loses the history of the incident, but a story still knows that it was repaired.
-  return aftermath(incidents, operations, now, act) ?? (act === "repair" ? { ...calm, lesson: LESSONS.repair } : calm);
-}
-
-/** The act may lag behind, or date from before a restart. The headline must not contradict the diagram. */
-function actOfOutage(cluster, act) {
-  const shown = { Down: "break", Silent: "watch" }[pageState(cluster)];
-  if (act === "healthy" || act === "reset" || act === "repair") return shown ?? "federate";
-  const isFirstLesson = cluster.lesson === "NoPods" || podsOf(cluster).quorum === false || isRecovering(cluster);
-  return act === "watch" && shown === "break" && isFirstLesson ? "break" : act;
+  const ending = incident && (ended || act === "repair") ? aftermath(name, incident, operations, now, act) : null;
+  // A restart loses the incident, but a story still knows that it was repaired.
+  return ending ?? (act === "repair" ? { ...routing(clusters, act), lesson: LESSONS.repair } : routing(clusters, act));
 }
 
 /**
@@ -90,18 +73,17 @@ function actOfOutage(cluster, act) {
  * @returns {News}
  */
 function outage(cluster, clusters, incident, operations) {
-  const { name } = cluster, { ready, total, quorum } = podsOf(cluster), shop = pageState(cluster), fault = blockingFault(cluster);
+  const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes, shop = pageState(cluster), fault = blockingFault(cluster);
   const service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
   const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
   const effect = isFailedOver ? ` The shop works via ${target}.` : EFFECTS[shop] ?? "";
 
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
   if (operations.some((one) => one.kind === "repair" && one.status === "running" && one.clusters?.includes(name))) {
-    return { act: "repair", lesson: LESSONS.repair, text: `rladmin is recovering the database in ${name}.` };
+    return { lesson: LESSONS.repair, text: `rladmin is recovering the database in ${name}.` };
   }
   // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the lessons instead.
-  // After a restart, the route before the outage is not known.
-  if (isFailedOver && (service !== incident.routeBefore || incident.readyBefore === null)) {
+  if (isFailedOver && incident.failedOver) {
     const router = service === GROUP ? "the Redis client" : service;
     const text = `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.`;
     return { lesson: LESSONS.failover, text };
@@ -116,20 +98,21 @@ function outage(cluster, clusters, incident, operations) {
     return { text: `testdb-federated now reaches the other clusters, but the shop in ${name} does not use it yet.` };
   }
   // The operator never recovers a database, so the room must not expect that while it is still rebuilding the cluster.
-  if (awaitsRepair(cluster, incident, operations) || (isRecovering(cluster) && quorum && incident.lostQuorum)) {
-    const back = cluster.lesson === "PodsBack" || ready === total ? "back" : "coming back";
-    const lesson = back === "back" ? LESSONS.podsBack : LESSONS.podsReturning;
-    return { lesson, text: `The pods in ${name} are ${back}, but the database is not: it needs a manual repair.${effect}` };
+  if (cluster.diagnosis.repair === "Needed" || (cluster.diagnosis.inRecovery && quorum && incident.lostQuorum)) {
+    if (cluster.lesson !== "PodsBack" && ready < total) {
+      return { lesson: LESSONS.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.${effect}` };
+    }
+    return { lesson: LESSONS.podsBack, text: `Now that the pods in ${name} are back, only a manual repair is missing.${effect}` };
   }
   if (quorum === false && incident.recovery && incident.lostPods === total && ready > 0) {
-    return { lesson: LESSONS.podsReturning, text: `The pods in ${name} are coming back, but there is no quorum yet.${effect}` };
+    return { lesson: LESSONS.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.${effect}` };
   }
   if (quorum === false) {
     const lost = incident.lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(incident.lostPods, total)}`;
     const lesson = ready === 0 ? LESSONS.noPods : LESSONS.noQuorum;
-    return { lesson, text: `${name} ${lost}. Without a quorum there is no database.${effect}` };
+    return { lesson, text: `${name} ${lost}.${effect}` };
   }
-  if (isRecovering(cluster)) {
+  if (cluster.diagnosis.inRecovery) {
     return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.${effect}` };
   }
   if (incident.lostQuorum && incident.lostPods > 0) {
@@ -149,14 +132,14 @@ function outage(cluster, clusters, incident, operations) {
  * @returns {News}
  */
 function degraded(cluster, incident) {
-  const { name } = cluster, { ready, total, quorum } = podsOf(cluster), [fault] = activeFaults(cluster);
-  if (isRecovering(cluster)) {
+  const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes, [fault] = activeFaults(cluster);
+  if (cluster.diagnosis.inRecovery) {
     const text = `Cluster recovery has started in ${name}: the operator deletes all its Redis pods.`;
-    return { act: "break", lesson: LESSONS.breaking, text };
+    return { lesson: LESSONS.breaking, text };
   }
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
   if (fault) return { title: FAULT, text: fault.caption };
-  if (quorum === false) return { act: "break", text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
+  if (quorum === false) return { text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
   if (incident.lostPods === 0 || incident.recovery || incident.lostQuorum) {
     const text = `${ready} of ${total} Redis pods are ready in ${name}. That is a quorum, so the database is serving.`;
     return { title: "Pods starting", text };
@@ -167,29 +150,24 @@ function degraded(cluster, incident) {
 }
 
 /**
- * Tells how the latest incident ended, unless a reset or a change of route has come since.
- * @param {import("./incidents.js").Incidents} incidents
+ * Tells how the incident ended, unless a reset or a change of route has come since.
+ * @param {Incident} last
  * @returns {News | null}
  */
-function aftermath(incidents, operations, now, act) {
-  const [last] = Object.entries(incidents)
-    .flatMap(([name, { incident }]) => (incident?.endedAt ? [{ ...incident, name, end: incident.endedAt }] : []))
-    .sort((a, b) => b.end - a.end);
-  if (!last || act === "reset" || (act !== "repair" && now - last.end > AFTERMATH_MS)) return null;
-  const { name, end } = last;
-  const isSuperseded = operations.some((one) => ["Route", "Everything"].includes(one.subject) && !(Date.parse(one.finishedAt) < end));
+function aftermath(name, last, operations, now, act) {
+  const isSuperseded = sinceEnd(last, now) > AFTERMATH_MS
+    || operations.some((operation) => ["Route", "Everything"].includes(operation.subject) && endsAfter(operation, last.endedAt ?? ""));
   if (isSuperseded && act !== "repair") return null;
 
   const repair = repairOf(name, last, operations);
   if (repair?.source) {
     const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
-    return { act: "repair", lesson: LESSONS.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
+    return { lesson: LESSONS.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
   }
   if (repair || (last.recovery && act === "repair")) {
-    return { act: "repair", lesson: LESSONS.repair, text: `The database in ${name} was repaired and is serving again.` };
+    return { lesson: LESSONS.repair, text: `The database in ${name} was repaired and is serving again.` };
   }
-  // A cluster that was never seen healthy has only finished starting.
-  if (last.recovery || last.readyBefore === null) return null;
+  if (last.recovery) return null;
   const title = "Recovered";
   if (last.faults.length > 0) return { title, text: `The network fault in ${name} has ended. Nothing had to be repaired.` };
   if (last.lostQuorum) return { title, text: `${name} has its pods and its quorum back, and the database is serving again.` };

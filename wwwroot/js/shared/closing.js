@@ -1,9 +1,10 @@
 // @ts-check
-// Decides whether the screens show the end of a story, and turns its report into the closing figures.
+// Decides whether the screens show the end of a story, and turns a report into the closing figures.
 import { duration } from "./format.js";
 import { getPreference, setPreference } from "./preferences.js";
 
 /** @import { Story } from "./story.js" */
+/** @typedef {{ cluster: string | null, brokenAt: string | null }} Outage */
 /** @typedef {{ value: string, label: string }} Figure */
 
 const DISMISSED = "closed-story";
@@ -13,17 +14,17 @@ const TALK_MS = 60 * 60_000, TIMED_STORY_MS = 30_000;
 /**
  * Returns whether the story has reached its end, and nothing has happened since.
  * @param {Story | null} operation
- * @param {any[]} operations
- * @param {import("./incidents.js").Incidents} incidents
+ * @param {{ operations: any[], clusters: any[] }} feed
  * @param {number} now
  */
-export function isClosing(operation, operations, incidents, now) {
+export function isClosing(operation, { operations, clusters }, now) {
   if (operation === null || operation.story.rehearsal || operation.story.act !== "reset") return false;
   // A story on a loop pauses before its next round.
   if (!operation.finishedAt) return true;
   const end = Date.parse(operation.finishedAt), stays = operation.story.pause === null ? TALK_MS : TIMED_STORY_MS;
   const hasMovedOn = operations.some(({ startedAt }) => Date.parse(startedAt) > end)
-    || Object.values(incidents).some(({ incident }) => incident?.endedAt === null || (incident?.recovery && incident.beganAt > end));
+    || clusters.some(({ diagnosis: { incident } }) =>
+      incident?.endedAt === null || (incident?.recovery && Date.parse(incident.beganAt) > end));
   return operation.status === "succeeded" && now - end < stays && !hasMovedOn && getPreference(DISMISSED) !== operation.id;
 }
 
@@ -34,12 +35,12 @@ export function dismissClosing(operation) {
 
 /**
  * @param {any} report
- * @param {Story} operation
- * @returns {Figure[] | null} Null if the report is not about this story's outage.
+ * @param {Outage} outage
+ * @returns {Figure[] | null} Null if the report is not about this outage.
  */
-export function closingFigures(report, { story }) {
-  const site = report.sites.find(({ site: name }) => name === story.cluster);
-  if (!site || Date.parse(report.endedAt) < Date.parse(story.brokenAt ?? "")) return null;
+export function closingFigures(report, { cluster, brokenAt }) {
+  const site = report.sites.find(({ site: name }) => name === cluster);
+  if (!site || Date.parse(report.endedAt) < Date.parse(brokenAt ?? "")) return null;
   const downtime = site.visitor?.downtime ?? site.seconds.unserved;
   const { total, refused500, silent504 } = site.requests;
   return [

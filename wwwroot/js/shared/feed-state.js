@@ -9,6 +9,7 @@ export const emptyFeed = Object.freeze({
   mode: null,
   clusters: Object.freeze([]),
   operations: Object.freeze([]),
+  outage: null,         // where the outage stands { act, cluster, ended }
   hiddenMode: false,    // Story:Hidden is on, or a drill is running
   causeHidden: false,   // operations and faults are hidden from this browser
   causes: Object.freeze([]),  // the causes that a finding can name
@@ -60,6 +61,7 @@ function fromSnapshot(message) {
     clusters: message.clusters ?? [],
     operations: (message.operations ?? []).slice(0, OPERATIONS_KEPT),
     stop: message.stop ?? null,
+    outage: message.outage ?? null,
     causes: message.causes ?? [],
     hiddenMode: message.hiddenMode === true,
     causeHidden: message.causeHidden === true,
@@ -69,7 +71,7 @@ function fromSnapshot(message) {
 function next(feed, message, apply, change = message.kind) {
   if (feed.sequence === null || message.sequence > feed.sequence + 1) return { feed, change: "gap" };
   if (message.sequence <= feed.sequence) return { feed, change: "ignored" };
-  return { feed: { ...feed, ...apply(), sequence: message.sequence }, change };
+  return { feed: { ...feed, ...apply(), outage: message.outage ?? feed.outage, sequence: message.sequence }, change };
 }
 
 function heartbeat(feed, message) {

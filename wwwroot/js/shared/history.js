@@ -1,20 +1,17 @@
 // @ts-check
 // Rebuilds past states of the clusters, in the feed's format, from the timeline or from a stored report. Pure.
-import { trackIncidents } from "./incidents.js";
-import { databasePods } from "./pods.js";
-import { GROUP, OWN, isUp } from "./words.js";
+import { OWN } from "./words.js";
 
+/** @typedef {{ name: string, cluster: string | null }} Step What somebody did, such as "Fail over". */
 /**
  * The clusters from `at` until the next frame. `values` are the recorded texts that they were built from.
- * @typedef {{ at: number, values: Record<string, any>, clusters: any[], incidents: import("./incidents.js").Incidents }} Frame
+ * @typedef {{ at: number, values: Record<string, any>, clusters: any[], outage: any, step?: Step }} Frame
  */
 /**
  * One second, or several in a report that was shortened. `visitor` is the status code that the built-in visitor got.
  * @typedef {{ at: number, until: number, sites: Record<string, { lagMs: number | null, visitor: number | null }> }} Sample
  */
 /** @typedef {{ frames: Frame[], samples: Sample[] }} History */
-
-const MIN_NODES = 3;
 
 /** @type {History} */
 export const emptyHistory = { frames: [], samples: [] };
@@ -25,8 +22,8 @@ export const emptyHistory = { frames: [], samples: [] };
  * @returns {History}
  */
 export function historyOf(record, from) {
-  const values = Object.fromEntries((record.start ?? []).map(({ name, values, health, lesson }) => [name, { ...values, health, lesson }]));
-  return extendHistory({ frames: [frameOf(values, from)], samples: [] }, record);
+  const start = (record.start ?? []).map(({ name, values, lesson, diagnosis }) => [name, { ...values, lesson, diagnosis }]);
+  return extendHistory({ frames: [frameOf(Object.fromEntries(start), from, record.outageAtStart)], samples: [] }, record);
 }
 
 /**
@@ -36,10 +33,11 @@ export function historyOf(record, from) {
  */
 export function extendHistory(history, { events, seconds }) {
   const frames = [...history.frames];
-  for (const { at, cluster, kind, value, health, lesson } of events) {
-    const last = frames[frames.length - 1], changes = last.values[cluster] && typeof value === "string";
-    const values = changes ? { ...last.values, [cluster]: { ...last.values[cluster], [kind]: value, health, lesson } } : last.values;
-    frames.push(frameOf(values, Math.max(last.at, Date.parse(at)), last));
+  for (const { at, cluster, kind, value, lesson, diagnoses = {}, outage, step } of events) {
+    const last = frames[frames.length - 1], values = { ...last.values };
+    if (cluster in diagnoses) values[cluster] = { ...values[cluster], [kind]: value, lesson };
+    for (const [name, diagnosis] of Object.entries(diagnoses)) values[name] = { ...values[name], diagnosis };
+    frames.push({ ...frameOf(values, Math.max(last.at, Date.parse(at)), outage, last), step: step && { name: step, cluster } });
   }
   const samples = seconds.at.map((second, i) => ({
     at: second * 1000, until: (second + seconds.step) * 1000,
@@ -69,48 +67,26 @@ export function frameAt({ frames }, at) {
 }
 
 /**
- * Returns the incidents as of `now`. The clusters may be a moment ahead of the history.
- * @param {History} history
- * @param {any[]} clusters
- * @param {number} now
- */
-export function incidentsAt(history, clusters, now) {
-  return trackIncidents(frameAt(history, now)?.incidents ?? {}, clusters, now);
-}
-
-/**
  * @param {Frame} [previous]
  * @returns {Frame}
  */
-function frameOf(values, at, previous) {
-  const clusters = Object.keys(values).map((name, i) => clusterOf(name, values, at, previous?.clusters[i]));
-  return { at, values, clusters, incidents: trackIncidents(previous?.incidents ?? {}, clusters, at) };
+function frameOf(values, at, outage, previous) {
+  const clusters = Object.keys(values).map((name, i) => clusterOf(name, values[name], at, previous?.clusters[i]));
+  return { at, values, clusters, outage };
 }
 
-function clusterOf(name, all, at, previous) {
-  const values = all[name], service = values.Route ?? OWN, status = values.Database ?? "Unknown";
-  const pods = rows(values.Pods).map(([pod, ready, phase]) => ({ name: pod, ready, status: phase }));
+function clusterOf(name, values, at, previous) {
+  const { diagnosis, lesson, Route: service = OWN, Database: status = "Unknown" } = values;
   const federated = rows(values.Federated).map(([target, health]) => ({ target, status: health, ready: true }));
-  const candidates = service === OWN ? [status]
-    : service === GROUP ? Object.values(all).map((one) => one.Database) : federated.map((endpoint) => endpoint.status);
-  // The status of a route is not recorded. It serves while one of its databases does.
-  const routeStatus = ["Serving", "Silent", "Refused"].find((one) => candidates.includes(one)) ?? "Unknown";
   const since = (before, now) => (before?.status === now ? before.since : new Date(at).toISOString());
   return {
-    name, health: values.health, lesson: values.lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none", pods,
-    rec: (values.Rec ?? "none") === "none" ? null
-      : { state: values.Rec, clusterRecovery: values.Recovery === "true", nodes: nodesOf(pods, values, previous) },
+    name, diagnosis, lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
+    rec: (values.Rec ?? "none") === "none" ? null : { state: values.Rec },
     database: { name: OWN, status, since: since(previous?.database, status) },
-    route: { service, status: routeStatus, since: since(previous?.route, routeStatus) },
+    route: { service, status: diagnosis.shop, since: since(previous?.route, diagnosis.shop) },
     federated: federated.length > 0 ? federated : null,
     faults: values.Faults && values.Faults !== "none" ? JSON.parse(values.Faults) : [],
   };
-}
-
-/** The size of a cluster is not recorded. It is odd, at least three, and shrinks only while the cluster is healthy. */
-function nodesOf(pods, values, previous) {
-  const listed = databasePods(pods).length, size = listed === 0 ? 0 : Math.max(MIN_NODES, listed + 1 - (listed % 2));
-  return isUp(values) && listed > 0 ? size : Math.max(size, previous?.rec?.nodes ?? 0);
 }
 
 function rows(value) {

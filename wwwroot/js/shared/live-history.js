@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps the last minutes of the timeline. The diagram, the bands and the caption of a page share this one poller.
+// Keeps the last minutes of the timeline. The diagram and the bands of a page share this one poller.
 import { emptyHistory, extendHistory, historyOf, trimHistory } from "./history.js";
 import { rooted } from "./root.js";
 

@@ -1,10 +1,9 @@
 // @ts-check
 // The shop's real page in a frame the size of a phone, for the console and the stage.
 import { el } from "./dom.js";
-import { isFailing } from "./incidents.js";
 import { isForClicker } from "./keys.js";
 import { rooted } from "./root.js";
-import { pageState } from "./words.js";
+import { isFailing, pageState } from "./words.js";
 
 /** @import { Cluster } from "../console/types.js" */
 

@@ -28,7 +28,7 @@ import { clickerStep, isBlankKey } from "./keys.js";
 
 const ACTS = Object.keys(TITLES);
 const IN_PROGRESS = {
-  healthy: "Waiting for healthy clusters.", break: "Breaking the cluster.", watch: "Waiting for the pods.", federate: "Federating testdb.",
+  healthy: "Waiting for healthy clusters.", break: "Breaking the cluster.", watch: "Waiting for the pods.", federate: "Failing over.",
   repair: "Repairing the database.", reset: "Resetting everything.",
 };
 
@@ -87,7 +87,7 @@ function isUnderWay({ story: { begunAt, nextAt } }) {
 export function waitLine(operation) {
   const { story: { next, waitsFor }, steps } = operation;
   if (!waitsFor && !isUnderWay(operation)) return "Let the room see this first.";
-  if (waitsFor) return `Waiting${next === "healthy" || next === "watch" ? "" : ` to ${next}`}: ${waitsFor}`;
+  if (waitsFor) return `Waiting${next === "healthy" || next === "watch" ? "" : ` to ${TITLES[next].toLowerCase()}`}: ${waitsFor}`;
   return steps[ACTS.indexOf(next)]?.detail ?? IN_PROGRESS[next];
 }
 

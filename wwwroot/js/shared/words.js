@@ -29,9 +29,13 @@ export function refusedRoute(route) {
   return route?.refused ? `The ConfigMap demoapp-route asks for ${route.refused}, which does not exist here. Still using ${route.service}.` : null;
 }
 
-/** Whether the server judges the cluster healthy, or only degraded by a pod that is not ready. */
-export function isUp(cluster) {
-  return cluster.health === "Healthy" || cluster.health === "Degraded";
+/** Returns whether the cluster's own database serves. */
+export function serves(cluster) {
+  return clusterState(cluster) === "Serving";
+}
+
+export function isFailing(state) {
+  return state === "Down" || state === "Silent";
 }
 
 /** The faults that affect traffic now. A cluster also lists those that are pending, or that have ended and still exist. */
@@ -47,11 +51,6 @@ export function blockingFault(cluster) {
 /** Whether DemoApp lacks the right to watch a resource, such as "pods". */
 export function isForbidden(cluster, resource) {
   return (cluster.missingRights ?? []).some((right) => right.resource === resource);
-}
-
-/** The home cluster is kubectl's current context; the others have to be named. */
-export function repairCommand(cluster) {
-  return `${cluster.kubectl} exec ${cluster.rec.name}-0 -- rladmin recover all`;
 }
 
 /** How old the app's own view of a cluster is, once that is worth saying; null while fresh. */

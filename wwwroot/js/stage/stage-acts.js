@@ -90,10 +90,10 @@ export function createStageActs(head) {
   }
 
   return {
-    show(feed, nowMs, history) {
+    show(feed, nowMs) {
       const statusBefore = story?.status;
       let act;
-      ({ story, act, caption, closing } = follow(feed, nowMs, history));
+      ({ story, act, caption, closing } = follow(feed, nowMs));
       shownAt = nowMs;
       witness.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.

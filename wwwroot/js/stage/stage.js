@@ -60,7 +60,7 @@ function show(feed) {
   let scene = { act: null, endedStory: null };
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
-  else scene = acts.show(feed, now, history);
+  else scene = acts.show(feed, now);
   closing.show(scene.endedStory);
   invitation.show(scene.act, scene.act === "healthy" && part("shop").hidden);
   if (!stale) shop.show(feed.clusters);

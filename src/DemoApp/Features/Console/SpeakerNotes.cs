@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Console;
 
@@ -17,7 +18,10 @@ internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableA
     }
 
     private static Cue ToCue(Dictionary<string, string> row) =>
-        new(row["act"].Split(' ')[1].ToLowerInvariant(), row["the room sees"], [.. row["say"].Split("<br>").Select(ToLine)]);
+        new(FindAct(row["act"]), row["the room sees"], [.. row["say"].Split("<br>").Select(ToLine)]);
+
+    /// <param name="cell">The act's number and title, such as "4 Fail over".</param>
+    private static string FindAct(string cell) => StoryActs.All.Single(act => StoryActs.Title(act) == cell.Split(' ', 2)[1]);
 
     private static CueLine ToLine(string text)
     {

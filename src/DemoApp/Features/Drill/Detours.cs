@@ -1,4 +1,5 @@
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
@@ -121,12 +122,12 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
             return null;
         }
         List<string> commands = [];
-        var hasNoNode = cluster.Rec is { IsRecovering: false } && Quorum.Of(cluster).Ready == 0;
+        var hasNoNode = cluster.Rec is { IsStartingPods: false } && Quorum.Of(cluster).Ready == 0;
         if (hasNoNode)
         {
             commands.Add(RecoverySteps.PatchLine(cluster));
         }
-        if (hasNoNode || cluster.Rec is { IsRecovering: true })
+        if (hasNoNode || cluster.Rec is { IsStartingPods: true })
         {
             commands.Add(Scene.WaitForRecovery(cluster));
         }

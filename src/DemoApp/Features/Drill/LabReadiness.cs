@@ -1,4 +1,5 @@
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 

@@ -18,7 +18,7 @@ internal static class ClusterStates
     /// <summary>A rec that is on its way back counts before the database; else what testdb does decides.</summary>
     public static ClusterState Of(ClusterSnapshot cluster, TestdbStatus testdb) => (cluster, testdb) switch
     {
-        ({ Connected: true, Rec.IsRecovering: true }, _) => ClusterState.Recovering,
+        ({ Connected: true, Rec.IsStartingPods: true }, _) => ClusterState.Recovering,
         (_, TestdbStatus.Serving) => ClusterState.Serving,
         (_, TestdbStatus.Refused) => ClusterState.Down,
         (_, TestdbStatus.Silent) => ClusterState.Silent,

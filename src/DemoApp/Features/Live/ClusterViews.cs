@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
@@ -10,9 +11,10 @@ namespace DemoApp.Features.Live;
 
 /// <summary>Joins what Kubernetes and Redis say about each cluster.</summary>
 internal sealed class ClusterViews(
-    ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, EndpointProbes probes, ObservedStates states, TimeProvider time)
+    ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, EndpointProbes probes, ObservedStates states,
+    ClusterHistories histories, OperationLog operations, TimeProvider time)
 {
-    public ImmutableArray<ClusterView> Current => [.. clusters.Current.Select((c, n) => Of(c, n == 0))];
+    public ImmutableArray<ClusterView> Current => Read().Clusters;
 
     public ImmutableArray<ClusterPulse> Pulses =>
     [
@@ -20,9 +22,26 @@ internal sealed class ClusterViews(
             new ClusterPulse(cluster.Name, cluster.Connected, cluster.ObservedAt, testdb[cluster.Name].Latency?.TotalMilliseconds)),
     ];
 
+    /// <summary>Builds all views from one snapshot.</summary>
+    public (ImmutableArray<ClusterView> Clusters, OutageStatus Outage) Read()
+    {
+        histories.Update();
+        var world = states.Current with { AllOperations = operations.Current };
+        var outage = OutageStatus.Find(world);
+        return ([.. world.Clusters.Select(cluster => Create(cluster, world, outage))], outage);
+    }
+
+    /// <summary>Returns whether a probe, a route or a stored report has changed what the view says.</summary>
+    public bool IsOutdated(ClusterView view)
+    {
+        var health = testdb[view.Name];
+        return (health.Status, health.Since, RouteOf(view.Name)) != (view.Database.Status, view.Database.Since, view.Route)
+            || histories.Diagnoses[view.Name].Repair != view.Diagnosis.Repair;
+    }
+
     public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);
 
-    public RouteView RouteOf(string cluster)
+    private RouteView RouteOf(string cluster)
     {
         var site = sites.Find(cluster)!;
         var health = site.Health;
@@ -32,9 +51,10 @@ internal sealed class ClusterViews(
         };
     }
 
-    private ClusterView Of(ClusterSnapshot cluster, bool home)
+    private ClusterView Create(ClusterSnapshot cluster, ObservedState world, OutageStatus outage)
     {
-        var (health, all) = (testdb[cluster.Name], clusters.Current);
+        var (health, all) = (world.Health(cluster.Name)!, world.Clusters);
+        var home = cluster.Name == all[0].Name;
         return new(
             cluster.Name, cluster.Kubectl, home, ClusterStates.Of(cluster, health.Status), cluster.Connected, cluster.ObservedAt,
             cluster.Error,
@@ -46,12 +66,11 @@ internal sealed class ClusterViews(
                 TunnelBroken = health.TunnelError is not null,
                 NeverAnswered = health.NeverAnswered,
             },
-            RouteOf(cluster.Name), FederatedOf(cluster), ClusterHealth.From(cluster, health.Status))
+            RouteOf(cluster.Name), FederatedOf(cluster, world), ClusterHealth.From(cluster, health.Status), world.Diagnose(cluster.Name))
         {
             Stale = cluster.Stale,
             Kubernetes = cluster.HasKubernetes,
-            NeedsRepair = cluster.Rec is { IsUp: true, ClusterRecovery: false } && health.Status == TestdbStatus.Silent
-                && FaultAdvice.Blocking(cluster) is null,
+            Next = new Guide(cluster, world, operations.Stop).Next(outage),
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],
             MissingRights = [.. cluster.NotAllowed.Select(MissingRight.From)],
             Faults = FaultView.List(cluster, all, health.Status == TestdbStatus.Serving),
@@ -62,8 +81,8 @@ internal sealed class ClusterViews(
         };
     }
 
-    private ImmutableArray<EndpointView>? FederatedOf(ClusterSnapshot cluster) => cluster.Federated is { } endpoints
-        ? [.. endpoints.Select(endpoint => EndpointView.Of(endpoint, probes.Current, clusters.Current, site => testdb[site]))]
+    private ImmutableArray<EndpointView>? FederatedOf(ClusterSnapshot cluster, ObservedState world) => cluster.Federated is { } endpoints
+        ? [.. endpoints.Select(endpoint => EndpointView.Of(endpoint, probes.Current, world.Clusters, site => world.Health(site)!))]
         : null;
 
     /// <summary>

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using DemoApp.Auth;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Live;
@@ -33,7 +34,10 @@ internal sealed class HiddenStory(StoryOptions options, OperationLog operations)
     /// <summary>Returns the serializer options that omit what the caller may not see.</summary>
     public JsonSerializerOptions JsonFor(ClaimsPrincipal? caller) => IsFrom(caller) ? JsonWithoutCause : LiveMessage.Options;
 
-    /// <summary>Omits the faults and clusterRecovery, which reveal the cause. The rec's state still shows a recovery.</summary>
+    public static OutageStatus OutageWithoutCause(IEnumerable<ClusterView> clusters) =>
+        OutageStatus.Find([.. clusters.Select(cluster => cluster.Diagnosis.WithoutCause())], []);
+
+    /// <summary>Omits the faults, clusterRecovery and what follows from them. The rec's state still shows a recovery.</summary>
     private static void LeaveOut(JsonTypeInfo type)
     {
         if (type.Type == typeof(RecSnapshot))
@@ -44,6 +48,9 @@ internal sealed class HiddenStory(StoryOptions options, OperationLog operations)
         {
             type.Properties.Single(property => property.Name == "faults").Get = _ => ImmutableArray<FaultView>.Empty;
             type.Properties.Single(property => property.Name == "needsRepair").Get = _ => false;
+            type.Properties.Single(property => property.Name == "next").Get = _ => NextStep.None;
+            type.Properties.Single(property => property.Name == "diagnosis").Get = view => ((ClusterView)view).Diagnosis.WithoutCause();
+            type.Properties.Single(property => property.Name == "lesson").Get = view => ((ClusterView)view).Diagnosis.WithoutCause().Lesson;
         }
     }
 }

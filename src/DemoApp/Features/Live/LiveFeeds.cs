@@ -14,12 +14,18 @@ internal sealed class LiveFeeds
     {
         this.story = story;
         Full = new(Snapshot, LiveMessage.Options);
-        WithoutCause = new(
-            (epoch, sequence) => Snapshot(epoch, sequence) with { Operations = [], CauseHidden = true }, HiddenStory.JsonWithoutCause);
+        WithoutCause = new((epoch, sequence) => HideCause(Snapshot(epoch, sequence)), HiddenStory.JsonWithoutCause);
 
-        SnapshotMessage Snapshot(string epoch, long sequence) => new(
-            "snapshot", epoch, sequence, time.GetUtcNow(), mode.Name, views.Current, [.. operations.Current.Take(MaxOperations)],
-            operations.Stop, story.IsOn);
+        SnapshotMessage Snapshot(string epoch, long sequence)
+        {
+            var (clusters, outage) = views.Read();
+            return new(
+                "snapshot", epoch, sequence, time.GetUtcNow(), mode.Name, clusters, [.. operations.Current.Take(MaxOperations)],
+                operations.Stop, outage, story.IsOn);
+        }
+
+        static SnapshotMessage HideCause(SnapshotMessage snapshot) =>
+            snapshot with { Operations = [], Outage = HiddenStory.OutageWithoutCause(snapshot.Clusters), CauseHidden = true };
     }
 
     public LiveFeed Full { get; }

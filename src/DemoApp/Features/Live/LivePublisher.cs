@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using DemoApp.Features.Audience;
 
 namespace DemoApp.Features.Live;
@@ -43,11 +42,11 @@ internal sealed class LivePublisher(
 
         switch (observation)
         {
-            case ClustersChanged(var at, _, var changes):
-                PublishClusters(at, changes);
+            case ClustersChanged changed:
+                PublishClusters(changed);
                 break;
-            case OperationChanged(var at, var operation, _):
-                feeds.Full.Publish(sequence => new OperationMessage("operation", sequence, at, operation));
+            case OperationChanged(var at, var operation, _, var outage):
+                feeds.Full.Publish(sequence => new OperationMessage("operation", sequence, at, operation, outage));
                 break;
             case StopChanged(var at, var stop):
                 feeds.ForEach(feed => feed.Publish(sequence => new StopMessage("stop", sequence, at, stop)));
@@ -55,19 +54,19 @@ internal sealed class LivePublisher(
         }
     }
 
-    private void PublishClusters(DateTimeOffset at, ImmutableArray<ClusterChange> changes)
+    private void PublishClusters(ClustersChanged changed)
     {
-        foreach (var change in changes)
+        foreach (var change in changed.Changes)
         {
             feeds.Full.Publish(Message);
 
             // A message in which nothing has changed would give away where the hidden cause is.
             if (wasHidden && change.IsVisibleIn(HiddenStory.JsonWithoutCause))
             {
-                feeds.WithoutCause.Publish(Message);
+                feeds.WithoutCause.Publish(sequence => Message(sequence) with { Outage = HiddenStory.OutageWithoutCause(changed.Clusters) });
             }
 
-            ClusterMessage Message(long sequence) => new("cluster", sequence, at, change.After);
+            ClusterMessage Message(long sequence) => new("cluster", sequence, changed.At, change.After, changed.Outage);
         }
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -12,9 +13,9 @@ namespace DemoApp.Features.Live;
 internal sealed record ClusterView(
     string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
-    ImmutableArray<EndpointView>? Federated, [property: JsonIgnore] ClusterHealth Diagnosis)
+    ImmutableArray<EndpointView>? Federated, [property: JsonIgnore] ClusterHealth Condition, ClusterDiagnosis Diagnosis)
 {
-    public Health Health { get; init; } = Diagnosis.Health;
+    public Health Health { get; init; } = Condition.Health;
 
     public Lesson? Lesson { get; init; } = Diagnosis.Lesson;
 
@@ -25,7 +26,10 @@ internal sealed record ClusterView(
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
 
     /// <summary>Whether the operator is done, and the database waits for a person. It is false while the cause is hidden.</summary>
-    public bool NeedsRepair { get; init; }
+    public bool NeedsRepair { get; init; } = Diagnosis.Repair == RepairNeed.Needed;
+
+    /// <summary>What to do next. It is empty while the cause is hidden.</summary>
+    public NextStep Next { get; init; } = NextStep.None;
 
     /// <summary>The same as <see cref="NotAllowed"/>, as data.</summary>
     public ImmutableArray<MissingRight> MissingRights { get; init; } = [];
@@ -74,15 +78,15 @@ internal sealed record RouteView(string Service, TestdbStatus Status, DateTimeOf
 internal sealed record SnapshotMessage(
     string Kind, string Epoch, long Sequence, DateTimeOffset At, string Mode, ImmutableArray<ClusterView> Clusters,
     ImmutableArray<OperationView> Operations,
-    OperationStop? Stop, bool HiddenMode = false, bool CauseHidden = false)
+    OperationStop? Stop, OutageStatus Outage, bool HiddenMode = false, bool CauseHidden = false)
 {
     /// <summary>The kinds that a finding can name.</summary>
     public ImmutableArray<CauseKind> Causes { get; } = Features.Drill.Causes.All;
 }
 
-internal sealed record ClusterMessage(string Kind, long Sequence, DateTimeOffset At, ClusterView Cluster);
+internal sealed record ClusterMessage(string Kind, long Sequence, DateTimeOffset At, ClusterView Cluster, OutageStatus Outage);
 
-internal sealed record OperationMessage(string Kind, long Sequence, DateTimeOffset At, OperationView Operation);
+internal sealed record OperationMessage(string Kind, long Sequence, DateTimeOffset At, OperationView Operation, OutageStatus Outage);
 
 /// <param name="Stop">Null: it is lifted.</param>
 internal sealed record StopMessage(string Kind, long Sequence, DateTimeOffset At, OperationStop? Stop);

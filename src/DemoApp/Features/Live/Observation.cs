@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 
 namespace DemoApp.Features.Live;
 
@@ -7,11 +8,12 @@ namespace DemoApp.Features.Live;
 internal abstract record Observation(DateTimeOffset At);
 
 /// <param name="Clusters">Every cluster, whether it has changed or not.</param>
-internal sealed record ClustersChanged(DateTimeOffset At, ImmutableArray<ClusterView> Clusters, ImmutableArray<ClusterChange> Changes)
-    : Observation(At);
+internal sealed record ClustersChanged(
+    DateTimeOffset At, ImmutableArray<ClusterView> Clusters, ImmutableArray<ClusterChange> Changes, OutageStatus Outage) : Observation(At);
 
 /// <param name="PreviousStatus">Null if the operation is new.</param>
-internal sealed record OperationChanged(DateTimeOffset At, OperationView Operation, OperationStatus? PreviousStatus) : Observation(At);
+internal sealed record OperationChanged(DateTimeOffset At, OperationView Operation, OperationStatus? PreviousStatus, OutageStatus Outage)
+    : Observation(At);
 
 /// <param name="Stop">Null if the emergency stop was lifted.</param>
 internal sealed record StopChanged(DateTimeOffset At, OperationStop? Stop) : Observation(At);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
@@ -17,14 +18,14 @@ internal sealed class ObservationStream(
     private readonly Lock gate = new();
     private readonly List<Action<Observation>> subscribers = [];
     private readonly Dictionary<string, OperationStatus?> statuses = [];
-    private ImmutableArray<ClusterView> clusters = views.Current;
+    private (ImmutableArray<ClusterView> Clusters, OutageStatus Outage) current = views.Read();
 
     /// <summary>The subscriber first gets the clusters as they are, and then every change.</summary>
     public void Subscribe(Action<Observation> subscriber)
     {
         lock (gate)
         {
-            subscriber(new ClustersChanged(time.GetUtcNow(), clusters, []));
+            subscriber(new ClustersChanged(time.GetUtcNow(), current.Clusters, [], current.Outage));
             subscribers.Add(subscriber);
         }
     }
@@ -56,14 +57,7 @@ internal sealed class ObservationStream(
     {
         lock (gate)
         {
-            var previous = clusters;
-            clusters = views.Current;
-            var changes = previous.Zip(clusters, (before, after) => new ClusterChange(before, after))
-                .Where(change => change.IsVisibleIn(LiveMessage.Options)).ToImmutableArray();
-            if (!changes.IsEmpty)
-            {
-                PublishLocked(new ClustersChanged(time.GetUtcNow(), clusters, changes));
-            }
+            PublishClustersLocked(views.Read());
         }
     }
 
@@ -72,16 +66,10 @@ internal sealed class ObservationStream(
     {
         lock (gate)
         {
-            if (clusters.Any(IsOutdated))
+            if (current.Clusters.Any(views.IsOutdated))
             {
                 ObserveClusters();
             }
-        }
-
-        bool IsOutdated(ClusterView view)
-        {
-            var health = testdb[view.Name];
-            return (health.Status, health.Since, views.RouteOf(view.Name)) != (view.Database.Status, view.Database.Since, view.Route);
         }
     }
 
@@ -91,7 +79,15 @@ internal sealed class ObservationStream(
         {
             var previous = statuses.GetValueOrDefault(operation.Id);
             statuses[operation.Id] = operation.Status;
-            PublishLocked(new OperationChanged(time.GetUtcNow(), operation, previous));
+            foreach (var forgotten in statuses.Keys.Except(operations.Current.Select(known => known.Id)).ToArray())
+            {
+                statuses.Remove(forgotten);
+            }
+
+            // Each cluster's next step depends on the operations and on the emergency stop.
+            var next = views.Read();
+            PublishLocked(new OperationChanged(time.GetUtcNow(), operation, previous, next.Outage));
+            PublishClustersLocked(next);
         }
     }
 
@@ -100,6 +96,18 @@ internal sealed class ObservationStream(
         lock (gate)
         {
             PublishLocked(new StopChanged(time.GetUtcNow(), operations.Stop));
+            PublishClustersLocked(views.Read());
+        }
+    }
+
+    private void PublishClustersLocked((ImmutableArray<ClusterView> Clusters, OutageStatus Outage) next)
+    {
+        var changes = current.Clusters.Zip(next.Clusters, (before, after) => new ClusterChange(before, after))
+            .Where(change => change.IsVisibleIn(LiveMessage.Options)).ToImmutableArray();
+        current = next;
+        if (!changes.IsEmpty)
+        {
+            PublishLocked(new ClustersChanged(time.GetUtcNow(), next.Clusters, changes, next.Outage));
         }
     }
 

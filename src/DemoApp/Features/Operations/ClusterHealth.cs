@@ -34,8 +34,6 @@ internal enum Symptom
 /// <param name="Serves">Whether the local database serves.</param>
 internal sealed record ClusterHealth(string Name, Health Health, Symptom? Symptom, string? Why, bool Serves)
 {
-    public Lesson? Lesson { get; init; }
-
     public bool IsImpaired => Symptom is not null;
 
     public static ClusterHealth From(ClusterSnapshot cluster, TestdbStatus testdb) =>
@@ -64,6 +62,6 @@ internal sealed record ClusterHealth(string Name, Health Health, Symptom? Sympto
         var health = isCurrent && rec is { IsUp: true, ClusterRecovery: false } && serves
             ? sign.Symptom is null ? Health.Healthy : Health.Degraded
             : sign.Symptom is null ? Health.Unknown : Health.Broken;
-        return new(name, health, sign.Symptom, sign.Why, serves) { Lesson = isCurrent ? Lessons.Find(rec, pods, testdb) : null };
+        return new(name, health, sign.Symptom, sign.Why, serves);
     }
 }

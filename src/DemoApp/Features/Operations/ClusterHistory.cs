@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations;

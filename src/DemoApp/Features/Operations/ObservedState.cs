@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -36,6 +37,11 @@ internal sealed record ObservedState(
     /// <summary>The clusters whose database had unreplicated writes at the last poll.</summary>
     public ImmutableArray<string> Unsent { get; init; } = [];
 
+    /// <summary>The latest diagnosis of each cluster, by its name. It may be a moment older than the snapshot.</summary>
+    public ImmutableDictionary<string, ClusterDiagnosis> Diagnoses { get; init; } = ImmutableDictionary<string, ClusterDiagnosis>.Empty;
+
+    public DateTimeOffset Now { get; init; }
+
     public bool IsPlainRedis => Clusters is [{ HasKubernetes: false }];
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
@@ -47,6 +53,13 @@ internal sealed record ObservedState(
     public SiteRoute Route(string cluster) => Routes.First(route => route.Site == cluster);
 
     public ClusterHistory History(string cluster) => Histories.GetValueOrDefault(cluster, ClusterHistory.Unknown);
+
+    public ClusterDiagnosis Diagnose(string cluster)
+    {
+        var route = Route(cluster);
+        var facts = ClusterFacts.From(Cluster(cluster), Health(cluster), route.Service, route.Status);
+        return ClusterDiagnosis.Next(Diagnoses.GetValueOrDefault(cluster), facts, Now);
+    }
 
     /// <summary>Returns the last probe result of the cluster's local database.</summary>
     public TestdbHealth? Health(string cluster) => Testdb.FirstOrDefault(health => health.Site == cluster);
@@ -84,6 +97,9 @@ internal sealed record ObservedState(
 /// <param name="Answers">Whether the current service responds, whichever cluster's database is behind it.</param>
 internal sealed record SiteRoute(string Site, string Service, ImmutableArray<string> Known, bool Answers = true)
 {
+    /// <summary>The status of the current service.</summary>
+    public TestdbStatus Status { get; init; }
+
     /// <summary>Whether the database behind the current service rejects writes because its memory is full.</summary>
     public bool IsOutOfMemory { get; init; }
 

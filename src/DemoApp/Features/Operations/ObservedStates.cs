@@ -8,7 +8,8 @@ namespace DemoApp.Features.Operations;
 /// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
     ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
-    ClusterHistories histories, OperationOptions options, TestdbOptions probes, IServiceProvider services, bool isLab, double pace = 1)
+    ClusterHistories histories, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
+    bool isLab, double pace = 1)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => isLab;
@@ -19,6 +20,8 @@ internal sealed class ObservedStates(
         IsLab = isLab,
         Pace = pace,
         MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
+        Now = time.GetUtcNow(),
+        Diagnoses = histories.Diagnoses,
         Histories = histories.Current,
         CanRemoveNodes = options.RemoveNodes,
         Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
@@ -85,6 +88,7 @@ internal sealed class ObservedStates(
         var twins = sites.All.Where(other => other != site && other.Config.Access.IsSameServer(config.Access));
         return new(config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving)
         {
+            Status = site.Health.Status,
             IsOutOfMemory = site.Health.IsOutOfMemory,
             Section = config.Section,
             Address = config.Access.Endpoint,

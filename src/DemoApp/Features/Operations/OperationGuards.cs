@@ -13,17 +13,24 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
     public OperationDraft Draft(OperationRequest request, ObservedState world)
     {
-        var (kind, isSynced) = (request.Kind, registry.NotSynced is null);
+        var isSynced = registry.NotSynced is null;
+        return Draft(request, world with { AllOperations = log.Current }, log.Stop, isSynced);
+    }
 
-        // One whose clusters are still seen to be well: what was accepted counts as well as what is observed.
-        var breaking = log.Current.Where(o => o is { IsActive: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
-        var draft = kind.Draft(request, world with { Breaking = [.. breaking], AllOperations = log.Current });
-        if (log.Stop is { } stop && !kind.Heals)
+    /// <param name="isSynced">Whether the stored operations and the emergency stop have been read.</param>
+    /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
+    public static OperationDraft Draft(OperationRequest request, ObservedState world, OperationStop? stop, bool isSynced = true)
+    {
+        var kind = request.Kind;
+        // An accepted break counts, even while its clusters still look healthy.
+        var breaking = world.AllOperations.Where(o => o is { IsActive: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
+        var draft = kind.Draft(request, world with { Breaking = [.. breaking] });
+        if (stop is not null && !kind.Heals)
         {
             return draft with { Refusal = Stopped(stop) };
         }
 
-        var busy = log.Current.FirstOrDefault(o => IsInTheWay(o, kind, draft));
+        var busy = world.AllOperations.FirstOrDefault(o => IsInTheWay(o, kind, draft));
         if (busy is not null)
         {
             return draft with { Refusal = Busy(busy, busy.Id) };

@@ -11,7 +11,7 @@ internal sealed record OperationRefusal(int Status, string Title, string Detail,
     public string? Confirm { get; private init; }
 
     /// <summary>Why the confirmation is needed.</summary>
-    public string? Risk { get; private init; }
+    public string? Risk { get; init; }
 
     /// <summary>Asks for a cluster's name, unless it was typed.</summary>
     /// <param name="action">Completes "To …, confirm with its name".</param>

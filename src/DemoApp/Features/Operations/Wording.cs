@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Operations;
 
@@ -39,8 +40,7 @@ internal static class Wording
     public static string Elapsed(double seconds) => seconds switch
     {
         < 9.95 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.#} s"),
-        < 120 => string.Create(CultureInfo.InvariantCulture, $"{seconds:0} s"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{(int)seconds / 60} min {(int)seconds % 60} s"),
+        _ => DurationText.ForPeople((long)Math.Round(seconds)),
     };
 
     /// <summary>Returns "3 min" for whole minutes, and otherwise "90 s".</summary>

@@ -50,15 +50,35 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
     }
 
     /// <summary>An annotation depends on the earlier events too, so it starts from the oldest one.</summary>
-    private IEnumerable<TimelineEvent> EventsAfter(long seen, bool isHidden) => seen >= events.Sequence ? [] : EventAnnotations
-        .Add(StartAt(DateTimeOffset.MinValue, isHidden), [.. events.After(0).Where(e => !(isHidden && HiddenReport.TellsCause(e)))])
-        .Where(e => e.Sequence > seen);
+    private IEnumerable<TimelineEvent> EventsAfter(long seen, bool isHidden)
+    {
+        if (seen >= events.Sequence)
+        {
+            return [];
+        }
 
-    private ImmutableArray<ClusterStart> StartAt(DateTimeOffset begin, bool isHidden) =>
-    [
-        .. events.ValuesBefore(begin).Select(cluster => new ClusterStart(cluster.Key, cluster.Value))
-            .Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster),
-    ];
+        var (clusters, kept) = ReadLog(isHidden);
+        return EventAnnotations.Add(clusters, kept).Where(e => e.Sequence > seen);
+    }
+
+    private ImmutableArray<ClusterStart> StartAt(DateTimeOffset begin, bool isHidden)
+    {
+        var (clusters, kept) = ReadLog(isHidden);
+        foreach (var earlier in kept.Where(e => e.At < begin))
+        {
+            clusters.Apply(earlier);
+        }
+
+        return clusters.Current;
+    }
+
+    private (RecordedClusters Oldest, ImmutableArray<TimelineEvent> Events) ReadLog(bool isHidden)
+    {
+        var start = events.GetBaseline().Select(cluster => new ClusterStart(cluster.Key, cluster.Value))
+            .Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster);
+        ImmutableArray<TimelineEvent> kept = [.. events.After(0).Where(e => !(isHidden && HiddenReport.TellsCause(e)))];
+        return (new(start, kept.FirstOrDefault()?.At ?? time.GetUtcNow()), kept);
+    }
 
     private sealed record Written((long, long, long, long, bool, bool) Key, byte[] Bytes);
 }

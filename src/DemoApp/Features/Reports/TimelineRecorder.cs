@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
@@ -115,9 +116,10 @@ internal sealed class TimelineRecorder(
 
     private WorldHealth HealthAt(DateTimeOffset at)
     {
-        var routes = WorldHealth.RoutesOf(clusters.Select(cluster => (cluster.Name, cluster.Route.Service, cluster.Federated is not null)));
-        var isBusy = operations.Current.Any(operation => operation.Status == OperationStatus.Running);
-        return new(at, [.. clusters.Select(cluster => cluster.Diagnosis)], routes, isBusy) { IsShopFailing = seconds.IsShopFailing };
+        // The replay of a story is the fallback for a talk, so its run includes the last act.
+        var isBusy = operations.Current.Any(operation =>
+            operation is { Status: OperationStatus.Running } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
+        return new(at, [.. clusters.Select(cluster => cluster.Condition)], isBusy) { IsShopFailing = seconds.IsShopFailing };
     }
 
     private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>

@@ -6,6 +6,14 @@ namespace DemoApp.Platform.Settings;
 /// <summary>Parses and formats durations as kubectl writes them: <c>200ms</c>, <c>30s</c>, <c>1h30m</c>.</summary>
 internal static partial class DurationText
 {
+    /// <summary>Returns "42 s", "2 min" or "2 min 5 s", as the browser's format.js does.</summary>
+    public static string ForPeople(long seconds) => Math.DivRem(seconds, 60) switch
+    {
+        (0, _) => $"{seconds} s",
+        (var minutes, 0) => $"{minutes} min",
+        var (minutes, rest) => $"{minutes} min {rest} s",
+    };
+
     /// <summary>Parses a setting, which may also be in .NET's format <c>[d.]hh:mm[:ss[.fff]]</c>.</summary>
     /// <returns>Null if the text is not a duration.</returns>
     public static TimeSpan? ParseSetting(string text)

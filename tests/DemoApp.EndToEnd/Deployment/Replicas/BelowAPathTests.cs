@@ -39,7 +39,7 @@ public sealed class BelowAPathTests(BelowAPathTests.LabBelowAPath shared)
         await console.GetByLabel("Passcode").FillAsync(DemoProgram.Passcode);
         await console.Keyboard.PressAsync("Enter");
         await console.DatabaseIsAsync("Serving");
-        await console.GetByRole(AriaRole.Tab, new() { Name = "Break" }).ClickAsync();
+        await console.OpenFormAsync("Break");
         await console.GetByLabel("Silent database").CheckAsync();
         await Browsers.PressAsync(console, "Inject the fault into demo-clustera");
         await Until.SeenAsync("504", async () => (await shop.ReloadAsync())!.Status, status => status == 504);

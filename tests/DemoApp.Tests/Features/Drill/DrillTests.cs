@@ -65,7 +65,7 @@ public sealed class DrillTests : IDisposable
 
         Assert.Equal([new(1, 60)], Open().Best);
         Assert.Equal(store.Last!.Script.Fix.Commands.ToArray(), Open().Last!.Script.Fix.Commands.ToArray());
-        Assert.Contains("best time 60 s", DrillText.List(Open().Best), StringComparison.Ordinal);
+        Assert.Contains("best time 1 min", DrillText.List(Open().Best), StringComparison.Ordinal);
     }
 
     [Fact]

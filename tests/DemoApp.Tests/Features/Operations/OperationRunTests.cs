@@ -84,7 +84,8 @@ public sealed class OperationRunTests
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
         var states = new ObservedStates(
-            clusters, apis, monitor, sites, replication, new(clusters, monitor), new(), options, services: null!, isLab: true);
+            clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, new(), time), new(), options, time,
+            services: null!, isLab: true);
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,

@@ -1,10 +1,8 @@
 // @ts-check
 // What the diagram shows of each cluster, as states and words. Pure.
 import { duration, listOf } from "../format.js";
-import { incidentsAt } from "../history.js";
-import { AFTERMATH_MS, awaitsRepair, isFailing, repairOf } from "../incidents.js";
-import { podsOf } from "../pods.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from "../words.js";
+import { AFTERMATH_MS, endsAfter, repairOf, sinceEnd } from "../incidents.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
 
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
 /**
@@ -19,7 +17,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, pageState } from
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
  * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
- * @property {import("../pods.js").Pods} pods
+ * @property {import("../incidents.js").Nodes} pods
  * @property {string | null} rec
  * @property {Replication | null} replication Null if no database has reported a peer.
  */
@@ -34,8 +32,7 @@ const BEHIND_MS = 1000, SAMPLE_MAX_AGE_MS = 5000;
  * @returns {Site[]}
  */
 export function sitesOf({ clusters, operations }, now, history) {
-  const incidents = incidentsAt(history, clusters, now);
-  const replication = replicationOf(clusters, incidents, operations, now, history.samples);
+  const replication = replicationOf(clusters, operations, now, history.samples);
   return clusters.map((cluster, i) => {
     const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
@@ -45,8 +42,8 @@ export function sitesOf({ clusters, operations }, now, history) {
         ? { name: "Redis client", kind: "" }
         : { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
       fault: faultOf(cluster),
-      database: databaseOf(cluster, incidents[cluster.name].incident, operations, now),
-      pods: podsOf(cluster), rec: cluster.rec?.state ?? null, replication: replication[i],
+      database: databaseOf(cluster, cluster.diagnosis.incident, operations, now),
+      pods: cluster.diagnosis.nodes, rec: cluster.rec?.state ?? null, replication: replication[i],
     };
   });
 }
@@ -61,7 +58,7 @@ export function staleSite(site) {
   return {
     ...site, servedBy: [], failure: [], fault: null, rec: null,
     shop: { state: "Unknown", status: ["Unknown"], note }, database: { state: "Unknown", status: ["unknown"] },
-    pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown", label: "unknown" })) },
+    pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown" })) },
     replication: site.replication && { state: "unknown", text: "unknown", cutFrom: [] },
   };
 }
@@ -122,14 +119,14 @@ function databaseOf(cluster, incident, operations, now) {
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
   if (cluster.database?.tunnelBroken) return { state: "Unknown", status: ["unknown"] };
   if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
-  if (awaitsRepair(cluster, incident, operations)) return { state, status: [`${word}, needs repair`, "needs repair"] };
+  if (cluster.diagnosis.repair === "Needed") return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
 }
 
 /** Returns the repair that has just brought the database back, or null. A reset clears it from the screen. */
 function recentRepair(cluster, incident, operations, now) {
-  if (!incident?.endedAt || now - incident.endedAt > AFTERMATH_MS) return null;
-  if (operations.some((one) => one.kind === "reset" && !(Date.parse(one.finishedAt) < incident.endedAt))) return null;
+  if (!incident?.endedAt || sinceEnd(incident, now) > AFTERMATH_MS) return null;
+  if (operations.some((one) => one.kind === "reset" && endsAfter(one, incident.endedAt))) return null;
   return repairOf(cluster.name, incident, operations) ?? (incident.recovery ? { source: null } : null);
 }
 
@@ -148,22 +145,21 @@ function faultOf(cluster) {
  * @param {import("../history.js").Sample[]} samples
  * @returns {(Replication | null)[]}
  */
-function replicationOf(clusters, incidents, operations, now, samples) {
+function replicationOf(clusters, operations, now, samples) {
   const cuts = clusters.flatMap((one) => (one.faults ?? []).filter((fault) => fault.cutsLink)
     .flatMap((fault) => (fault.peers ?? []).map((peer) => [one.name, peer])));
   const hasPeers = cuts.length > 0 || samples.some((one) => Object.values(one.sites).some(({ lagMs }) => lagMs !== null));
   if (clusters.length < 2 || !hasPeers) return clusters.map(() => null);
   const sample = samples.findLast((one) => one.at <= now && one.until > now - SAMPLE_MAX_AGE_MS);
   // For a few seconds after an outage, the lag that a peer reports is still the length of that outage.
-  const isCatchingUp = Object.values(incidents)
-    .some(({ incident }) => incident?.downtime && now - (incident.endedAt ?? now) < SAMPLE_MAX_AGE_MS);
+  const isCatchingUp = clusters.some(({ diagnosis: { incident } }) => incident?.downtime && sinceEnd(incident, now) < SAMPLE_MAX_AGE_MS);
   const isInterrupted = cuts.length > 0 || isCatchingUp || clusters.some((one) => clusterState(one) !== "Serving");
 
   return clusters.map((cluster) => {
-    const state = clusterState(cluster), { incident } = incidents[cluster.name], lagMs = sample?.sites[cluster.name]?.lagMs ?? null;
+    const state = clusterState(cluster), { incident } = cluster.diagnosis, lagMs = sample?.sites[cluster.name]?.lagMs ?? null;
     const cutFrom = cuts.filter((ends) => ends.includes(cluster.name)).flat().filter((name) => name !== cluster.name);
     // A database that is down beside its pods may only be full, or behind a broken service. That says nothing about its replication.
-    const isStopped = incident?.lostPods || incident?.recovery || incident?.lostQuorum || awaitsRepair(cluster, incident, operations);
+    const isStopped = incident?.lostPods || incident?.recovery || incident?.lostQuorum;
     if (cutFrom.length > 0) return { state: "cut", text: "link cut", cutFrom };
     if (isFailing(state) && isStopped) return { state: "paused", text: "paused", cutFrom };
     // A database that is only cut off from its clients keeps replicating.

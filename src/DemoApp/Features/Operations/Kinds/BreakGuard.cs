@@ -13,6 +13,8 @@ internal static class BreakGuard
         { Rec: null } => NoRec(cluster),
         { Rec.IsRecovering: true } =>
             OperationRefusal.Conflict("Already in recovery", $"{cluster.Name} is already in recovery (state {StateOf(cluster)})."),
+        { Rec.IsStartingPods: true } =>
+            OperationRefusal.Conflict("Not running", $"{cluster.Name} is in state {StateOf(cluster)}. Wait until it is Running."),
         _ => null,
     };
 
@@ -68,9 +70,11 @@ internal static class BreakGuard
             return null;
         }
 
-        return OperationRefusal.Unconfirmed(
-            "Last healthy cluster", $"{last.Name} is the last {what}. {ImpactSummary.Of(asked, world)}", last.Name, confirm,
-            "break it anyway");
+        // A plan shows the impact beside the risk, so only the refusal's own text repeats it.
+        var risk = $"{last.Name} is the last {what}.";
+        var refusal = OperationRefusal.Unconfirmed(
+            "Last healthy cluster", $"{risk} {ImpactSummary.Of(asked, world)}", last.Name, confirm, "break it anyway");
+        return refusal is null ? null : refusal with { Risk = risk };
     }
 
     /// <summary>Refuses an operation if the API server of one of its clusters is unreachable.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
@@ -129,7 +130,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         {
             (_, < 0) => StepProgress.Waits("waiting for the operator"),
             _ when phase == now && runs => rec!.ClusterRecovery ? StepProgress.Waits() : StepProgress.Seen,
-            _ when phase == now => StepProgress.Goes("seen"),
+            _ when phase == now => StepProgress.Goes("the operator is at work"),
             (0, _) when runs && !underWay && (rec!.ClusterRecovery || !(rec.Generation > before.Generation)) =>
                 StepProgress.Waits("waiting for the operator"),
 

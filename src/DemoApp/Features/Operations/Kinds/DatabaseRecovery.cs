@@ -11,8 +11,6 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly string[] FromDisk = ["recover", "all"];
 
-    private string lastLine = "";
-
     public static string Pod(ClusterSnapshot cluster) => $"{cluster.Rec?.Name ?? cluster.Name}-0";
 
     /// <summary>Returns the equivalent kubectl line.</summary>
@@ -46,11 +44,11 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
         if (sources.Length == 0 || await TryAsync(FromPeers(cluster), ct) is not null)
         {
             await RunAsync(FromDisk, ct);
-            return StepProgress.Done($"restored from disk: {lastLine}") with { Facts = ResyncedFrom.Of([]) };
+            return StepProgress.Done("restored from disk") with { Facts = ResyncedFrom.Of([]) };
         }
 
         // The other databases may have no copy elsewhere. Their failure does not undo the repair of this one.
-        var done = $"resynced from {ImpactSummary.Names(sources)}: {lastLine}";
+        var done = $"resynced from {ImpactSummary.Names(sources)}";
         if (await IsAnyInRecoveryAsync(ct) && await TryAsync(FromDisk, ct) is { } error)
         {
             done += $". Warning: other databases were not recovered: {error}";
@@ -104,5 +102,5 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     }
 
     private Task RunAsync(string[] arguments, CancellationToken ct) =>
-        context.Commands.RladminAsync(Pod(cluster), arguments, line => context.Progress(lastLine = line), ct);
+        context.Commands.RladminAsync(Pod(cluster), arguments, _ => context.Progress("recovering the database"), ct);
 }

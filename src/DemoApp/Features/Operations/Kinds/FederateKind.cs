@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -22,6 +24,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
 
     public override string Act => StoryActs.Federate;
 
+    public override string Remedy => "fail over";
+
     public override bool CanUndo => true;
 
     /// <summary>Returns the clusters whose shops the request reroutes.</summary>
@@ -39,6 +43,21 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         return shops;
     }
 
+    /// <summary>Lists the requests that can fail a shop over, the preferred one first.</summary>
+    public static IEnumerable<OperationRequest> Failovers(string shop, ObservedState world)
+    {
+        var known = world.Clusters.Length > 1 ? world.Route(shop).Known : [];
+        if (known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null)
+        {
+            yield return new FederateRequest([shop]);
+        }
+
+        if (known.Contains(TestdbRoute.Group))
+        {
+            yield return new RouteRequest(TestdbRoute.Group, shop);
+        }
+    }
+
     /// <summary>Says why a shop cannot fail over via the federated service. It completes "because …".</summary>
     public static string WhyNot(string shop, ObservedState world) => world.Route(shop) switch
     {
@@ -47,7 +66,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         var route => $"{route.Section}:Federated is not set",
     };
 
-    public override OperationVerbs Verbs(string clusters) => new("Federate testdb", $"Federating {clusters}", $"Federated {clusters}");
+    public override OperationVerbs Verbs(string clusters) =>
+        new(StepNames.FailOver, $"Setting up the failover between {clusters}", $"Set up the failover between {clusters}");
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
 
@@ -85,8 +105,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     {
         var alone = FederationSteps.LocalOnly.In(view)
             .Where(cluster => view.Steps.Any(step => step.Id == $"{cluster}/patch-route")).ToArray();
-        return alone.Length == 0 ? $"Federated in {time}."
-            : $"Federated in {time}. The shop in {Wording.List(alone)} has only its own database, until another one serves.";
+        return alone.Length == 0 ? $"Failover set up in {time}."
+            : $"Failover set up in {time}. The shop in {Wording.List(alone)} has only its own database, until another one serves.";
     }
 
     private static ImmutableArray<PlanLine> Plan(IFederationProvider provider, ClusterSnapshot[] shops, ObservedState world)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -51,7 +52,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
                 "Only the first pod returns, and it never becomes ready: it has no cluster to join. Waiting does not help.",
                 "The shop keeps failing with 500."),
             Federate = ActExplanation.FailOver,
-            Repair = new("The database cannot be repaired before a cluster recovery. The reset in act 6 does both."),
+            Repair = new("The database cannot be repaired before a cluster recovery. A reset does both."),
         },
     ];
 

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
@@ -96,7 +97,7 @@ internal static class RecoverySteps
 
     /// <summary>Returns whether the rec is down without a recovery or a lost quorum, like one that never came up.</summary>
     public static bool IsStalled(ClusterSnapshot cluster, ObservedState world) =>
-        cluster.Rec is { IsUp: false, IsRecovering: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
+        cluster.Rec is { IsUp: false, IsStartingPods: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
         && !world.Answers(cluster.Name);
 
     private static async Task<StepProgress> RecoverIfLostAsync(string name, StepContext context, CancellationToken ct)
@@ -125,7 +126,7 @@ internal static class RecoverySteps
     /// <summary>Describes what is wrong with a rec that a reset neither changes nor waits for.</summary>
     private static string? Problem(ClusterSnapshot cluster, ObservedState world) => cluster.Rec switch
     {
-        { IsRecovering: true } => null,
+        { IsStartingPods: true } => null,
         _ when NodeLoss.IsInError(cluster) => NodeLoss.IsLost(cluster, world) ? null : NodeLoss.DescribeError(cluster, world),
         { SpecStatus: "Invalid" } => $"the operator rejects the spec of {cluster.Name} (see {NodeLoss.DescribeLine(cluster)})",
         null => $"no RedisEnterpriseCluster was found in {cluster.Name}",

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
@@ -61,7 +62,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         var isRerouting = world.Running.Any(operation => operation.Subject == OperationSubject.Route);
         var recover = RepairKind.Recover(cluster, world) with
         {
-            IsIdle = !NeedsRepair(cluster, world),
+            IsIdle = !PlansRepair(cluster, world),
             IsConditional = CanRepair(cluster, world) && (!world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world)),
         };
         return
@@ -105,7 +106,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             yield return $"Reset cannot fix this: {problem}.";
         }
 
-        var down = world.Clusters.Where(cluster => NeedsRepair(cluster, world)).ToArray();
+        var down = world.Clusters.Where(cluster => PlansRepair(cluster, world)).ToArray();
         if (down.Length == 0)
         {
             yield break;
@@ -129,8 +130,12 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         }
     }
 
-    /// <summary>A database that is down only because of a network fault or a brief loss of quorum comes back by itself.</summary>
-    private static bool NeedsRepair(ClusterSnapshot cluster, ObservedState world) => cluster.Rec is { ClusterRecovery: true }
+    /// <summary>
+    /// A reset also plans for a repair that is not due yet, or that may be needless. It leaves out only a database that is down because of
+    /// a network fault or a brief loss of quorum.
+    /// </summary>
+    private static bool PlansRepair(ClusterSnapshot cluster, ObservedState world) =>
+        world.Diagnose(cluster.Name) is { InRecovery: true } or { Repair: RepairNeed.Needed }
         || (CanRepair(cluster, world)
             && !world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world)
             && (FaultAdvice.Blocking(cluster) is null || world.History(cluster.Name).IsInOutage));

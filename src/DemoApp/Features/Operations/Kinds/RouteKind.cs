@@ -23,7 +23,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
     public override bool CanUndo => true;
 
     public override OperationVerbs Verbs(string clusters) =>
-        new($"Route {clusters}", $"Changing the route in {clusters}", $"Changed the route in {clusters}");
+        new($"Change the route in {clusters}", $"Changing the route in {clusters}", $"Changed the route in {clusters}");
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters.Any(cluster => world.Route(cluster).Service == ((RouteRequest)origin.Request).Service);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
@@ -75,7 +76,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
     {
         { Connected: false } => BreakGuard.Unreachable(cluster),
         { Rec: null } => BreakGuard.NoRec(cluster),
-        { Rec.ClusterRecovery: true } => OperationRefusal.Conflict("Not running", $"{cluster.Name} is in recovery. Scale it afterwards."),
+        { Rec.IsRecovering: true } => OperationRefusal.Conflict("Not running", $"{cluster.Name} is in recovery. Scale it afterwards."),
         { Rec.State: not "Running" } => OperationRefusal.Conflict(
             "Not running", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Scale it once it is Running."),
         // Going back to the actual size is the cure for a size that was rejected.

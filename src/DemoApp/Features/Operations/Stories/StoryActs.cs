@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Diagnosis;
 
 namespace DemoApp.Features.Operations.Stories;
 
@@ -17,5 +18,5 @@ internal static class StoryActs
     /// <summary>Returns the next act, or null after the last one.</summary>
     public static string? After(string act) => All.IndexOf(act) is var index && index + 1 < All.Length ? All[index + 1] : null;
 
-    public static string Title(string act) => char.ToUpperInvariant(act[0]) + act[1..];
+    public static string Title(string act) => act == Federate ? StepNames.FailOver : char.ToUpperInvariant(act[0]) + act[1..];
 }

@@ -31,7 +31,7 @@ internal static class StoryPlan
             $"Break: the pods in {name} are deleted, and its shop returns 500. {ImpactSummary.Of([name], world)}"
                 + Time(StoryActs.Break, world),
             $"Watch: the pods return, but the database stays silent: 504.{Time(StoryActs.Watch, world)}",
-            $"Federate: {away}",
+            $"Fail over: {away}",
             $"Repair: the database in {name} is recovered.{Time(StoryActs.Repair, world)}",
             $"Reset: every shop returns to its local database.{Time(StoryActs.Reset, world)}",
             .. DataSource.Warnings([cluster], world),

@@ -1,6 +1,5 @@
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations.Stories;
 
@@ -33,14 +32,14 @@ internal static class StoryPosition
         var planned = view.Clusters[0];
         if (view.Story is { Pause: null, Next: StoryActs.Break, BegunAt: null })
         {
-            return world.Names.Prepend(planned).FirstOrDefault(name => StoryScript.IsInRecovery(name, world)) ?? planned;
+            return world.Names.Prepend(planned).FirstOrDefault(name => world.Diagnose(name).InRecovery) ?? planned;
         }
         return world.Names.FirstOrDefault(name => name == view.Story!.Cluster) ?? planned;
     }
 
     private static OperationView Follow(OperationView view, StorySettings settings, ObservedState world, DateTimeOffset now)
     {
-        if (view.Story!.Operation is not null || StoryScript.IsInRecovery(settings.Cluster, world))
+        if (view.Story!.Operation is not null || world.Diagnose(settings.Cluster).InRecovery)
         {
             view = view with { Story = view.Story with { IsTentative = false } };
         }
@@ -53,7 +52,7 @@ internal static class StoryPosition
         {
             if (act == StoryActs.Break)
             {
-                view = view with { Story = view.Story with { IsTentative = !StoryScript.IsInRecovery(settings.Cluster, world) } };
+                view = view with { Story = view.Story with { IsTentative = !world.Diagnose(settings.Cluster).InRecovery } };
             }
             view = StoryMachine.CompleteAct(view, context, now);
         }
@@ -72,7 +71,7 @@ internal static class StoryPosition
             return StoryActs.Break;
         }
 
-        var isRecoveringAgain = StoryScript.IsInRecovery(settings.Cluster, world) && !IsOver(StoryActs.Watch);
+        var isRecoveringAgain = world.Diagnose(settings.Cluster).InRecovery && !IsOver(StoryActs.Watch);
         var isUndone = story.Next switch
         {
             StoryActs.Federate => isRecoveringAgain,
@@ -88,9 +87,6 @@ internal static class StoryPosition
     }
 
     /// <summary>The room is in the last act whose outcome was observed. Only Watch shows earlier, when 500 turns into 504.</summary>
-    private static string Locate(StoryView story, string cluster, ObservedState world)
-    {
-        var timesOut = world.Health(cluster)?.Status == TestdbStatus.Silent && Quorum.Of(world.Cluster(cluster)).Ready > 0;
-        return story.Next == StoryActs.Watch && timesOut ? StoryActs.Watch : story.Act;
-    }
+    private static string Locate(StoryView story, string cluster, ObservedState world) =>
+        story.Next == StoryActs.Watch && world.Diagnose(cluster).TimesOut ? StoryActs.Watch : story.Act;
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
@@ -10,9 +11,6 @@ namespace DemoApp.Features.Operations.Stories;
 /// </summary>
 internal static class StoryScript
 {
-    /// <summary>A database that the story did not break counts as down only after this time, so one slow reply is not an outage.</summary>
-    private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(2);
-
     /// <param name="started">The operation that the act has started, or null.</param>
     public static StoryContext Look(
         string act, StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
@@ -27,8 +25,6 @@ internal static class StoryScript
                 : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
         };
 
-    public static bool IsInRecovery(string cluster, ObservedState world) => world.Cluster(cluster).Rec is { ClusterRecovery: true };
-
     /// <summary>An outcome is often observed before its operation ends. Moving on then would let the reset cancel that operation.</summary>
     private static StoryContext WaitForOperation(StoryContext context, OperationView? started) =>
         context.HasOutcome && started is { IsRunning: true } ? StoryContext.Waits(context.Detail) : context;
@@ -39,20 +35,20 @@ internal static class StoryScript
     private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now)
     {
         if (world.Health(story.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
-            && (started is not null || now - health.Since >= MinOutage))
+            && (started is not null || now - health.Since >= OutageStatus.MinOutage))
         {
             return StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.");
         }
-        return started is null && IsInRecovery(story.Cluster, world)
+        return started is null && world.Diagnose(story.Cluster).InRecovery
             ? StoryContext.Seen($"{story.Cluster} was already in recovery.")
             : StoryContext.Wants(story.Break, $"Waiting for the database in {story.Cluster} to go down.");
     }
 
     private static StoryContext Watch(string cluster, ObservedState world) => world.Health(cluster)?.Status switch
     {
-        TestdbStatus.Serving when IsInRecovery(cluster, world) => StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
+        TestdbStatus.Serving when world.Diagnose(cluster).InRecovery => StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
         TestdbStatus.Serving => StoryContext.Needless($"The database in {cluster} is back."),
-        { } testdb when ClusterHealth.From(world.Cluster(cluster), testdb).Lesson == Lesson.PodsBack =>
+        TestdbStatus.Silent when world.Diagnose(cluster).Repair != RepairNeed.None =>
             StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),
         _ when world.Route(cluster) is { Service: not ClusterConfig.Own, Answers: true } =>
             StoryContext.Needless($"The shop in {cluster} has failed over already."),

@@ -1,7 +1,4 @@
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Kinds.Federations;
-using DemoApp.Kubernetes;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations.Stories;
 
@@ -19,19 +16,5 @@ internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repea
     }
 
     /// <summary>Returns the request that fails the shop over, by the federated service or in the client; null if neither exists.</summary>
-    public OperationRequest? Away(ObservedState world)
-    {
-        if (world.Clusters.Length == 1)
-        {
-            return null;
-        }
-
-        var known = world.Route(Cluster).Known;
-        if (known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null)
-        {
-            return new FederateRequest([Cluster]);
-        }
-
-        return known.Contains(TestdbRoute.Group) ? new RouteRequest(TestdbRoute.Group, Cluster) : null;
-    }
+    public OperationRequest? Away(ObservedState world) => FederateKind.Failovers(Cluster, world).FirstOrDefault();
 }

@@ -9,12 +9,8 @@ namespace DemoApp.Features.Reports.Documents;
 /// </summary>
 /// <param name="From">Seconds since 1970, as is <paramref name="To"/>.</param>
 /// <param name="ReadyPods">Null while the pods could not be seen.</param>
-internal sealed record ClusterPeriod(double From, double To, TestdbStatus Database, int? ReadyPods, int Nodes)
+internal sealed record ClusterPeriod(double From, double To, TestdbStatus Database, int? ReadyPods, int Nodes, bool HasQuorum)
 {
-    private const int MinNodes = 3;
-
-    public bool HasQuorum => ReadyPods > Nodes / 2;
-
     public bool IsDatabaseDown => Database is TestdbStatus.Refused or TestdbStatus.Silent;
 
     /// <summary>Adds up the time since the run began. The recorded seconds start earlier.</summary>
@@ -26,29 +22,24 @@ internal sealed record ClusterPeriod(double From, double To, TestdbStatus Databa
     {
         var values = report.Start.FirstOrDefault(cluster => cluster.Name == site)?.Values
             ?? ImmutableSortedDictionary<EventKind, string>.Empty;
+        var clusters = new RecordedClusters([new(site, values)], report.BeganAt);
         var changes = report.Events.Where(change => change.Cluster == site && change.Value is not null).ToArray();
         var from = report.Seconds.At is [var first, ..] ? first : TimeAxis.Seconds(report.BeganAt);
         var end = report.Seconds.At is [.., var last] ? last + report.Seconds.Step : from;
         var periods = new List<ClusterPeriod>();
-        var nodes = 0;
         foreach (var change in changes)
         {
             AddUntil(TimeAxis.Seconds(change.At));
-            values = values.SetItem(change.Kind, change.Value!);
+            clusters.Apply(change);
         }
         AddUntil(end);
         return periods;
 
         void AddUntil(double at)
         {
-            var pods = ClusterValues.PodsOf(values).Where(pod => pod.IsNode).ToArray();
-            // The size of a cluster is not recorded, so the most pods that were listed stand for it.
-            nodes = Math.Max(nodes, pods.Length);
-            var ready = pods.Count(pod => pod.IsReady);
-            var arePodsVisible = nodes > 0 && values.GetValueOrDefault(EventKind.Reach) != "no";
-            var database = Enum.TryParse<TestdbStatus>(values.GetValueOrDefault(EventKind.Database), out var status) ? status : default;
+            var (database, nodes) = (clusters.Diagnoses[site].Facts.Database, clusters.Diagnoses[site].Nodes);
             var to = Math.Max(from, at);
-            periods.Add(new(from, to, database, arePodsVisible ? ready : null, Math.Max(MinNodes, nodes)));
+            periods.Add(new(from, to, database, nodes.Quorum is null ? null : nodes.Ready, nodes.Total, nodes.Quorum == true));
             from = to;
         }
     }

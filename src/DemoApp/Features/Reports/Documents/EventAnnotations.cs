@@ -1,6 +1,10 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Reports.Events;
-using DemoApp.Features.Reports.Runs;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
 
@@ -10,28 +14,68 @@ namespace DemoApp.Features.Reports.Documents;
 /// </summary>
 internal static class EventAnnotations
 {
-    /// <param name="start">The clusters before the first event.</param>
-    public static ImmutableArray<TimelineEvent> Add(IEnumerable<ClusterStart> start, ImmutableArray<TimelineEvent> events)
+    public static Report Add(Report report)
     {
-        var values = start.DistinctBy(cluster => cluster.Name).ToDictionary(cluster => cluster.Name, cluster => cluster.Values);
-        var marks = values.SelectMany(cluster => ReportMarks.Of(cluster.Value, events.Where(seen => seen.Cluster == cluster.Key)))
-            .ToLookup(mark => mark.Seen.Sequence, mark => mark.Word);
-        return [.. events.Select(Annotate)];
-
-        TimelineEvent Annotate(TimelineEvent change)
+        var clusters = new RecordedClusters(report.Start, report.BeganAt);
+        var operations = report.Operations.IsDefault ? [] : report.Operations.Where(operation => operation.Kind is not null).ToArray();
+        var (start, outageAtStart) = (clusters.Current, OutageAt(DateTimeOffset.MinValue));
+        var events = ImmutableArray.CreateBuilder<TimelineEvent>();
+        var now = DateTimeOffset.MinValue;
+        foreach (var change in Add(clusters, report.Events))
         {
-            change = change with
+            // The event of an operation or a request can be dated a moment before the one that precedes it.
+            now = change.At > now ? change.At : now;
+            events.Add(change with { Outage = OutageAt(now) });
+        }
+
+        return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable() };
+
+        OutageStatus OutageAt(DateTimeOffset at)
+        {
+            var started = operations.Where(operation => operation.StartedAt <= at).Select(operation => new OperationFacts(
+                operation.Kind, operation.Clusters, operation.StartedAt, operation.FinishedAt is null || operation.FinishedAt > at));
+            return OutageStatus.Find([.. clusters.Diagnoses.Values], [.. started]);
+        }
+    }
+
+    /// <param name="clusters">The clusters before the first event. Each event is applied to them as it is enumerated.</param>
+    public static IEnumerable<TimelineEvent> Add(RecordedClusters clusters, ImmutableArray<TimelineEvent> events)
+    {
+        var marks = clusters.Current
+            .SelectMany(cluster => ReportMarks.Of(cluster.Values, events.Where(seen => seen.Cluster == cluster.Name)))
+            .ToLookup(mark => mark.Seen.Sequence, mark => mark.Word);
+        var isResetting = false;
+        foreach (var change in events)
+        {
+            var affected = clusters.Apply(change);
+            var after = change is { Cluster: { } name, Value: not null } && clusters.Diagnoses.ContainsKey(name) ? clusters[name] : null;
+            yield return change with
             {
                 Label = EventText.Label(change),
                 Marks = marks.Contains(change.Sequence) ? [.. marks[change.Sequence]] : null,
+                // What a reset changes is no step of its own.
+                Step = isResetting ? null : FindStep(change),
+                Health = after?.Health,
+                Lesson = after?.Lesson,
+                Diagnoses = affected.Length > 0 ? affected.ToDictionary(cluster => cluster, cluster => clusters.Diagnoses[cluster]) : null,
             };
-            if (change is not { Cluster: { } cluster, Value: { } value } || !values.TryGetValue(cluster, out var before))
+            if (change.Operation is ResetKind)
             {
-                return change;
+                isResetting = change.Status == OperationStatus.Running;
             }
-
-            var after = ClusterValues.HealthOf(values[cluster] = before.SetItem(change.Kind, value));
-            return change with { Health = after.Health, Lesson = after.Lesson };
         }
     }
+
+    /// <summary>Prefers the effect to the operation, so that a step with kubectl is marked too.</summary>
+    private static string? FindStep(TimelineEvent change) => change switch
+    {
+        { Kind: EventKind.Recovery, Value: "true" } => StepNames.Break,
+        { Kind: EventKind.Route } => change.Value == TestdbRoute.Own ? StepNames.FailBack : StepNames.FailOver,
+        { Status: not OperationStatus.Running } => null,
+        { Operation: KillPodsKind or FaultKind } => StepNames.Break,
+        { Operation: EndFaultKind } => StepNames.EndFault,
+        { Operation: RepairKind } => StepNames.Repair,
+        { Operation: ResetKind } => StepNames.Reset,
+        _ => null,
+    };
 }

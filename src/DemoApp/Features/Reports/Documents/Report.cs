@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
@@ -38,6 +39,10 @@ internal sealed record Report(
 
     /// <summary>The same as <see cref="Ended"/>, as data.</summary>
     public EndReason? EndReason { get; init; }
+
+    /// <summary>Where the outage stood before the first event. It is derived when a report is read.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OutageStatus? OutageAtStart { get; init; }
 
     public ReportSummary Summarize() =>
         new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], CauseLabel, EndReason);

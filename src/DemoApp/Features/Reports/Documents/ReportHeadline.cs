@@ -13,7 +13,7 @@ internal static class ReportHeadline
         _ => $"No outage in {Subject(report)}{(IsRunning(report) ? " so far" : "")}",
     };
 
-    /// <summary>For example "demo-clustera was down for 83 s; no acknowledged write was lost."</summary>
+    /// <summary>For example "The shop in demo-clustera was down for 53 s; no acknowledged write was lost."</summary>
     public static string Sentence(Report report) => $"{Impact(report)}; {Writes(report)}.";
 
     /// <summary>Returns the durations that the bands show, and the lost writes. One that was not measured says why.</summary>
@@ -61,7 +61,8 @@ internal static class ReportHeadline
         // Reports of earlier releases have no downtime if no attendee saw the shop return. They do have the database's.
         if (ShopsDown(report) is [_, ..] shops && (shops.All(site => Downtime(site) is not null) || DatabasesDown(report) is []))
         {
-            return ReportWords.List(shops.Select(site => Down(report, site.Site, Downtime(site), IsShopStillDown(site))));
+            return ReportWords.List(shops.Select((site, index) =>
+                Down(report, $"{(index == 0 ? "The" : "the")} shop in {site.Site}", Downtime(site), IsShopStillDown(site))));
         }
         if (DatabasesDown(report) is [_, ..] databases)
         {

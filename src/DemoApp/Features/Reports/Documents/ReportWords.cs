@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Reports.Documents;
 
@@ -75,8 +76,7 @@ internal static class ReportWords
     public static string WholeSeconds(double seconds) => (long)Math.Round(seconds) switch
     {
         0 when seconds > 0 => "under 1 s",
-        < 60 and var whole => $"{whole} s",
-        var whole => $"{whole / 60} min {whole % 60:00} s",
+        var whole => DurationText.ForPeople(whole),
     };
 
     /// <summary>Joins items as "a, b and c".</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
@@ -36,27 +37,34 @@ internal static class ClusterValues
     /// <summary>The cells of each line of a value that is a table.</summary>
     public static IEnumerable<string[]> Rows(string value) => LinesOf(value).Select(line => line.Split(' '));
 
-    /// <summary>Only the pods of the database belong to a StatefulSet, so only their names end in an ordinal.</summary>
+    /// <summary>Labels are not recorded. Only database pods belong to a StatefulSet, so only their names end in an ordinal.</summary>
     public static IEnumerable<PodSnapshot> PodsOf(IReadOnlyDictionary<EventKind, string>? values) =>
         Rows(values?.GetValueOrDefault(EventKind.Pods) ?? None).Where(row => row.Length > 2)
-            .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null)
-            {
-                IsNode = row[0].Split('-')[^1] is { Length: <= 2 } ordinal && ordinal.All(char.IsAsciiDigit),
-            });
+            .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null) { IsNode = OrdinalOf(row[0]) is not null });
 
-    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values)
+    public static int? OrdinalOf(string pod) =>
+        pod.Split('-')[^1] is { Length: <= 2 } suffix && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal) ? ordinal : null;
+
+    public static RecSnapshot? RecOf(string name, IReadOnlyDictionary<EventKind, string>? values)
     {
-        var rec = Value(EventKind.Rec) is not None and var state
-            ? new RecSnapshot("", state == NoState ? null : state, null, Value(EventKind.Recovery) == "true") : null;
-        var testdb = Enum.TryParse<TestdbStatus>(Value(EventKind.Database), out var status) ? status : TestdbStatus.Unknown;
-        if (values?.GetValueOrDefault(EventKind.Reach) == None)
+        if (values is null || !values.TryGetValue(EventKind.Rec, out var state) || state == None)
         {
-            return ClusterHealth.FromPlainRedis("", testdb);
+            return null;
         }
-        return ClusterHealth.From("", Value(EventKind.Reach) != "no", rec, PodsOf(values), testdb);
 
-        string Value(EventKind kind) => values?.GetValueOrDefault(kind) ?? None;
+        return new(name, state == NoState ? null : state, null, values.GetValueOrDefault(EventKind.Recovery) == "true");
     }
+
+    public static TestdbStatus DatabaseOf(IReadOnlyDictionary<EventKind, string>? values) =>
+        ParseStatus(values?.GetValueOrDefault(EventKind.Database));
+
+    public static TestdbStatus ParseStatus(string? text) => Enum.TryParse<TestdbStatus>(text, out var status) ? status : TestdbStatus.Unknown;
+
+    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values) => values?.GetValueOrDefault(EventKind.Reach) switch
+    {
+        None => ClusterHealth.FromPlainRedis("", DatabaseOf(values)),
+        var reach => ClusterHealth.From("", reach != "no", RecOf("", values), PodsOf(values), DatabaseOf(values)),
+    };
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) is { Length: > 0 } text ? text : None;
 }

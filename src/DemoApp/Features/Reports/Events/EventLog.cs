@@ -51,17 +51,12 @@ internal sealed class EventLog
         }
     }
 
-    /// <summary>Returns each cluster's values just before the given time. The events from then on continue from these.</summary>
-    public IReadOnlyDictionary<string, ImmutableSortedDictionary<EventKind, string>> ValuesBefore(DateTimeOffset time)
+    /// <summary>Returns each cluster's values before the oldest event that is kept.</summary>
+    public IReadOnlyDictionary<string, ImmutableSortedDictionary<EventKind, string>> GetBaseline()
     {
         lock (gate)
         {
-            var values = new Dictionary<string, ImmutableSortedDictionary<EventKind, string>>(baseline, StringComparer.Ordinal);
-            foreach (var earlier in events.Where(e => e.At < time))
-            {
-                Apply(values, earlier);
-            }
-            return values;
+            return baseline.ToDictionary();
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 
 namespace DemoApp.Features.Reports.Events;
 
@@ -82,4 +83,16 @@ internal sealed record TimelineEvent(
     /// <summary>The lesson that the cluster shows from now on. It is set along with <see cref="Health"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Lesson? Lesson { get; init; }
+
+    /// <summary>The diagnosis from now on of each cluster that the event affects, by the cluster's name.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, ClusterDiagnosis>? Diagnoses { get; init; }
+
+    /// <summary>Where the outage stands from now on. Only the events of a report have it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OutageStatus? Outage { get; init; }
+
+    /// <summary>The step that somebody took here, by a button or with kubectl, such as "Fail over".</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Step { get; init; }
 }

@@ -3,13 +3,11 @@ using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Reports.Runs;
 
-/// <summary>One outage from its break to the start again, as far as it went.</summary>
+/// <summary>One outage from its break until everything serves again, as far as it went.</summary>
 /// <param name="FirstEvent">Number of the last event before it.</param>
-/// <param name="RoutesBefore">What the routes must be again for it to be over.</param>
 /// <param name="Sites">Marks of the sites something was seen of.</param>
 internal sealed record Run(
-    string Id, DateTimeOffset BeganAt, string Cause, string? By, long FirstEvent, string RoutesBefore,
-    ImmutableSortedDictionary<string, SiteMarks> Sites)
+    string Id, DateTimeOffset BeganAt, string Cause, string? By, long FirstEvent, ImmutableSortedDictionary<string, SiteMarks> Sites)
 {
     /// <summary>Something was seen to be broken: an operation alone breaks nothing.</summary>
     public bool Hurt { get; init; }
@@ -27,15 +25,15 @@ internal sealed record Run(
 /// <summary>Where the timeline is between outages.</summary>
 /// <param name="IsVerified">Everything was seen to be well for a moment. Until then only a deliberate break begins a run.</param>
 /// <param name="WellSince">Since when all is well, while it is.</param>
-/// <param name="OverSince">Since when, besides, nothing is under way and the routes are as before, while it is so.</param>
+/// <param name="OverSince">Since when, besides, nothing is under way, while it is so.</param>
 /// <param name="Failing">
 /// The first failure of each site whose page fails, while there is no run: an attendee may be the first to see one.
 /// </param>
 internal sealed record RunState(
-    bool IsVerified, DateTimeOffset? WellSince, DateTimeOffset? OverSince, string Routes, Run? Run,
+    bool IsVerified, DateTimeOffset? WellSince, DateTimeOffset? OverSince, Run? Run,
     ImmutableSortedDictionary<string, RunInput.Turned> Failing)
 {
-    public static readonly RunState Start = new(false, null, null, "", null, ImmutableSortedDictionary<string, RunInput.Turned>.Empty);
+    public static readonly RunState Start = new(false, null, null, null, ImmutableSortedDictionary<string, RunInput.Turned>.Empty);
 
     /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
     public DateTimeOffset? WatchingSince { get; init; }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -126,5 +127,9 @@ internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<Event
     public Health Health => ClusterValues.HealthOf(Values).Health;
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Lesson? Lesson => ClusterValues.HealthOf(Values).Lesson;
+    public Lesson? Lesson { get; init; }
+
+    /// <summary>It is derived when a report is read, and never stored.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ClusterDiagnosis? Diagnosis { get; init; }
 }

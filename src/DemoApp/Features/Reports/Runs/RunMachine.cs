@@ -9,15 +9,15 @@ namespace DemoApp.Features.Reports.Runs;
 
 /// <summary>
 /// When a run begins and ends, and what is noted in between. Pure: no clock, no side effects. A run begins with a deliberate break, or with
-/// any failure after everything was seen to be well: a cluster that is still starting is no outage. It ends when everything is well again,
-/// the routes lead where they led or were reset, and no operation is under way.
+/// any failure after everything was seen to be well: a cluster that is still starting is no outage. It ends when everything is well again
+/// and no operation is under way, whichever route the shops are on.
 /// </summary>
 internal static class RunMachine
 {
     /// <summary>How long a state must last to be believed.</summary>
     public static readonly TimeSpan Hold = TimeSpan.FromSeconds(2);
 
-    /// <summary>After so long all well, what breaks next is another outage, though the routes were not brought back.</summary>
+    /// <summary>After so long all well, what breaks next is another outage, even if an operation has kept the run open.</summary>
     public static readonly TimeSpan Apart = TimeSpan.FromSeconds(10);
 
     public static readonly TimeSpan Longest = TimeSpan.FromHours(2);
@@ -95,7 +95,7 @@ internal static class RunMachine
             WatchingSince = state.WatchingSince ?? world.At,
             SeenServing = state.SeenServing.Union(world.Clusters.Where(one => one.Serves).Select(one => one.Name)),
         };
-        return state.Run is null ? (state with { Routes = world.Routes }, end) : Running(Noted(state, world), world, end);
+        return state.Run is null ? (state, end) : Running(Noted(state, world), world, end);
     }
 
     /// <summary>Waits for <see cref="Hold"/>, because a healthy database may also look down right after a start.</summary>
@@ -112,7 +112,7 @@ internal static class RunMachine
         {
             return state with { Interrupted = before with { DownSince = since } };
         }
-        state = state with { Interrupted = null, Routes = before.Run.RoutesBefore };
+        state = state with { Interrupted = null };
         return before.CanContinue
             ? state with { Run = before.Run }
             : Begin(state, since!.Value, down.Name, ($"{down.Name}: already down when DemoApp started", null), null, looked.LastEvent);
@@ -132,18 +132,17 @@ internal static class RunMachine
     private static (RunState, RunEnd?) Running(RunState state, WorldHealth world, RunEnd? end)
     {
         var run = state.Run!;
-        var isOver = world is { IsWell: true, Busy: false }
-            && (world.Routes == run.RoutesBefore || world.HasInitialRoutes || run.LastOperation is ResetKind);
+        var isOver = world is { IsWell: true, Busy: false };
         state = state with { OverSince = isOver ? state.OverSince ?? world.At : null };
         // The visitor's first success can arrive after the hold time, and a report without it says that the shop is still down.
         var wait = world.IsShopFailing ? Apart : Hold;
         if (state.OverSince is { } over && world.At - over >= wait)
         {
-            var rest = state with { Run = null, OverSince = null, Routes = world.Routes };
+            var rest = state with { Run = null, OverSince = null };
             return (rest, run.Hurt ? new(run, over, run.LastOperation is ResetKind ? EndReason.Reset : EndReason.Healthy) : end);
         }
         return world.At - run.BeganAt >= Longest
-            ? (RunState.Start with { Routes = world.Routes }, new(run, world.At, EndReason.TooLong))
+            ? (RunState.Start, new(run, world.At, EndReason.TooLong))
             : (state, end);
     }
 
@@ -154,7 +153,6 @@ internal static class RunMachine
         OverSince = null,
         Run = new(
             $"{at.UtcDateTime.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}-{cluster}", at, cause.Text, by, lastEvent,
-            state.Routes,
             state.Failing.Values.Where(failed => at - failed.At < Apart)
                 .ToImmutableSortedDictionary(failed => failed.Site, failed => Noted(new SiteMarks(), failed)))
         {

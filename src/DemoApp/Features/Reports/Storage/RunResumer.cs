@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -6,12 +7,12 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>Reads the newest report at startup. If DemoApp stopped during its run, the rest of that outage is recorded too.</summary>
-internal sealed class RunResumer(IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, TimeProvider time)
+internal sealed class RunResumer(
+    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, ClusterHistories histories, TimeProvider time)
     : BackgroundService
 {
     private const int MaxAttempts = 30;
@@ -55,18 +56,22 @@ internal sealed class RunResumer(IReportKeeper store, RunBook runs, SecondLog se
         {
             seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
         }
-        var routes = WorldHealth.RoutesOf(tallies.All.Select(tally => RouteAtStart(report, tally.Site)));
+        histories.LeftBroken = FindUnrepaired(report);
         var marks = report.Sites.Where(site => site.Times.BrokenAt is not null)
             .ToImmutableSortedDictionary(site => site.Site, site => site.Times);
         var run =
-            new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, routes, marks) { Hurt = true, CauseLabel = report.CauseLabel };
+            new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks) { Hurt = true, CauseLabel = report.CauseLabel };
         runs.Resume(report, new(run, canContinue));
     }
 
-    private static (string, string, bool) RouteAtStart(Report report, string site)
+    private static string[] FindUnrepaired(Report report)
     {
-        var values = report.Start.FirstOrDefault(cluster => cluster.Name == site)?.Values;
-        return (site, values?.GetValueOrDefault(EventKind.Route) ?? TestdbRoute.Own,
-            values?.GetValueOrDefault(EventKind.Federated) is not (null or ClusterValues.None));
+        var clusters = new RecordedClusters(report.Start, report.BeganAt);
+        foreach (var change in report.Events)
+        {
+            clusters.Apply(change);
+        }
+
+        return [.. clusters.Diagnoses.Where(cluster => cluster.Value.OpenIncident is { Recovery: true }).Select(cluster => cluster.Key)];
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;

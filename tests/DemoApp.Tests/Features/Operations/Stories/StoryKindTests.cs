@@ -19,7 +19,7 @@ public sealed class StoryKindTests
         var last = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
         last = last with { Story = last.Story! with { Took = [new("healthy", 0), new("watch", 3.4)] } };
         var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true), Well with { AllOperations = [last] }).WillHappen;
-        Assert.Equal(["Healthy", "Break", "Watch", "Federate", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
+        Assert.Equal(["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
         Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
         Assert.EndsWith("Last time it took 4 s.", told[2], StringComparison.Ordinal);
         Assert.EndsWith("It takes about 2 s.", told[4], StringComparison.Ordinal);
@@ -113,7 +113,7 @@ public sealed class StoryKindTests
         // A page that has said nothing for a minute is open no longer.
         Assert.Equal([("phones", null), ("stage", false)], Bad(StoryVerdict.Of(open, hasPasscode: true, now.AddMinutes(1))));
         var failed = open with { Steps = open.Steps.SetItem(3, open.Steps[3] with { Status = StepStatus.Failed, Detail = "no product" }) };
-        Assert.Equal("Federate did not work: no product", StoryVerdict.Of(failed, true, now).Single(check => check.Ok != true).Detail);
+        Assert.Equal("Fail over did not work: no product", StoryVerdict.Of(failed, true, now).Single(check => check.Ok != true).Detail);
 
         static IEnumerable<(string, bool?)> Bad(IEnumerable<StoryCheck> checks) =>
             checks.Where(check => check.Ok != true).Select(check => (check.Name, check.Ok));

@@ -70,7 +70,7 @@ public sealed class StoryMachineTests
     {
         var (view, _) = Step(At("federate", new StoryRequest()), Wants, Ended(OperationStatus.Failed));
         Assert.Equal((OperationStatus.Paused, "federate", 1), (view.Status, view.Story!.Next, view.Story.Attempt));
-        Assert.StartsWith("Federate: Failed", view.Story.WaitsFor, StringComparison.Ordinal);
+        Assert.StartsWith("Fail over: Failed", view.Story.WaitsFor, StringComparison.Ordinal);
         Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
     }
 

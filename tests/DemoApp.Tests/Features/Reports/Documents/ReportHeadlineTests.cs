@@ -9,9 +9,9 @@ namespace DemoApp.Tests.Features.Reports.Documents;
 public sealed class ReportHeadlineTests
 {
     [Theory]
-    [InlineData("ok 500 504 504 failover ok", "Outage in demo-clustera", "demo-clustera was down for 3 s")]
-    [InlineData("ok 500 ok 500 ok", "Outage in demo-clustera", "demo-clustera was down for 2 s")]
-    [InlineData("ok 500 504", "Outage in demo-clustera", "demo-clustera was down for at least 2 s")]
+    [InlineData("ok 500 504 504 failover ok", "Outage in demo-clustera", "The shop in demo-clustera was down for 3 s")]
+    [InlineData("ok 500 ok 500 ok", "Outage in demo-clustera", "The shop in demo-clustera was down for 2 s")]
+    [InlineData("ok 500 504", "Outage in demo-clustera", "The shop in demo-clustera was down for at least 2 s")]
     [InlineData("ok failover ok", "Database outage in demo-clustera", "testdb in demo-clustera was down for 1 s, but no shop went down")]
     [InlineData("ok ok ok", "No outage in demo-clustera", "demo-clustera kept serving")]
     public void Headline_SaysWhatTheVisitorMeasured(string visits, string title, string impact)
@@ -33,7 +33,7 @@ public sealed class ReportHeadlineTests
 
     [Fact]
     public void Sentence_DuringTheOutage_IsInThePresent() => Assert.Equal(
-        "demo-clustera has been down for 2 s; no acknowledged write has been lost so far.",
+        "The shop in demo-clustera has been down for 2 s; no acknowledged write has been lost so far.",
         ReportHeadline.Sentence(Samples.Visited("ok 500 504") with { EndedAt = null, Writes = new(5, 0, 0, 0) }));
 
     [Theory]

@@ -74,6 +74,6 @@ public sealed class RunEndTests : IDisposable
         var cluster = health is Health.Broken
             ? new ClusterHealth("a", health, Symptom.RecState, "recovering", Serves: false)
             : new ClusterHealth("a", health, null, null, Serves: true);
-        runs.Step(new RunInput.Looked(new(At(second), [cluster], "testdb", Busy: false), 0), []);
+        runs.Step(new RunInput.Looked(new(At(second), [cluster], Busy: false), 0), []);
     }
 }

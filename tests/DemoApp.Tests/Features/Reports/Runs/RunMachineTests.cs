@@ -19,13 +19,13 @@ public sealed class RunMachineTests
         12.6 see a!Refused b busy
         20 turn a 504 testdb
         20 see a!Silent b
-        30 see a!Silent b route federated
+        30 see a!Silent b
         31 turn a 200 testdb-federated
-        40 see a b route federated
-        44 see a b route testdb busy
-        45 see a b route testdb
-        46 see a b route testdb
-        47 see a b route testdb
+        40 see a b
+        44 see a b busy
+        45 see a b
+        46 see a b
+        47 see a b
         """,
         """
         10 run 20260102-030415-a: break of a, presenter
@@ -33,19 +33,6 @@ public sealed class RunMachineTests
           a: 2.50 s (500), 0.10 s (recovering), 18.5 s (via testdb-federated), 30.0 s, 18.5 s
 
         """);
-
-    [Fact]
-    public void Run_ThatBeganFederated_EndsWithTheReset() => Assert.Contains(
-        "32 over at 30: ",
-        RunPlay.Play(Verified + """
-            5 see a b route federated
-            10 start break a
-            11 see a!Refused b route federated
-            20 start reset
-            30 see a b
-            32 see a b
-            """),
-        StringComparison.Ordinal);
 
     [Theory]
     [InlineData("22 see a b failing\n23 see a b\n24 see a b", "23 over at 20: ")]
@@ -136,15 +123,15 @@ public sealed class RunMachineTests
         """);
 
     [Fact]
-    public void Run_WithARouteStillAway_GoesOnUntilTheReset() => Plays(
+    public void Run_WhileAStoryKeepsItOpen_EndsWithTheReset() => Plays(
         """
-        10 see a!Silent b route testdb
-        20 see a b route federated
-        90 see a b route federated
+        10 see a!Silent b
+        20 see a b busy
+        90 see a b busy
         91 start reset a b
-        92 see a b route testdb busy
-        93 see a b route testdb
-        95 see a b route testdb
+        92 see a b busy
+        93 see a b
+        95 see a b
         """,
         """
         10 run 20260102-030415-a: a: Silent, observed
@@ -154,12 +141,12 @@ public sealed class RunMachineTests
         """);
 
     [Fact]
-    public void Break_WhileAllIsWellAndARouteIsAway_BeginsAnotherRun() => Plays(
+    public void Break_BeforeAHealedRunHasEnded_BeginsAnotherRun() => Plays(
         """
         10 see a!Silent b
-        20 see a b route federated
+        20 see a b
         30 start break b
-        31 see a b!recovering route federated
+        31 see a b!recovering
         """,
         """
         10 run 20260102-030415-a: a: Silent, observed

@@ -9,7 +9,7 @@ namespace DemoApp.Tests.Features.Reports.Runs;
 
 /// <summary>
 /// Plays a script to the machine and writes down what came of it. Of a line the first word is the second, then: <c>see a b</c> (two sites
-/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>route X</c>, <c>busy</c> and <c>failing</c>
+/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>busy</c> and <c>failing</c>
 /// (the built-in visitor) at the end of the same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an
 /// unfinished run of a was stored).
 /// </summary>
@@ -56,15 +56,12 @@ internal static class RunPlay
     }
 
     private static Run Stored(DateTimeOffset at, string site) => new(
-        "stored", at, $"break of {site}", "presenter", 0, "testdb",
+        "stored", at, $"break of {site}", "presenter", 0,
         ImmutableSortedDictionary<string, SiteMarks>.Empty.Add(site, new() { BrokenAt = at, IsTold = true }));
 
     private static WorldHealth World(DateTimeOffset at, string[] words)
     {
-        var route = Array.IndexOf(words, "route");
-        return new(
-            at, [.. words.TakeWhile(word => word is not ("route" or "busy" or "failing")).Select(Cluster)], route < 0
-            ? "testdb" : words[route + 1], words.Contains("busy"))
+        return new(at, [.. words.TakeWhile(word => word is not ("busy" or "failing")).Select(Cluster)], words.Contains("busy"))
         {
             IsShopFailing = words.Contains("failing"),
         };

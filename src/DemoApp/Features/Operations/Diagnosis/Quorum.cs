@@ -1,16 +1,21 @@
 using System.Collections.Immutable;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations;
+namespace DemoApp.Features.Operations.Diagnosis;
 
 /// <summary>The nodes of a cluster, and whether a majority of them is ready.</summary>
-/// <param name="Size">The number of nodes that the cluster should have. A node whose pod is missing counts as unready.</param>
+/// <param name="Desired">The number of nodes that the rec asks for.</param>
 /// <param name="Pods">The node pods that exist.</param>
-internal readonly record struct Quorum(int Size, ImmutableArray<PodSnapshot> Pods)
+internal readonly record struct Quorum(int Desired, ImmutableArray<PodSnapshot> Pods)
 {
+    /// <summary>A node whose pod is missing counts, and so does one that a scale-down has not removed yet.</summary>
+    public int Size => Math.Max(Desired, Pods.Length);
+
     public int Needed => (Size / 2) + 1;
 
     public int Ready => Pods.Count(pod => pod.IsReady);
+
+    public bool IsReached => Ready >= Needed;
 
     /// <summary>When the quorum was lost, according to the pods' conditions; null if they do not show it.</summary>
     public DateTimeOffset? LostAt =>
@@ -21,10 +26,12 @@ internal readonly record struct Quorum(int Size, ImmutableArray<PodSnapshot> Pod
     public static Quorum Of(ClusterSnapshot cluster)
     {
         var pods = cluster.Pods.Where(pod => pod.IsNode).ToImmutableArray();
-        return new(Math.Max(cluster.Rec is { SpecStatus: not "Invalid", Nodes: { } nodes } ? nodes : 0, pods.Length), pods);
+        return new(cluster.Rec is { SpecStatus: not "Invalid", Nodes: { } nodes } ? nodes : pods.Length, pods);
     }
 
     /// <summary>An empty pod list proves nothing before the first listing, or if the account may not list pods.</summary>
-    public static bool IsMissing(ClusterSnapshot cluster) => Of(cluster) is var quorum && quorum.Ready < quorum.Needed
-        && (!quorum.Pods.IsEmpty || cluster is { IsListed: true, NotAllowed: [] });
+    public static bool IsKnown(ClusterSnapshot cluster) => cluster.Pods.Any(pod => pod.IsNode)
+        || (cluster.IsListed && !cluster.NotAllowed.Any(answer => answer.Need.Resource == "pods"));
+
+    public static bool IsMissing(ClusterSnapshot cluster) => IsKnown(cluster) && !Of(cluster).IsReached;
 }

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Operations.Diagnosis;
+
+/// <summary>What has happened to a cluster since it was last healthy. One observation alone does not show a cause.</summary>
+/// <param name="ReadyBefore">The ready pods before it began. Null if DemoApp has not seen the cluster healthy since it started.</param>
+/// <param name="RouteBefore">The shop's route when it began.</param>
+/// <param name="WasFederated">Whether testdb-federated existed when it began.</param>
+internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore, string RouteBefore, bool WasFederated)
+{
+    /// <summary>Null while it goes on.</summary>
+    public DateTimeOffset? EndedAt { get; init; }
+
+    /// <summary>The most pods that were missing at once.</summary>
+    public int LostPods { get; init; }
+
+    public bool LostQuorum { get; init; }
+
+    /// <summary>Whether the operator has rebuilt the cluster, which leaves its databases waiting for a repair.</summary>
+    public bool Recovery { get; init; }
+
+    /// <summary>Whether the database has stopped serving.</summary>
+    public bool Downtime { get; init; }
+
+    /// <summary>Whether the shop has moved to a failover route. A route that was in place before the incident does not count.</summary>
+    public bool FailedOver { get; init; }
+
+    /// <summary>The kinds of network fault that were seen.</summary>
+    public ImmutableArray<string> Faults { get; init; } = [];
+
+    public ClusterIncident Add(ClusterFacts facts, NodesView nodes)
+    {
+        var missing = nodes.Quorum is null ? 0 : Math.Min(ReadyBefore ?? 0, facts.Quorum.Desired) - nodes.Ready;
+        var beganUnobserved = ReadyBefore is null;
+        return this with
+        {
+            LostPods = Math.Max(LostPods, missing),
+            LostQuorum = LostQuorum || nodes.Quorum == false,
+            Recovery = Recovery || facts.Rec is { IsRecovering: true } || (beganUnobserved && facts.WasLeftBroken),
+            Downtime = Downtime || facts.IsDatabaseDown,
+            FailedOver = FailedOver || (facts.IsRerouted && (facts.Route != RouteBefore || beganUnobserved)),
+            Faults = [.. Faults.Union(facts.Faults)],
+        };
+    }
+
+    /// <summary>A cluster that ends up smaller was scaled down, and has lost nothing.</summary>
+    public ClusterIncident End(NodesView nodes, DateTimeOffset at) =>
+        this with { EndedAt = at, LostPods = nodes.Total < ReadyBefore ? 0 : LostPods };
+}

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Operations.Diagnosis;
+
+/// <summary>The size of a cluster, its ready pods and its quorum.</summary>
+/// <param name="Quorum">Null while the pods cannot be seen.</param>
+/// <param name="Pods">One entry for each pod that the cluster should have, including those that are missing.</param>
+internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum, ImmutableArray<NodePod> Pods)
+{
+    public static NodesView From(ClusterFacts facts)
+    {
+        var quorum = facts.Quorum;
+        // A database that serves without any node pod runs on pods that DemoApp does not recognize.
+        var isVisible = facts.ArePodsVisible && quorum.Size > 0 && !(quorum.Pods.IsEmpty && facts.Database == TestdbStatus.Serving);
+        ImmutableArray<NodePod> pods = [.. Enumerable.Range(0, Math.Min(quorum.Size, PlainText.Most)).Select(FindPod)];
+        return isVisible
+            ? new(quorum.Size, quorum.Ready, quorum.Needed, quorum.IsReached, pods)
+            : new(quorum.Size, 0, quorum.Needed, null, pods);
+
+        NodePod FindPod(int ordinal)
+        {
+            var suffix = $"-{ordinal}";
+            var pod = quorum.Pods.FirstOrDefault(candidate => candidate.Name.EndsWith(suffix, StringComparison.Ordinal));
+            var state = pod switch
+            {
+                _ when !isVisible => NodePodState.Unknown,
+                null or { Status: "Terminating" } => NodePodState.Gone,
+                { IsReady: true } => NodePodState.Ready,
+                _ => NodePodState.Starting,
+            };
+            return new(pod?.Name ?? $"{facts.Rec?.Name ?? facts.Name}{suffix}", state);
+        }
+    }
+}
+
+internal sealed record NodePod(string Name, NodePodState State);
+
+[JsonConverter(typeof(EnumNameConverter<NodePodState>))]
+internal enum NodePodState
+{
+    [JsonStringEnumMemberName("unknown")] Unknown,
+    [JsonStringEnumMemberName("gone")] Gone,
+    [JsonStringEnumMemberName("starting")] Starting,
+    [JsonStringEnumMemberName("ready")] Ready,
+}
