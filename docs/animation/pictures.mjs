@@ -45,6 +45,7 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
     await sleep(SETTLE_MS);
   }
 
+  await capturePage(page, "1-start-console");
   await page.getByRole("button", { name: "Start the talk" }).click();
   const stage = await open("/stage", 1920, 1080), phone = await open("/", 390, 844);
   await phone.getByRole("button", { name: "Add Majority Mug" }).click();
@@ -52,15 +53,16 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   await forward("Break", "lost all 3 Redis pods");
   await capturePage(page, "2-break-console");
   await capturePage(phone, "2-break-attendee");
-  await page.getByText("to start Federate").waitFor();
+  await page.getByText("to start Fail over").waitFor();
   await captureStage(stage, "3-watch-stage", ["dark", "contrast", "light"]);
-  await forward("Federate", "to start Repair");
+  await forward("Fail over", "to start Repair");
   await captureStage(stage, "4-federate-stage");
   await capturePage(phone, "4-federate-attendee");
   await forward("Repair", "to start Reset");
   await forward("Reset", "Everything is back");
   await endedRun(lab);
   await sleep(SETTLE_MS);
+  await capturePage(page, "6-ending-console");
   await captureStage(stage, "6-closing-stage");
 
   await capturePage(await open(`/report/${await endedRun(lab)}`, 1440, 900), "7-report");

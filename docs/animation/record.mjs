@@ -48,7 +48,7 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
   await press("Fail over");
   await until("but its shop works", 2.5);
   await press("Repair");
-  await until("is serving again", 3);
+  await until("shop downtime", 4);
 
   const gif = await sharp(frames.map(({ image }) => image), { join: { animated: true } })
     .gif({ delay: frames.map(({ delay }) => delay), colours: 64, dither: 0, interFrameMaxError: 2, interPaletteMaxError: 0 }).toBuffer();

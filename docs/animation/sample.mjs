@@ -1,5 +1,5 @@
 // @ts-check
-// Records the story that /replay plays while no saved run has the whole story. It needs no npm package.
+// Records the story that /replay plays for somebody who has had no outage. It needs no npm package.
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { endedRun, repositoryPath, withLab } from "./lab.mjs";
