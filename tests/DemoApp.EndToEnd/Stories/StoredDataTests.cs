@@ -220,4 +220,17 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-13e716f4");
     }
+
+    public sealed class ReleaseD92e77fa(ReleaseD92e77fa.Data stored)
+        : StoredDataTests(stored, "d92e77fa", "20261230-223737-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<ReleaseD92e77fa.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=9aba7babfaacd50794772a8b54c8a3a6; "
+                + "writes=9aba7bab.2.demo-clustera:25.demo-clustera!1-1798670277200.demo-clusterb:1.demo-clusterb!1-1798670284835",
+            order: "B0BE857A");
+
+        public sealed class Data() : StoredData("release-d92e77fa");
+    }
 }
