@@ -44,6 +44,7 @@ public sealed class IssuerTests
         // A group as Keycloak sends it.
         issuer.Person = ("bob", ["/presenters"]);
         await page.GotoAsync($"{program.Address}admin/sign-in/issuer");
+        await page.OpenMenuAsync();
         await Expect(leave).ToBeVisibleAsync();
 
         issuer.Refusal = "Invalid parameter: redirect_uri";
