@@ -38,6 +38,7 @@ static Task ServeAsync(StartOptions start)
     var app = Build(start);
     DrillHost.AnnounceWhenStarted(app, start);
     StartBanner.PrintWhenStarted(app, start);
+    ExitNotice.PrintWhenStopping(app);
     return app.RunAsync();
 }
 
@@ -48,8 +49,7 @@ internal partial class Program
     {
         LoopbackProxyBypass.Install();
         var builder = WebApplication.CreateBuilder(start.ToHostOptions());
-        builder.AddSettings(start);
-        var mode = builder.Configuration.GetMode();
+        var target = builder.AddSettings(start);
         builder.Services.AddClock();
         builder.AddEdge();
         builder.Services.AddClusters(builder.Configuration);
@@ -58,19 +58,19 @@ internal partial class Program
         builder.Services.AddFailures();
         builder.Services.AddAudience(builder.Configuration);
         builder.Services.AddShop(builder.Configuration);
-        builder.Services.AddOperations(builder.Configuration, mode);
-        builder.Services.AddDrill(builder.Configuration, mode);
+        builder.Services.AddOperations(builder.Configuration);
+        builder.Services.AddDrill(builder.Configuration);
         builder.Services.AddStrategies();
         builder.Services.AddStage(builder.Configuration);
-        builder.Services.AddLive(mode);
-        builder.Services.AddTimeline(builder.Configuration, mode, builder.Environment.ContentRootPath);
+        builder.Services.AddLive();
+        builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
         builder.Services.AddAuth(builder.Configuration);
         builder.Services.AddMcpTools(builder.Configuration);
         builder.Services.AddDrain(builder.Configuration);
-        builder.Services.AddHosting(mode);
+        builder.Services.AddHosting();
         builder.AddTelemetry();
         builder.ValidateSettings();
-        builder.AddLabIfNeeded();
+        builder.AddLabIfNeeded(target);
         configure?.Invoke(builder);
 
         var app = builder.Build();

@@ -31,12 +31,12 @@ builder.Services.AddShop(builder.Configuration);
 builder.Services.AddOperations(builder.Configuration);
 builder.Services.AddDrill(builder.Configuration, "real");
 builder.Services.AddStrategies();
-builder.Services.AddLive("real");
+builder.Services.AddLive();
 builder.Services.AddHiddenStory(builder.Configuration);
-builder.Services.AddTimeline(builder.Configuration, "real", builder.Environment.ContentRootPath);
+builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
 builder.Services.AddAuth(builder.Configuration);
 builder.Services.AddDrain(builder.Configuration);
-builder.Services.AddHosting("real");
+builder.Services.AddHosting();
 builder.AddTelemetry();
 builder.Services.AddSingleton<MadeUpShop>();
 

@@ -1,4 +1,6 @@
+using System.CommandLine;
 using DemoApp.Platform.Settings;
+using DemoApp.Tester.Servers;
 
 namespace DemoApp.Cli;
 
@@ -11,15 +13,28 @@ namespace DemoApp.Cli;
 /// <param name="Unknown">A message for each option that is neither known nor a setting with a value.</param>
 internal sealed record Arguments(List<string> Words, List<string> Settings, List<string> Unknown)
 {
-    /// <param name="options">The names and aliases of the known options.</param>
-    public static Arguments Split(IReadOnlyList<string> args, IReadOnlyList<string> options, IReadOnlyList<Setting> settings)
+    /// <summary>A message for each known option that lacks its value, and each URL that lacks its option.</summary>
+    public List<string> Errors { get; } = [];
+
+    public static Arguments Split(IReadOnlyList<string> args, IList<Option> known, IReadOnlyList<Setting> settings)
     {
+        string[] options = [.. known.SelectMany(option => option.Aliases.Prepend(option.Name))];
         var split = new Arguments([], [], []);
         for (var i = 0; i < args.Count; i++)
         {
             var word = args[i];
+            var parts = word.Split('=', 2);
+            if (known.FirstOrDefault(option => option.Name.Equals(parts[0], StringComparison.OrdinalIgnoreCase)) is Option<string[]> flag)
+            {
+                var takesNext = parts.Length == 1 && args.ElementAtOrDefault(i + 1) is [not '-', ..];
+                split.AddFlag(flag, takesNext ? args[++i] : parts.ElementAtOrDefault(1));
+            }
+            else if (RedisUrl.HasScheme(word))
+            {
+                split.Errors.Add("A URL needs its flag: write --redis URL. It is not repeated here, because it may contain a password.");
+            }
             // After the command manifests, "/tmp/a=b" is a folder.
-            if (options.Contains(word) || (split.Words.Contains(ManifestsCommand.CommandName) && word is not ['-', ..]))
+            else if (options.Contains(word) || (split.Words.Contains(ManifestsCommand.CommandName) && word is not ['-', ..]))
             {
                 split.Words.Add(word);
             }
@@ -47,6 +62,19 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
             }
         }
         return split;
+    }
+
+    /// <summary>Joins the value to its flag, so that it is never taken for a command or a setting.</summary>
+    private void AddFlag(Option flag, string? value)
+    {
+        if (string.IsNullOrEmpty(value))
+        {
+            Errors.Add($"{flag.Name} has no value. Write {flag.Name} {flag.HelpName}.");
+        }
+        else
+        {
+            Words.Add($"{flag.Name}={value}");
+        }
     }
 
     /// <summary>Any plain word counts, so that <c>--Lab:Reset no</c> is an error and deletes nothing.</summary>

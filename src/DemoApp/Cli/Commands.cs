@@ -26,14 +26,15 @@ internal static class Commands
             // This command takes no settings, and has exit codes of its own.
             return TestCommand.RunAsync(testArguments, test, output ?? Console.Out, error ?? Console.Error);
         }
-        (args, var flagErrors) = TargetFlags.Expand(args);
         var folders = AppFolders.Find(AppContext.BaseDirectory);
         var (room, force, list, version) = (Switch("--room"), Switch("--force"), Switch("--list"), Switch("--version"));
         var help = new HelpOption("--help", "-h", "-?", "/?") { Action = new HelpAction(folders) };
         var unknownCommand = new Argument<string[]>("command");
         var root = new Command("demoapp") { room, force, list, help, version, unknownCommand };
-        var arguments = Arguments.Split(args, [.. root.Options.SelectMany(option => option.Aliases.Prepend(option.Name))], settings);
-        var manifests = new ManifestsCommand(force, hasSettings: arguments.Settings.Count > 0);
+        var flags = new TargetFlags();
+        Array.ForEach(flags.Options, root.Add);
+        var arguments = Arguments.Split(args, root.Options, settings);
+        var manifests = new ManifestsCommand(force, hasSettings: () => arguments.Settings.Count > 0);
         var drill = new DrillCommand(list, async (result, options) =>
         {
             await serve(new(folders, arguments.Settings, result.GetValue(room)) { Drill = options });
@@ -63,6 +64,8 @@ internal static class Commands
         });
 
         var parsed = root.Parse(arguments.Words, new() { ResponseFileTokenReplacer = null });
+        // The flags come first, so that explicit settings win.
+        arguments.Settings.InsertRange(0, flags.Read(parsed, arguments.Errors));
         // The host handles Ctrl-C and SIGTERM, and the caller reports exceptions.
         var invocation = parsed.InvocationConfiguration;
         (invocation.ProcessTerminationTimeout, invocation.EnableDefaultExceptionHandler) = (null, false);
@@ -76,7 +79,7 @@ internal static class Commands
         {
             arguments.Unknown.Add($"{list.Name} only works with the {drill.Name} command.");
         }
-        List<string> errors = [.. flagErrors, .. arguments.Unknown];
+        List<string> errors = [.. arguments.Errors, .. arguments.Unknown];
         // The library takes a first word in brackets for a directive, and drops it.
         var unknownWords = arguments.Words is [['[', ..] directive, ..] ? [directive] : parsed.GetValue(unknownCommand);
         if (unknownWords is [var word, ..])
@@ -85,7 +88,7 @@ internal static class Commands
             errors.Insert(0, $"'{word}' is not a command. Commands: {names}. Without one, the demo starts. See --help.");
         }
         // Unknown options do not stop the demo's start, because the first release started with them.
-        var starts = command == root && !parsed.GetValue(version) && unknownWords is null or [] && flagErrors.Count == 0;
+        var starts = command == root && !parsed.GetValue(version) && unknownWords is null or [] && arguments.Errors.Count == 0;
         return errors.Count == 0 || starts || parsed.GetResult(help) is not null
             ? parsed.InvokeAsync(invocation) : Task.FromResult(parsed.Fail(errors));
     }
@@ -115,7 +118,8 @@ internal static class Commands
 
         public override int Invoke(ParseResult parseResult)
         {
-            var topic = parseResult.Tokens.FirstOrDefault(token => token.Type != TokenType.Option && token.Value != "help");
+            var flagValues = parseResult.RootCommandResult.Command.Options.SelectMany(option => parseResult.GetResult(option)?.Tokens ?? []);
+            var topic = parseResult.Tokens.Except(flagValues).FirstOrDefault(token => token.Type != TokenType.Option && token.Value != "help");
             return parseResult.Print(Help.GetText(topic?.Value, folders));
         }
     }

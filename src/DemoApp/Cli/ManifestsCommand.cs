@@ -10,12 +10,12 @@ internal sealed class ManifestsCommand : Command
 
     /// <param name="force">Belongs to the root command, because it may also come before the command's name.</param>
     /// <param name="hasSettings">Whether the command line has settings, which this command does not take.</param>
-    public ManifestsCommand(Option<bool> force, bool hasSettings)
+    public ManifestsCommand(Option<bool> force, Func<bool> hasSettings)
         : base(CommandName)
     {
         var folders = new Argument<string[]>("DIR");
         Arguments.Add(folders);
-        SetAction(result => result.GetValue(folders) is not [_, _, ..] && !hasSettings
+        SetAction(result => result.GetValue(folders) is not [_, _, ..] && !hasSettings()
             ? Write(result, result.GetValue(folders)?.FirstOrDefault() ?? "k8s", result.GetValue(force))
             : result.Fail($"{CommandName} takes one folder and --force. Write: demoapp {CommandName} [DIR] [--force]"));
     }

@@ -1,9 +1,10 @@
+using System.CommandLine;
 using System.Globalization;
 
 namespace DemoApp.Cli;
 
 /// <summary>The flags that are short for settings: what DemoApp runs on instead of the lab, its port, and its passcode.</summary>
-internal static class TargetFlags
+internal sealed class TargetFlags
 {
     private const string Context = "--context";
     private const string Namespace = "--namespace";
@@ -11,46 +12,21 @@ internal static class TargetFlags
     private const string Port = "--port";
     private const string Passcode = "--passcode";
 
-    private static readonly Dictionary<string, string> ExampleValues = new(StringComparer.OrdinalIgnoreCase)
-    {
-        [Context] = "NAME",
-        [Namespace] = "NAME",
-        [Redis] = "redis://localhost:6379",
-        [Port] = "8081",
-        [Passcode] = "TEXT",
-    };
+    private readonly Option<string[]> contexts = Create(Context, "NAME");
+    private readonly Option<string[]> namespaces = Create(Namespace, "NAME");
+    private readonly Option<string[]> urls = Create(Redis, "redis://localhost:6379");
+    private readonly Option<string[]> ports = Create(Port, "8081");
+    private readonly Option<string[]> passcodes = Create(Passcode, "TEXT");
 
-    /// <summary>Replaces the flags with their settings. These come first, so that explicit settings win.</summary>
-    public static (string[] Args, List<string> Errors) Expand(IReadOnlyList<string> args)
-    {
-        var values = ExampleValues.Keys.ToDictionary(flag => flag, _ => new List<string>(), ExampleValues.Comparer);
-        List<string> others = [];
-        List<string> errors = [];
-        for (var i = 0; i < args.Count; i++)
-        {
-            var parts = args[i].Split('=', 2);
-            if (!values.TryGetValue(parts[0], out var given))
-            {
-                others.Add(args[i]);
-            }
-            else if (parts is [_, { Length: > 0 } value])
-            {
-                given.Add(value);
-            }
-            else if (parts.Length == 1 && args.ElementAtOrDefault(i + 1) is [not '-', ..])
-            {
-                given.Add(args[++i]);
-            }
-            else
-            {
-                errors.Add($"{parts[0]} has no value. Write {parts[0]} {ExampleValues[parts[0]]}.");
-            }
-        }
+    public Option[] Options => [contexts, namespaces, urls, ports, passcodes];
 
-        errors.AddRange(FindConflicts(values[Context], values[Namespace], values[Redis]));
-        var settings = ToSettings(values[Context], values[Namespace], values[Redis]).ToList();
-        settings.AddRange(values[Passcode].Select(passcode => $"--Presenter:Passcode={passcode}"));
-        foreach (var text in values[Port])
+    /// <summary>Returns the settings that the flags stand for.</summary>
+    public List<string> Read(ParseResult result, List<string> errors)
+    {
+        errors.AddRange(FindConflicts(Values(contexts), Values(namespaces), Values(urls)));
+        var settings = ToSettings(Values(contexts), Values(namespaces), Values(urls)).ToList();
+        settings.AddRange(Values(passcodes).Select(passcode => $"--Presenter:Passcode={passcode}"));
+        foreach (var text in Values(ports))
         {
             if (ushort.TryParse(text, CultureInfo.InvariantCulture, out var port))
             {
@@ -62,8 +38,12 @@ internal static class TargetFlags
                 errors.Add($"{Port} is '{text}'. Use a number up to 65535, or 0 for a free port. For a whole address, use --Urls.");
             }
         }
-        return ([.. settings, .. others], errors);
+        return settings;
+
+        List<string> Values(Option<string[]> option) => [.. result.GetValue(option) ?? []];
     }
+
+    private static Option<string[]> Create(string name, string example) => new(name) { HelpName = example, Recursive = true };
 
     private static IEnumerable<string> FindConflicts(List<string> contexts, List<string> namespaces, List<string> urls)
     {

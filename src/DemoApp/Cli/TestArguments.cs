@@ -47,14 +47,19 @@ internal static partial class TestArguments
     /// <summary>The error leaves the value out, because it may contain a password.</summary>
     public static RedisUrl? ParseRedisUrl(ArgumentResult result)
     {
-        var (text, url) = (Text(result), RedisUrl.Parse(Text(result)));
-        if (url is null)
+        var (text, url) = (Text(result), RedisUrl.Parse(Text(result), out var refusal));
+        if (url is { ClientOptions: not "" })
         {
+            result.AddError("--redis has options after a comma, which only the shop's own client takes. Leave them out.");
+        }
+        else if (url is null)
+        {
+            refusal ??= "is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.";
             var scheme = text.Split(':')[0];
             result.AddError(
                 scheme.Contains("sentinel", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoOwnSentinel
                 : scheme.Contains("cluster", StringComparison.OrdinalIgnoreCase) ? ServerProbe.NoCluster
-                : "--redis is no Redis URL. Use redis[s]://[USER:PASSWORD@]HOST:PORT[/DATABASE], and percent-encode the password.");
+                : $"--redis {refusal}");
         }
         return url;
     }

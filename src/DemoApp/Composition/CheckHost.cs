@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using DemoApp.Cli;
 using DemoApp.Features.Operations;
@@ -28,29 +29,32 @@ internal static class CheckHost
     public static async Task RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)
     {
         SetupReport report;
+        ConcurrentQueue<SetupCheck> finished = [];
         try
         {
-            report = await Task.Run(() => CheckAsync(start, build)).WaitAsync(Timeout, TimeProvider.System);
+            report = await Task.Run(() => CheckAsync(start, build, finished.Enqueue)).WaitAsync(Timeout, TimeProvider.System);
         }
         catch (TimeoutException)
         {
             const string Remedy =
                 "An API server, a sign-in or a database hangs. Run kubectl get rec with each context, and then try again.";
-            report = new([new(null, "timeout", CheckStatus.Fail, $"The check did not finish within {Timeout.TotalSeconds:0} s.", Remedy)]);
+            var summary = $"The check did not finish within {Timeout.TotalSeconds:0} s.";
+            report = new([.. finished, new(null, "timeout", CheckStatus.Fail, summary, Remedy)]);
         }
 
         Console.WriteLine(Format(report));
         Environment.ExitCode = report.Ok ? 0 : 1;
     }
 
-    public static async Task<SetupReport> CheckAsync(StartOptions start, Func<StartOptions, WebApplication> build)
+    public static async Task<SetupReport> CheckAsync(
+        StartOptions start, Func<StartOptions, WebApplication> build, Action<SetupCheck> onChecked)
     {
         try
         {
             await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
             var ignored = UnknownSettings.Find(app.Configuration, SettingCatalog.All)
                 .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
-            return new([.. (await ObserveAsync(app.Services)).Checks, .. ignored]);
+            return new([.. (await ObserveAsync(app.Services, onChecked)).Checks, .. ignored]);
         }
         catch (OptionsValidationException e)
         {
@@ -78,14 +82,14 @@ internal static class CheckHost
         return text.Append(report.Ok ? "The setup is ready." : "The setup is not ready. Fix what has failed, and check again.").ToString();
     }
 
-    private static async Task<SetupReport> ObserveAsync(IServiceProvider services)
+    private static async Task<SetupReport> ObserveAsync(IServiceProvider services, Action<SetupCheck> onChecked)
     {
         var observers = Observers.Select(type => (IHostedService)services.GetRequiredService(type)).ToList();
         try
         {
             await Task.WhenAll(observers.Select(observer => observer.StartAsync(CancellationToken.None)));
             await SettleAsync(services.GetRequiredService<ObservedStates>());
-            return await services.GetRequiredService<SetupChecker>().RunAsync(CancellationToken.None);
+            return await services.GetRequiredService<SetupChecker>().RunAsync(onChecked, CancellationToken.None);
         }
         finally
         {

@@ -38,8 +38,8 @@ internal sealed partial class ClusterFollower(
     private void Carry(ClusterSnapshot cluster)
     {
         var site = sites.Find(cluster.Name)!;
-        // Outside the cluster, a pod's address may belong to a stranger, and a probe would send the password there.
-        if (!site.Config.UsesPortForward)
+        // Whoever needs a port-forward cannot reach the pods' addresses.
+        if (!site.Config.Settings.UsesPortForward)
         {
             var federated = cluster.Federated?.Select(endpoint => endpoint.Address) ?? [];
             probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);

@@ -17,11 +17,12 @@ internal sealed class DatabaseTunnels : BackgroundService
     public DatabaseTunnels(ClusterApis apis, ClusterWatchers clusters, TestdbOptions options)
     {
         this.clusters = clusters;
-        foreach (var site in options.Sites.Where(site => site.UsesPortForward))
+        foreach (var site in options.Sites.Where(site => site.Settings.UsesPortForward))
         {
             var tunnel = tunnels[site.Name] = new((pod, ct) => PortForward.OpenAsync(apis[site.Name].Calls, pod, ct));
             site.Access.Redirect($"{tunnel.Endpoint.Address}", tunnel.Endpoint.Port);
             site.GetTunnelError = () => clusters.Find(site.Name)?.Error ?? tunnel.Error;
+            site.GetPodRefusal = () => tunnel.Refusal;
         }
         clusters.Changed += OnChanged;
     }

@@ -4,6 +4,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace DemoApp.Composition;
@@ -23,7 +24,7 @@ internal sealed class DrillHost(
     {
         var settings = WebApplication.CreateBuilder(start.ToHostOptions());
         settings.AddSettings(start);
-        if ((settings.Configuration.NamesClusters() ? Incidents.LabOnly : Incidents.WhyUnknown(options.Incident)) is { } refusal)
+        if ((Target.IsNamedIn(settings.Configuration) ? Incidents.LabOnly : Incidents.WhyUnknown(options.Incident)) is { } refusal)
         {
             await FailAsync(refusal);
             return;

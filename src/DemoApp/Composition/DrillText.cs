@@ -16,7 +16,7 @@ internal static class DrillText
     /// <param name="searchPath">The value of PATH.</param>
     public static string Page(DrillView drill, StartBanner banner, string? searchPath)
     {
-        var contexts = banner.Clusters.Select(cluster => cluster["Name"]).ToArray();
+        var contexts = banner.Target.Clusters.Select(cluster => cluster.Name).ToArray();
         var page = banner.LinkToken is null ? "drill" : $"admin/sign-in?token={banner.LinkToken}&page=drill";
         string[] lines =
         [

@@ -2,6 +2,7 @@ using DemoApp.Cli;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.Options;
 
 namespace DemoApp.Composition;
@@ -16,25 +17,28 @@ internal static class HostSettings
         ContentRootPath = start.Folders.Root,
     };
 
-    public static void AddSettings(this WebApplicationBuilder builder, StartOptions start)
+    /// <returns>What DemoApp is to run on.</returns>
+    public static Target AddSettings(this WebApplicationBuilder builder, StartOptions start)
     {
         // By default only the Development environment finds the assets of a program that is built but not published.
         builder.WebHost.UseStaticWebAssets();
         builder.Configuration.AddUserSettings(start.Folders);
         AnsiJsonSource.Apply(builder.Configuration).ForEach(note => builder.Services.AddSingleton(note));
         builder.Configuration.CompletePaths(start.Folders).ForEach(note => builder.Services.AddSingleton(note));
-        if (start.IsCheck && !builder.Configuration.NamesClusters())
+        var target = builder.Configuration.FindTarget();
+        if (start.IsCheck && target.IsLab)
         {
             string[] errors = ["There is nothing to check. Add --context NAME for each of your clusters, or --redis URL."];
             throw new OptionsValidationException(Options.DefaultName, typeof(HostSettings), errors);
         }
-        builder.Configuration.CompleteClusters();
+        builder.Services.AddSingleton(target);
         builder.Configuration.UseDefaultUrl();
         if (start.Room)
         {
             builder.Configuration.OpenToRoom();
         }
         builder.Services.AddFormerLogCategories();
+        return target;
     }
 
     /// <summary>
@@ -51,7 +55,7 @@ internal static class HostSettings
         [
             .. UrlCheck.FindErrors(configuration),
             .. CertificateCheck.FindErrors(configuration),
-            .. configuration.NamesClusters() ? [] : CatchFailures(builder.ValidateLab),
+            .. Target.IsNamedIn(configuration) ? [] : CatchFailures(builder.ValidateLab),
             .. CatchFailures(validator.Validate),
         ];
         if (errors.Length > 0)

@@ -6,10 +6,12 @@ using DemoApp.Features.Audience;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Shop;
+using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.OpenApi;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Composition;
@@ -19,8 +21,7 @@ internal static class HostingServices
 {
     private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(5);
 
-    /// <param name="mode">lab or real: with the lab, sign-ins are kept in its data directory.</param>
-    public static IServiceCollection AddHosting(this IServiceCollection services, string mode)
+    public static IServiceCollection AddHosting(this IServiceCollection services)
     {
         services.Configure<HostOptions>(o =>
         {
@@ -37,22 +38,31 @@ internal static class HostingServices
         services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);
         services.AddHostedService<RefreshFollower>();
-        services.AddSingleton(s => Room(s.GetRequiredService<TestdbSites>(), s.GetRequiredService<RefreshRate>()));
-        services.AddSingleton(s => Sessions(s, mode));
+        services.AddSingleton(Room);
+        services.AddSingleton(Sessions);
         services.AddCookieProtection();
         services.AddOpenApiDocument();
         return services;
     }
 
-    private static RoomStatus Room(TestdbSites sites, RefreshRate refresh) =>
-        new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds);
+    private static RoomStatus Room(IServiceProvider services)
+    {
+        var (target, clusters) = (services.GetRequiredService<Target>(), services.GetRequiredService<ClusterWatchers>());
+        var (sites, refresh) = (services.GetRequiredService<TestdbSites>(), services.GetRequiredService<RefreshRate>());
+        return new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds)
+        {
+            HasPods = target.HasKubernetes,
+            IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
+        };
+    }
 
-    private static SessionFile Sessions(IServiceProvider services, string mode)
+    private static SessionFile Sessions(IServiceProvider services)
     {
         var configuration = services.GetRequiredService<IConfiguration>();
         var folder = LabFolder.Of(configuration, services.GetRequiredService<IHostEnvironment>().ContentRootPath);
         return new(
-            mode == "lab" ? Path.Combine(folder, SessionFile.Name) : null, configuration.GetValue("Lab:Reset", false),
+            services.GetRequiredService<Target>().IsLab ? Path.Combine(folder, SessionFile.Name) : null,
+            configuration.GetValue("Lab:Reset", false),
             services.GetService<TimeProvider>() ?? TimeProvider.System, services.GetRequiredService<ILogger<SessionFile>>());
     }
 

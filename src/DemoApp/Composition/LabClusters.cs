@@ -1,20 +1,16 @@
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Composition;
 
-/// <summary>Starts the lab unless the user names clusters. The rest of the application knows it only as section <c>Clusters</c>.</summary>
+/// <summary>Starts the lab unless the user names clusters. The rest of the application knows it only as its target.</summary>
 internal static class LabClusters
 {
-    /// <summary>Whether the configuration names clusters of its own; then no lab starts.</summary>
-    public static bool NamesClusters(this IConfiguration configuration) => configuration.GetSection("Clusters").GetChildren().Any();
-
-    /// <summary>Returns <c>lab</c> or <c>real</c>. Call it before <see cref="AddLabIfNeeded"/>, which fills section <c>Clusters</c>.</summary>
-    public static string GetMode(this IConfiguration configuration) => configuration.NamesClusters() ? "real" : "lab";
-
-    public static void AddLabIfNeeded(this WebApplicationBuilder builder)
+    public static void AddLabIfNeeded(this WebApplicationBuilder builder, Target target)
     {
-        if (builder.Configuration.NamesClusters())
+        if (!target.IsLab)
         {
             return;
         }
@@ -36,15 +32,16 @@ internal static class LabClusters
                 $"testdb listens on {builder.Configuration["Lab:TestdbAddress"] ?? "127.0.0.1"} and requires Lab:TestdbPassword. "
                 + "Pass it to redis-cli in REDISCLI_AUTH, or add --askpass."));
         }
-        builder.Configuration.AddInMemoryCollection(lab.Clusters.SelectMany((cluster, n) => new Dictionary<string, string?>
+        var clusters = lab.Clusters.Select((cluster, n) => new ClusterSettings($"{Target.Section}:{n}")
         {
-            [$"Clusters:{n}:Name"] = cluster.Name,
-            [$"Clusters:{n}:Context"] = cluster.Name,
-            [$"Clusters:{n}:Kubeconfig"] = lab.Kubeconfig,
-            [$"Clusters:{n}:Database"] = cluster.Database,
-            [$"Clusters:{n}:Testdb"] = $"{prefix}{cluster.Testdb}",
-            [$"Clusters:{n}:ReplicationAddress"] = cluster.Name,
-            [$"Clusters:{n}:Federated"] = $"{prefix}{cluster.TestdbFederated}",
-        }));
+            Name = cluster.Name,
+            Context = cluster.Name,
+            Kubeconfig = lab.Kubeconfig,
+            Database = cluster.Database,
+            Testdb = $"{prefix}{cluster.Testdb}",
+            ReplicationAddress = cluster.Name,
+            Federated = $"{prefix}{cluster.TestdbFederated}",
+        });
+        builder.Services.Replace(ServiceDescriptor.Singleton(target with { Clusters = [.. clusters] }));
     }
 }

@@ -1,5 +1,6 @@
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis.Connections;
 
 namespace DemoApp.Composition;
@@ -20,7 +21,7 @@ internal static class SettingPaths
     {
         var notes = new List<SettingNote>();
         configuration[LabFolder.Setting] ??= folders.Data;
-        if (!folders.IsCheckout && configuration.NamesClusters())
+        if (!folders.IsCheckout && Target.IsNamedIn(configuration))
         {
             configuration[Reports] ??= folders.ReportsWithoutLab;
         }
@@ -29,7 +30,7 @@ internal static class SettingPaths
             LabFolder.Setting, Reports, "Lab:Kubeconfig",
             .. InEach("Kestrel:Certificates", CertificateKeys),
             .. InEach("Kestrel:Endpoints", CertificateKeys.Select(key => $"Certificate:{key}")),
-            .. InEach("Clusters", ClusterKeys),
+            .. InEach(Target.Section, ClusterKeys),
         ];
         foreach (var key in keys)
         {

@@ -5,6 +5,8 @@ using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
+using DemoApp.Redis;
 using DemoApp.Redis.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 
@@ -12,8 +14,7 @@ namespace DemoApp.Composition;
 
 /// <summary>The text that the program prints once it listens. Scripts parse its lines with Passcode, redis-cli and Ctrl-C.</summary>
 /// <param name="Address">The program's address on this machine, without a trailing slash.</param>
-/// <param name="Clusters">The sections of <c>Clusters</c>.</param>
-internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationSection> Clusters)
+internal sealed record StartBanner(string Address, Target Target)
 {
     private const int MinLabelWidth = 12;
 
@@ -56,7 +57,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
                 : ["Start here: this link signs you in and opens the console.",
                     Row("Presenter", $"{Address}/admin/sign-in?token={LinkToken}   (works once)")],
             [.. GetOverview(), .. GetKubeconfigRows()],
-            .. Clusters.Select(cluster => GetRows(cluster).ToArray()),
+            .. Target.Clusters.Select(cluster => GetRows(cluster).ToArray()),
             Lab is null ? [] : GetRestApiRows(Lab),
             [.. GetRealNotes(), .. Notes],
             ["Press Ctrl-C to stop everything."],
@@ -74,7 +75,7 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
         // A browser cannot open a wildcard address.
         var address = (app.Urls.FirstOrDefault() ?? "").Replace("//[::]:", "//localhost:", StringComparison.Ordinal)
             .Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
-        return new(address, [.. app.Configuration.GetSection("Clusters").GetChildren()])
+        return new(address, services.GetRequiredService<Target>())
         {
             // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
             LinkToken = !presenter.IsOwn || isLocal ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
@@ -107,15 +108,19 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
 
     private IEnumerable<string> GetRealNotes()
     {
-        if (Clusters is [var only] && only.GetSwitch("Kubernetes") == false)
+        if (Target.Kind == TargetKind.Redis)
         {
             yield return "REAL: the shop writes to your Redis. Stop that server to see 500, or pause it to see 504.";
         }
-        else if (Lab is null)
+        else if (Target.Kind == TargetKind.Clusters)
         {
             yield return "REAL: these are your own clusters. A break deletes their database pods.";
+            foreach (var cluster in Target.Clusters)
+            {
+                yield return cluster.NamespaceWarning ?? $"DemoApp acts on namespace {cluster.NamespaceOrDefault} of {cluster.Name}.";
+            }
         }
-        if (Tunnels?.Count > 0 && Clusters is [var home, _, ..] && string.IsNullOrWhiteSpace(home["Federated"]))
+        if (Target is { CanFailOver: true, Clusters: [{ UsesPortForward: true, Federated: null }, ..] })
         {
             yield return "Act 4 uses the route group, because a port-forward cannot pass through a federated Service.";
         }
@@ -146,30 +151,29 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
 
     public IEnumerable<string> GetKubeconfigRows()
     {
-        if (Clusters is [var home, ..] && home["Kubeconfig"] is { Length: > 0 } path)
+        if (Target.Clusters is [{ Kubeconfig: { } path }, ..])
         {
             yield return Row("kubectl", ShellCommand.SetKubeconfig(path, IsWindows));
         }
     }
 
-    private IEnumerable<string> GetRows(IConfigurationSection cluster)
+    private IEnumerable<string> GetRows(ClusterSettings cluster)
     {
-        var name = cluster["Name"] ?? "";
+        var name = cluster.Name ?? "";
         yield return Row(name, $"{Address}/sites/{name}");
         if (Tunnels?.GetValueOrDefault(name) is { } tunnel)
         {
-            yield return Row("", $"redis-cli -p {tunnel.Port}   (port-forward to {ClusterConfig.From(cluster).Service})");
+            yield return Row("", $"redis-cli -p {tunnel.Port}   (port-forward to {cluster.ServiceOrDefault})");
         }
-        else if (RedisCli(cluster["Testdb"] ?? "") is { } redisCli)
+        else if (RedisCli(SiteSettings.AddressOf(cluster)) is { } redisCli)
         {
             yield return Row("", redisCli);
         }
-        if (cluster.GetSwitch("Kubernetes") == false)
+        if (Target.HasKubernetes)
         {
-            yield break;
+            string[] context = cluster.Context is null ? [] : ["--context", cluster.Context];
+            yield return Row("", ShellCommand.Of(["kubectl", .. context, "get", "rec", "-n", cluster.NamespaceOrDefault, "-w"]));
         }
-        var (context, space) = (cluster["Context"] ?? name, cluster["Namespace"] ?? "redis");
-        yield return Row("", ShellCommand.Of("kubectl", "--context", context, "get", "rec", "-n", space, "-w"));
     }
 
     private string[] GetRestApiRows(LabAddresses lab)
@@ -185,5 +189,5 @@ internal sealed record StartBanner(string Address, IReadOnlyList<IConfigurationS
     }
 
     public string Row(string label, string text) =>
-        $"{label} ".PadRight(Clusters.Select(cluster => (cluster["Name"]?.Length ?? 0) + 2).Append(MinLabelWidth).Max()) + text;
+        $"{label} ".PadRight(Target.Clusters.Select(cluster => (cluster.Name?.Length ?? 0) + 2).Append(MinLabelWidth).Max()) + text;
 }

@@ -44,6 +44,9 @@ internal static class AccessNeeds
 
     public static ImmutableArray<AccessNeed> Route { get; } = [new("patch", Core, "configmaps", ClusterConfig.RouteMap)];
 
+    /// <summary>The first switch creates the ConfigMap, and RBAC cannot limit a create to a name.</summary>
+    public static ImmutableArray<AccessNeed> FirstRoute { get; } = [.. Route, new("create", Core, "configmaps")];
+
     public static ImmutableArray<AccessNeed> Label(string service) =>
         [new("get", Core, "services", service), new("patch", Core, "services", service)];
 

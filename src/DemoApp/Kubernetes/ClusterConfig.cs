@@ -1,4 +1,4 @@
-using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Kubernetes;
 
@@ -24,8 +24,8 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     /// <summary>The service that spreads over the databases of all clusters.</summary>
     public const string Federated = "testdb-federated";
 
-    /// <summary>The namespace that the manifests in k8s/ name.</summary>
-    public const string DefaultNamespace = "redis";
+    /// <inheritdoc cref="ClusterSettings.DefaultNamespace"/>
+    public const string DefaultNamespace = ClusterSettings.DefaultNamespace;
 
     /// <summary>The database's name in Redis Enterprise, which is also the name of its REDB or REAADB.</summary>
     public string Database { get; init; } = Service;
@@ -46,20 +46,13 @@ internal sealed record ClusterConfig(string Name, string? Kubeconfig, string? Co
     public string Kubectl =>
         ShellCommand.Of([.. Context is null ? ["kubectl"] : (string[])["kubectl", "--context", Context], "-n", Namespace]);
 
-    public static ClusterConfig From(IConfigurationSection entry)
+    public static ClusterConfig From(ClusterSettings settings) => new(
+        settings.Name ?? "", settings.Kubeconfig, settings.Context, settings.NamespaceOrDefault, settings.RecOrDefault,
+        settings.ServiceOrDefault)
     {
-        var name = entry["Name"] ?? "";
-        var database = Trim(entry["Database"]) ?? Trim(entry["Redb"]) ?? Own;
-        return new(
-            name, Trim(entry["Kubeconfig"]), Trim(entry["Context"]), Trim(entry["Namespace"]) ?? DefaultNamespace,
-            Trim(entry["Rec"]) ?? name, Trim(entry["Service"]) ?? database)
-        {
-            Database = database,
-            HasKubernetes = entry.GetSwitch("Kubernetes") ?? true,
-            IsActiveActive = entry.GetSwitch("ActiveActive") ?? false,
-            ReplicationAddress = Trim(entry["ReplicationAddress"]),
-        };
-    }
-
-    private static string? Trim(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+        Database = settings.DatabaseOrDefault,
+        HasKubernetes = settings.Kubernetes,
+        IsActiveActive = settings.ActiveActive,
+        ReplicationAddress = settings.ReplicationAddress,
+    };
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Platform;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using k8s.Exceptions;
 using Microsoft.Extensions.Options;
 
@@ -8,15 +9,15 @@ namespace DemoApp.Kubernetes;
 
 internal static class ClusterServices
 {
-    /// <summary>Adds the clients and a watcher for each cluster of section <c>Clusters</c>.</summary>
+    /// <summary>Adds the clients and a watcher for each cluster of the target.</summary>
     public static IServiceCollection AddClusters(this IServiceCollection services, IConfiguration configuration)
     {
-        var section = configuration.GetSection("Clusters");
+        services.TryAddTarget(configuration);
         services.AddOptions<ClusterOptions>()
-            .Configure(options => options.Clusters = [.. section.GetChildren().Select(ClusterConfig.From)])
-            .Validate(options => section.GetChildren().Zip(options.Clusters, FindError).OfType<string>())
+            .Configure<Target>((options, target) => options.Clusters = target.Clusters)
+            .Validate(options => options.Clusters.Select(FindError).OfType<string>())
             .ValidateOnStart();
-        return services.AddClusters(provider => provider.GetRequiredService<IOptions<ClusterOptions>>().Value.Clusters);
+        return services.AddClusters(provider => [.. provider.GetRequiredService<Target>().Clusters.Select(ClusterConfig.From)]);
     }
 
     public static IServiceCollection AddClusters(
@@ -30,26 +31,26 @@ internal static class ClusterServices
         return services;
     }
 
-    private static string? FindError(IConfigurationSection entry, ClusterConfig cluster)
+    private static string? FindError(ClusterSettings cluster)
     {
         if (cluster.Kubeconfig is { } file && !File.Exists(file))
         {
-            return $"{entry.Path}:Kubeconfig is '{file}', but there is no such file.";
+            return $"{cluster.Section}:Kubeconfig is '{file}', but there is no such file.";
         }
         try
         {
             // Creating a client reads the kubeconfig and its certificates. It does not connect.
-            new ClusterClient(cluster).Dispose();
+            new ClusterClient(ClusterConfig.From(cluster)).Dispose();
             return null;
         }
         catch (KubeConfigException e)
         {
-            return $"{entry.Path} ({cluster.Name}) cannot be reached: {e.Message}.";
+            return $"{cluster.Section} ({cluster.Name}) cannot be reached: {e.Message}.";
         }
     }
 
     private sealed class ClusterOptions
     {
-        public ImmutableArray<ClusterConfig> Clusters { get; set; } = [];
+        public ImmutableArray<ClusterSettings> Clusters { get; set; } = [];
     }
 }

@@ -53,6 +53,9 @@ internal sealed record ClusterSnapshot(
     public AccessAnswer? RecDenial =>
         NotAllowed.FirstOrDefault(answer => answer.Need is { Verb: "list", Resource: "redisenterpriseclusters" });
 
+    /// <summary>Whether the ConfigMap that names the route is known not to exist.</summary>
+    public bool LacksRouteMap { get; init; }
+
     /// <summary>The pods behind <see cref="Endpoints"/>.</summary>
     public ImmutableArray<PodPort> ReadyPods { get; init; } = [];
 

@@ -36,6 +36,7 @@ internal static class SnapshotBuilder
             Federations = tables.Federations,
             Chaos = ChaosSnapshot.From(config, tables),
             ReplicationAddress = config.ReplicationAddress,
+            LacksRouteMap = tables.Routes.IsServed && tables.Routes.Find(ClusterConfig.RouteMap) is null,
             Route = tables.Routes.IsServed ? ReadRoute(tables.Routes) : before.Route,
             Databases = BuildDatabases(config, tables),
         };

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis.Connections;
 
 namespace DemoApp.Redis;
@@ -17,14 +18,13 @@ internal sealed record SiteConfig(
 
     public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb);
 
-    /// <summary>The path of its settings, such as <c>Clusters:0</c>.</summary>
-    public string Section { get; init; } = "Clusters:0";
-
-    /// <summary>Whether the database is reached through a port-forward instead of at its address.</summary>
-    public bool UsesPortForward { get; init; }
+    public ClusterSettings Settings { get; init; } = new("Clusters:0");
 
     /// <summary>Returns why the port-forward is broken, or null.</summary>
     public Func<string?> GetTunnelError { get; set; } = () => null;
+
+    /// <summary>Returns what the node said when the pod last refused a forwarded connection, or null.</summary>
+    public Func<string?> GetPodRefusal { get; set; } = () => null;
 
     /// <summary>Whether no federated address is set, and <see cref="Testdb"/> shows that DemoApp resolves the cluster's Services.</summary>
     public bool CanDeriveFederated { get; init; }

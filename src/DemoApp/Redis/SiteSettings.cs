@@ -1,5 +1,6 @@
-using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis.Connections;
+using DemoApp.Tester.Servers;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis;
@@ -9,49 +10,48 @@ internal static class SiteSettings
 {
     private const string NameRule = "up to 63 of a-z, 0-9 and '-'";
 
-    public static SiteConfig ToSite(IConfigurationSection entry)
+    public static SiteConfig ToSite(ClusterSettings entry)
     {
-        var redb = Get("Redb");
-        var usesPortForward = entry.GetSwitch("PortForward") == true;
-        var serviceHost = $"{Get("Service") ?? redb ?? Get("Database") ?? TestdbRoute.Own}.{Get("Namespace") ?? "redis"}.svc";
-        var testdb = Get("Testdb") ?? (redb is not null || usesPortForward ? serviceHost : "");
-        var isInCluster = !usesPortForward && new RedisAddress(testdb).Endpoint?.StartsWith(serviceHost, StringComparison.Ordinal) == true;
+        var testdb = AddressOf(entry);
+        var namesService = new RedisAddress(testdb).Endpoint?.StartsWith(entry.ServiceHost, StringComparison.Ordinal) == true;
         var files = new AccessFiles(
-            Get(AccessFiles.UserSetting), Get(AccessFiles.PasswordSetting), Get(AccessFiles.CaSetting), Get(AccessFiles.CertificateSetting),
-            Get(AccessFiles.KeySetting));
-        return new(entry["Name"] ?? "", testdb, Get("Federated"), Get("ShopUrl"), files, redb)
+            entry.TestdbUserFile, entry.TestdbPasswordFile, entry.TestdbCaFile, entry.TestdbCertificateFile, entry.TestdbKeyFile);
+        return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb)
         {
-            Section = entry.Path,
-            UsesPortForward = usesPortForward,
-            CanDeriveFederated = isInCluster && Get("Federated") is null,
+            Settings = entry,
+            CanDeriveFederated = namesService && entry is { UsesPortForward: false, Federated: null },
         };
-
-        string? Get(string key) => string.IsNullOrWhiteSpace(entry[key]) ? null : entry[key];
     }
 
-    public static IEnumerable<string> FindErrors(IConfigurationSection clusters, IEnumerable<SiteConfig> sites)
+    /// <summary>A Redis server has a usual port, so its bare host is read as a URL. A database of Redis Enterprise has none.</summary>
+    public static string AddressOf(ClusterSettings entry) =>
+        entry is { Kubernetes: false, Testdb: { } text } && !RedisUrl.HasScheme(text) && new RedisAddress(text).FindHostAndPort() is null
+            ? $"redis://{text}" : entry.TestdbOrDefault;
+
+    public static IEnumerable<string> FindErrors(IEnumerable<SiteConfig> sites)
     {
         var names = new HashSet<string>();
-        foreach (var (entry, site) in clusters.GetChildren().Zip(sites))
+        foreach (var site in sites)
         {
+            var entry = site.Settings;
             if (!IsName(site.Name))
             {
-                yield return $"{entry.Path}:Name is '{site.Name}'. Use the cluster's Kubernetes name: {NameRule}.";
+                yield return $"{entry.Section}:Name is '{site.Name}'. Use the cluster's Kubernetes name: {NameRule}.";
             }
             else if (!names.Add(site.Name))
             {
-                yield return $"{entry.Path}:Name '{site.Name}' is used twice. Each cluster needs its own name.";
+                yield return $"{entry.Section}:Name '{site.Name}' is used twice. Each cluster needs its own name.";
             }
-            foreach (var key in (string[])["Database", "Service"])
+            foreach (var (key, name) in new[] { (nameof(entry.Database), entry.Database), (nameof(entry.Service), entry.Service) })
             {
-                if (!string.IsNullOrWhiteSpace(entry[key]) && !IsName(entry[key]!))
+                if (name is not null && !IsName(name))
                 {
-                    yield return $"{entry.Path}:{key} is '{entry[key]}'. Use its name in Kubernetes: {NameRule}.";
+                    yield return $"{entry.Section}:{key} is '{name}'. Use its name in Kubernetes: {NameRule}.";
                 }
             }
             if (site.Redb is { } redb && !IsName(redb))
             {
-                yield return $"{entry.Path}:Redb is '{redb}'. Use the name of a RedisEnterpriseDatabase: {NameRule}.";
+                yield return $"{entry.Section}:Redb is '{redb}'. Use the name of a RedisEnterpriseDatabase: {NameRule}.";
             }
             foreach (var error in FindAccessErrors(entry, site))
             {
@@ -59,28 +59,27 @@ internal static class SiteSettings
             }
             if (site.ShopUrl is { } url && !(Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https"))
             {
-                yield return $"{entry.Path}:ShopUrl is '{url}'. Use an address such as http://shop-b.example, or leave it empty.";
+                yield return $"{entry.Section}:ShopUrl is '{url}'. Use an address such as http://shop-b.example, or leave it empty.";
             }
         }
     }
 
-    private static List<string> FindAccessErrors(IConfigurationSection entry, SiteConfig site)
+    private static List<string> FindAccessErrors(ClusterSettings entry, SiteConfig site)
     {
         var errors = new List<string>();
-        var needsPort = site is { Redb: null, UsesPortForward: false };
-        var usesTls = ParseAddress($"{entry.Path}:Testdb", site.Testdb, needsPort, errors)?.Ssl == true;
+        var usesTls = ParseAddress(entry.TestdbSetting, site.Testdb, needsPort: !entry.FindsPort, errors)?.Ssl == true;
         if (site.Federated is { } federated)
         {
-            usesTls |= ParseAddress($"{entry.Path}:Federated", federated, needsPort: true, errors)?.Ssl == true;
+            usesTls |= ParseAddress($"{entry.Section}:Federated", federated, needsPort: true, errors)?.Ssl == true;
         }
         if (site.Files is { Key: not null, Certificate: null })
         {
-            errors.Add($"{entry.Path}:{AccessFiles.KeySetting} is set without {AccessFiles.CertificateSetting}. Set both.");
+            errors.Add($"{entry.Section}:{AccessFiles.KeySetting} is set without {AccessFiles.CertificateSetting}. Set both.");
         }
         if (!usesTls && site.Redb is null && site.Files is { Ca: not null } or { Certificate: not null })
         {
             var setting = site.Files.Ca is null ? AccessFiles.CertificateSetting : AccessFiles.CaSetting;
-            errors.Add($"{entry.Path}:{setting} is for TLS, but {entry.Path}:Testdb does not use it. Add ,ssl=true to the address.");
+            errors.Add($"{entry.Section}:{setting} is for TLS, but {entry.TestdbSetting} does not use it. Add ,ssl=true to the address.");
         }
         try
         {
@@ -88,7 +87,15 @@ internal static class SiteSettings
         }
         catch (AccessException error) when (error.Setting is { } setting)
         {
-            errors.Add($"{entry.Path}:{setting} is '{entry[setting]}', but this file {error.Fault}.");
+            var file = setting switch
+            {
+                AccessFiles.UserSetting => entry.TestdbUserFile,
+                AccessFiles.PasswordSetting => entry.TestdbPasswordFile,
+                AccessFiles.CaSetting => entry.TestdbCaFile,
+                AccessFiles.CertificateSetting => entry.TestdbCertificateFile,
+                _ => entry.TestdbKeyFile,
+            };
+            errors.Add($"{entry.Section}:{setting} is '{file}', but this file {error.Fault}.");
         }
         catch (Exception error) when (error is AccessException or ArgumentException)
         {
@@ -102,6 +109,11 @@ internal static class SiteSettings
     {
         const string Examples = "such as 127.0.0.1:11069 or rediss://user:password@host:6379";
         var address = new RedisAddress(value);
+        if (address.Refusal is { } refusal)
+        {
+            errors.Add($"{key} {refusal}");
+            return null;
+        }
         if (address.Endpoint is not { } endpoint)
         {
             var what = value.Length == 0 ? "is not set" : "is not a valid address (not shown, because it may contain a password)";

@@ -40,5 +40,8 @@ internal sealed record TestdbHealth(
     /// <summary>Why the port-forward to the database is broken, or null. The state of the database itself is then unknown.</summary>
     public string? TunnelError { get; init; }
 
+    /// <summary>What to do about an error reply. It is null if the password or TLS is at fault, which depends on the settings.</summary>
+    public string? Remedy { get; init; }
+
     public bool IsDown => Status is TestdbStatus.Refused or TestdbStatus.Silent;
 }

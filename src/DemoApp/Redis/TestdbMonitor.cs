@@ -57,6 +57,10 @@ internal sealed partial class TestdbMonitor
         {
             (status, detail) = (TestdbStatus.Refused, $"the port-forward is broken: {tunnelError}");
         }
+        else if (seen.Cut && route.Service == TestdbRoute.Own && sites.First(site => site.Name == route.Site).GetPodRefusal() is { } refusal)
+        {
+            detail = refusal;
+        }
 
         TestdbHealth before, after;
         lock (gate)
@@ -67,7 +71,7 @@ internal sealed partial class TestdbMonitor
             after = before with
             {
                 Status = status, Since = before.Status == status ? before.Since : now,
-                Latency = latency, Detail = detail, Talks = seen.Talks,
+                Latency = latency, Detail = detail, Talks = seen.Talks, Remedy = seen.Remedy,
                 NeverAnswered = before.NeverAnswered && !hasAnswered,
                 TunnelError = tunnelError, IsOutOfMemory = seen.IsOutOfMemory, ObservedAt = now,
                 RecentLatencies = latency is { } last ? [.. before.RecentLatencies.Add(last).TakeLast(TestdbHealth.RecentPings)] : [],

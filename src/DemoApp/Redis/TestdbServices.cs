@@ -1,5 +1,6 @@
 using DemoApp.Platform;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis.Probing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,11 +16,11 @@ internal static class TestdbServices
     public static IServiceCollection AddTestdb(this IServiceCollection services, IConfiguration configuration)
     {
         services.TryAddSingleton(TimeProvider.System);
-        var clusters = configuration.GetSection("Clusters");
+        services.TryAddTarget(configuration);
         services.AddOptions<TestdbOptions>()
             .BindAndValidate(configuration.GetSection("Testdb"))
-            .Configure(options => options.Sites = [.. clusters.GetChildren().Select(SiteSettings.ToSite)])
-            .Validate(options => SiteSettings.FindErrors(clusters, options.Sites))
+            .Configure<Target>((options, target) => options.Sites = [.. target.Clusters.Select(SiteSettings.ToSite)])
+            .Validate(options => SiteSettings.FindErrors(options.Sites))
             .Validate(
                 options => options.FallbackRoute is TestdbRoute.Own or TestdbRoute.Federated or TestdbRoute.Group,
                 "Testdb:FallbackRoute must be testdb, testdb-federated or group.")

@@ -5,19 +5,14 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis;
 
-/// <summary>Writes one expiring key in each database in turn, and waits for each write to arrive in the other databases.</summary>
+/// <summary>Tries the shop's commands on expiring keys in each database, and waits for a write to arrive in the other databases.</summary>
 internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogger<WriteCheck> logger)
 {
     public static readonly TimeSpan ArrivalTimeout = TimeSpan.FromSeconds(4);
 
-    private static readonly TimeSpan Expiry = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
-
     /// <returns>A result for each site up to the first that fails, so that the timeouts do not add up.</returns>
     public async Task<List<WriteResult>> RunAsync(CancellationToken ct)
     {
-        // The prefix keeps the key within the shop's ACL.
-        var key = $"shop:check:{Guid.NewGuid():N}";
         // The list of applications leaves out clients of this name.
         var connections = options.Sites.ToDictionary(
             site => site.Name,
@@ -27,13 +22,13 @@ internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogg
             var failures = await Task.WhenAll(connections.Values.Select(connection => connection.ReplaceAsync(ct)));
             if (connections.Keys.Zip(failures).FirstOrDefault(pair => pair.Second is not null) is (var failed, { } failure))
             {
-                return [new(failed, failure.Detail, [])];
+                return [new(failed, failure.Detail, []) { Remedy = failure.Remedy }];
             }
 
             List<WriteResult> results = [];
             foreach (var site in connections.Keys)
             {
-                results.Add(await WriteAsync(site, key, connections, ct));
+                results.Add(await WriteAsync(site, connections, ct));
                 if (results[^1] is not { Error: null, MissingIn: [] })
                 {
                     break;
@@ -47,39 +42,51 @@ internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogg
         }
     }
 
-    private async Task<WriteResult> WriteAsync(
-        string site, string key, Dictionary<string, TestdbConnection> connections, CancellationToken ct)
+    private async Task<WriteResult> WriteAsync(string site, Dictionary<string, TestdbConnection> connections, CancellationToken ct)
     {
         try
         {
             var database = connections[site].Database!;
             connections[site].Access.ServerId = await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, ct);
-            await database.StringSetAsync(key, site, Expiry).WaitAsync(options.ProbeLimit, time, ct);
+            await TryShopCommandsAsync(database).WaitAsync(options.ProbeLimit * 2, time, ct);
             var others = connections.Keys.Where(other => other != site).ToArray();
-            var arrived = await Task.WhenAll(others.Select(other => ArrivesAsync(connections[other].Database!, key, site, ct)));
+            var arrived = await Task.WhenAll(others.Select(other =>
+                new ReplicationMarker(time).ArrivesAsync(database, connections[other].Database!, ArrivalTimeout, ct)));
             return new(site, null, [.. others.Where((_, index) => !arrived[index])]);
         }
         catch (Exception e) when (e is RedisException or RedisCommandException or TimeoutException)
         {
-            return new(site, TestdbFailure.FindServerError(e)?.Detail ?? e.Message, []);
+            var cause = e is TimeoutException
+                ? ServerComplaint.HeldWrites : TestdbFailure.FindServerError(e) ?? await connections[site].FindRejectionAsync(ct);
+            return new(site, cause is null ? e.Message : $"the database {cause.Value.Detail}", []) { Remedy = cause?.Remedy };
         }
     }
 
-    private async Task<bool> ArrivesAsync(IDatabase database, string key, string value, CancellationToken ct)
+    private static async Task TryShopCommandsAsync(IDatabase database)
     {
-        var started = time.GetTimestamp();
-        while (await database.StringGetAsync(key).WaitAsync(options.ProbeLimit, time, ct) != value)
-        {
-            if (time.GetElapsedTime(started) > ArrivalTimeout)
-            {
-                return false;
-            }
-            await Task.Delay(PollInterval, time, ct);
-        }
-        return true;
+        var (hash, set) = ($"shop:check:{Guid.NewGuid():N}", $"shop:check:{Guid.NewGuid():N}");
+        // EXPIRE comes first, so that a user who may not run it leaves no key behind.
+        await database.KeyExpireAsync(hash, ReplicationMarker.Expiry);
+        await Task.WhenAll(
+            database.HashSetAsync(hash, "a", 1, When.NotExists),
+            database.HashSetAsync(hash, "a", 1),
+            database.KeyExpireAsync(hash, ReplicationMarker.Expiry),
+            database.HashGetAllAsync(hash),
+            database.HashDeleteAsync(hash, "b"),
+            database.SortedSetAddAsync(set, "a", 1, SortedSetWhen.GreaterThan),
+            database.KeyExpireAsync(set, ReplicationMarker.Expiry),
+            database.SortedSetLengthAsync(set, 1, 1),
+            database.SortedSetRangeByRankWithScoresAsync(set),
+            database.SortedSetRangeByRankAsync(set, order: Order.Descending),
+            database.SortedSetRemoveAsync(set, "b"),
+            database.SortedSetRemoveRangeByRankAsync(set, 1, -1));
     }
 }
 
 /// <param name="Error">Why the site's write could not be made or followed; null if it could.</param>
 /// <param name="MissingIn">The sites in which the write did not arrive.</param>
-internal sealed record WriteResult(string Site, string? Error, ImmutableArray<string> MissingIn);
+internal sealed record WriteResult(string Site, string? Error, ImmutableArray<string> MissingIn)
+{
+    /// <inheritdoc cref="TestdbHealth.Remedy"/>
+    public string? Remedy { get; init; }
+}

@@ -33,6 +33,7 @@ public sealed class TargetFlagsTests
     }
 
     [Theory]
+    [InlineData("redis://:secret@host?db=1", "A URL needs its flag")]
     [InlineData("--port 70000", "--port is '70000'")]
     [InlineData("--port localhost:80", "use --Urls")]
     [InlineData("--passcode", "--passcode has no value")]

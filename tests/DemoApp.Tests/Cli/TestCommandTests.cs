@@ -85,7 +85,7 @@ public sealed class TestCommandTests
 
     [Theory]
     [InlineData("--redis redis+sentinel://db -- app", "Sentinel is not supported")]
-    [InlineData("--redis db:6379 -- app", "--redis is no Redis URL.")]
+    [InlineData("--redis db:port -- app", "--redis is no Redis URL.")]
     [InlineData("--redis redis://db --server redis-server -- app", "Use either --server or --redis.")]
     [InlineData("--port 0 -- app", "--port is '0'. Use a number")]
     [InlineData("--data x -- app", "--method, --header and --data need a --url.")]

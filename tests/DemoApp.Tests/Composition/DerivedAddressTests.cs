@@ -4,6 +4,7 @@ using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Operations;
 using DemoApp.Tests.Kubernetes;
@@ -24,7 +25,7 @@ public sealed class DerivedAddressTests
     {
         var settings = ManifestFiles.Text("k8s/overlays/two-clusters/clusters.env")
             .Replace("__", ":", StringComparison.Ordinal).Replace("11069", "12345", StringComparison.Ordinal).Split('\n');
-        var sites = new ConfigurationBuilder().AddCommandLine(settings).Build().GetSection("Clusters").GetChildren()
+        var sites = Target.Bind(new ConfigurationBuilder().AddCommandLine(settings).Build()).Clusters
             .Select(SiteSettings.ToSite).ToArray();
         var clusters = sites.Select(site => Worlds.Seen(site.Name) with
         {

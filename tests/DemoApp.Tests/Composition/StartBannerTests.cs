@@ -1,16 +1,14 @@
 using DemoApp.Composition;
-using Microsoft.Extensions.Configuration;
+using DemoApp.Platform.Targets;
 using Xunit;
 
 namespace DemoApp.Tests.Composition;
 
 public sealed class StartBannerTests
 {
-    private static readonly StartBanner Banner = new("http://localhost:8080",
-    [
-        .. new ConfigurationBuilder().AddCommandLine(["0:Name=demo-clustera", "0:Testdb=127.0.0.1:11069", "0:Kubeconfig=/anna's/config"])
-            .Build().GetChildren(),
-    ])
+    private static readonly StartBanner Banner = new(
+        "http://localhost:8080",
+        new(TargetKind.Clusters, [new("0") { Name = "demo-clustera", Testdb = "127.0.0.1:11069", Kubeconfig = "/anna's/config" }]))
     {
         IsWindows = false,
     };
@@ -43,9 +41,10 @@ public sealed class StartBannerTests
 
               demo-clustera  http://localhost:8080/sites/demo-clustera
                              redis-cli -p 11069
-                             kubectl --context demo-clustera get rec -n redis -w
+                             kubectl get rec -n redis -w
 
               REAL: these are your own clusters. A break deletes their database pods.
+              DemoApp acts on namespace redis of demo-clustera.
               A note.
 
               Press Ctrl-C to stop everything.

@@ -15,13 +15,23 @@ public sealed class ResourceWatchTests
     [Theory]
     [InlineData("")]
     [InlineData("""{"type":"ERROR","object":{"message":"too old resource version"}}""")]
-    public async Task Watch_ThatEndsAtOnce_BacksOff(string stream)
+    public async Task Watch_ThatEndsAtOnce_BacksOff(string stream) =>
+        Assert.Equal([100, 200, 400, 800, 1600, 2000, 2000], await DelaysAsync(7, http => http.Response.WriteAsync(stream)));
+
+    [Fact]
+    public async Task Watch_ThatIsToldToRetryLater_WaitsThatLong() => Assert.Equal([2000], await DelaysAsync(1, http =>
+    {
+        (http.Response.StatusCode, http.Response.Headers.RetryAfter) = (503, "2");
+        return Task.CompletedTask;
+    }));
+
+    private static async Task<IEnumerable<int>> DelaysAsync(int count, RequestDelegate onWatch)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         await using var server = builder.Build();
-        server.Run(http => http.Response.WriteAsync(
-            http.Request.Query.ContainsKey("watch") ? stream : """{"kind":"Table","metadata":{"resourceVersion":"1"},"rows":[]}"""));
+        server.Run(http => http.Request.Query.ContainsKey("watch")
+            ? onWatch(http) : http.Response.WriteAsync("""{"kind":"Table","metadata":{"resourceVersion":"1"},"rows":[]}"""));
         await server.StartAsync(TestContext.Current.CancellationToken);
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(
@@ -36,11 +46,11 @@ public sealed class ResourceWatchTests
         var watch = new ResourceWatch<PartialObject>(api, ResourceQuery.Pods, clock, NullLogger.Instance, (_, next) => status = next);
 
         var running = watch.RunAsync(stop.Token);
-        var delays = await clock.NextDelaysAsync(7, stop.Token);
+        var delays = await clock.NextDelaysAsync(count, stop.Token);
         await stop.CancelAsync();
         await running;
 
         Assert.NotNull(status.SyncedAt);
-        Assert.Equal([100, 200, 400, 800, 1600, 2000, 2000], delays);
+        return delays;
     }
 }

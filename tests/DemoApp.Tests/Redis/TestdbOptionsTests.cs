@@ -71,11 +71,11 @@ public sealed class TestdbOptionsTests
     }
 
     [Theory]
-    [InlineData("valkey://:secret@h:1")]
+    [InlineData("http://:secret@h:1")]
     [InlineData("default:secret@h:1")]
     [InlineData("password=secret,h:1")]
     [InlineData("h:1;password=secret")]
-    [InlineData("redis://:secret@h:1?protocol=3")]
+    [InlineData("redis://:secret@h:1?protocol=4")]
     [InlineData("redis://:secret@h:99999")]
     [InlineData("redis://:secret@h:1,nonsense=1")]
     [InlineData("h:1,password=a,secret")]
@@ -83,7 +83,7 @@ public sealed class TestdbOptionsTests
     {
         var message = Assert.Throws<OptionsValidationException>(
             () => Read(("Clusters:0:Name", "a"), ("Clusters:0:Testdb", address))).Message;
-        Assert.StartsWith("Clusters:0:Testdb is ", message, StringComparison.Ordinal);
+        Assert.StartsWith("Clusters:0:Testdb ", message, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", message, StringComparison.Ordinal);
     }
 

@@ -3,7 +3,6 @@ import { el, setText } from "../shared/dom.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
 import { clockOf } from "../shared/format.js";
-import { findRun, isOutage } from "./replay-source.js";
 import { SEEN_S, answersAt, captionAt, feedAt, historyOfRun, momentOf, momentsOf, spanOf, stopsOf } from "./replay-state.js";
 import { startKeys } from "./replay-keys.js";
 import { createPlayer } from "./replay-player.js";
@@ -17,15 +16,18 @@ import { refreshWords } from "../shared/audience.js";
 import { rooted } from "../shared/root.js";
 
 const part = (id) => document.getElementById(id);
-const [, requestedId] = /\/replay\/([^/]+)\/?$/i.exec(location.pathname) ?? [];
 const wall = createWall(part("wall"), part("wall-words"));
 const head = { headline: part("headline"), title: part("act"), text: part("act-words"), steps: part("steps") };
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 
 async function load() {
-  const found = await findRun(requestedId);
-  if ("error" in found) fail(found.error);
-  else begin(found.report, found.isSample);
+  const { source } = document.body.dataset;
+  if (!source) return fail("There has been no outage yet. Stop or pause your Redis server, and reload this page.");
+  const response = await fetch(rooted(source), { cache: "no-store" }).catch(() => null);
+  if (response === null) return fail("DemoApp did not respond. Reload the page.");
+  const body = await response.json().catch(() => null);
+  if (response.ok && body !== null) begin(body, source.startsWith("/recordings/"));
+  else fail(body?.detail ?? `DemoApp responded with status ${response.status}.`);
 }
 
 function begin(report, isSample) {
@@ -52,7 +54,7 @@ function begin(report, isSample) {
 }
 
 function name(report, site) {
-  const title = `${isOutage(report) ? "Outage" : "Run"} in ${site}`;
+  const title = `${report.sites.some(({ times }) => times.stoppedAt) ? "Outage" : "Run"} in ${site}`;
   setText(part("title"), title);
   document.title = `REPLAY · ${title} · Quorum Supply`;
   const cause = `${report.causeLabel}, ${report.by ? `by ${report.by}` : "observed"}`;

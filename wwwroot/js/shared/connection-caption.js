@@ -1,6 +1,6 @@
 // @ts-check
-// The captions for what is no act of the story: a plain Redis, and a broken port-forward. Pure.
-import { clusterState, pageState } from "./words.js";
+// The captions for what is no act of the story: a plain Redis, and a broken connection to the clusters. Pure.
+import { clusterState, isFailing, pageState } from "./words.js";
 
 const PLAIN = {
   Serving: { title: "Healthy", text: "Every page view reads and writes the Redis server." },
@@ -17,6 +17,9 @@ export function connectionNews(clusters) {
   if (plain?.database?.rejects) return { title: "Redis returns errors", text: `Redis ${plain.database.detail ?? "rejects the shop"}.` };
   if (plain) return PLAIN[clusterState(plain)] ?? null;
 
+  if (clusters.length > 0 && clusters.every((cluster) => cluster.connected === false && isFailing(clusterState(cluster)))) {
+    return { title: "No connection", text: "DemoApp reaches no API server and no database. Its own network may be down." };
+  }
   const cutOff = clusters.find((cluster) => cluster.database?.tunnelBroken);
   if (!cutOff) return null;
   const shop = pageState(cutOff) === "Serving" ? "The shop works via another cluster." : "The shop fails.";

@@ -11,7 +11,6 @@ const cause = /** @type {HTMLElement} */ (document.getElementById("cause"));
  * @param {any} feed
  */
 export function showCluster(cluster, feed) {
-  list.closest(".pods")?.toggleAttribute("hidden", cluster.kubernetes === false);
   showPods(cluster);
   const text = causeOf(cluster.name, feed);
   if (cause.textContent !== text) cause.textContent = text;

@@ -36,7 +36,7 @@ internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
         // What is awaited comes first; what was given up only when more came than was awaited.
         var lost = Math.Min(Lost, missing);
         DateTimeOffset? since = missing == lost ? null : Since ?? now;
-        if (Own && MadeAt == SeenAt && since is { } began && now - began >= lostAfter)
+        if (Own && MadeAt == SeenAt && since is { } began && (sight.IsOnlyCopy || now - began >= lostAfter))
         {
             (lost, since) = (missing, null);
         }

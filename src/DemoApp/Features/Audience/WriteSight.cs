@@ -10,4 +10,7 @@ internal readonly record struct WriteSight(string MadeAt, string SeenAt, bool Ow
 {
     /// <summary>The site's highest write number when the look began, which orders concurrent looks.</summary>
     public long Issued { get; init; }
+
+    /// <summary>Whether the database has no peer that could still deliver a missing write.</summary>
+    public bool IsOnlyCopy { get; init; }
 }

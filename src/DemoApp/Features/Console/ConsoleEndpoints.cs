@@ -2,6 +2,7 @@ using System.Text.Json;
 using DemoApp.Features.Console.Pages;
 using DemoApp.Features.Operations;
 using DemoApp.Platform.Html;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Console;
@@ -15,12 +16,11 @@ internal static class ConsoleEndpoints
     private static readonly string Notes = JsonSerializer.Serialize(SpeakerNotes.Load(), JsonSerializerOptions.Web);
 
     public static void MapConsole(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb, ObservedStates states) =>
+        app.MapGroup("/admin").MapGet("/", (HttpContext http, TestdbOptions testdb, Target target) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            var isPlainRedis = states.Current.IsPlainRedis;
             return new HtmlResult(
-                ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes, isPlainRedis)));
+                ConsolePage.Create(new(testdb.Sites.FirstOrDefault()?.Access.Endpoint, Explanations, Notes) { Target = target }));
         }).ExcludeFromDescription();
 }
 
@@ -28,5 +28,7 @@ internal static class ConsoleEndpoints
 /// <param name="DatabaseAddress">The host and port of the home cluster's database, without credentials; null without a cluster.</param>
 /// <param name="Explanations">What each failure teaches, as JSON.</param>
 /// <param name="Notes">The speaker notes, as JSON.</param>
-/// <param name="IsPlainRedis">Whether DemoApp runs without Kubernetes, so that the user causes the outage.</param>
-public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations, string Notes, bool IsPlainRedis);
+public sealed record ConsolePageModel(string? DatabaseAddress, string Explanations, string Notes)
+{
+    internal Target Target { get; init; } = null!;
+}

@@ -5,6 +5,7 @@ using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Drill;
 
@@ -15,10 +16,11 @@ internal static class DrillEndpoints
         ["Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
 
     /// <param name="mode">lab or real. Only the lab stores drills.</param>
-    public static void AddDrill(this IServiceCollection services, IConfiguration configuration, string mode)
+    public static void AddDrill(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton(s => new DrillStore(
-            mode == "lab" ? LabFolder.Of(configuration, s.GetRequiredService<IHostEnvironment>().ContentRootPath) : null,
+            s.GetRequiredService<Target>().IsLab
+                ? LabFolder.Of(configuration, s.GetRequiredService<IHostEnvironment>().ContentRootPath) : null,
             s.GetRequiredService<ILogger<DrillStore>>()));
         services.AddSingleton<DrillSteps>();
         services.AddSingleton<DrillJudge>();
@@ -43,10 +45,10 @@ internal static class DrillEndpoints
             .WithSummary("Ends the drill unsolved, and restores the lab.");
     }
 
-    private static HtmlResult ShowPage(HttpContext http, IConfiguration configuration)
+    private static HtmlResult ShowPage(HttpContext http, Target target)
     {
         var mayControl = MayControl(http);
-        var kubeconfig = mayControl && configuration["Clusters:0:Kubeconfig"] is { } path
+        var kubeconfig = mayControl && target.Clusters is [{ Kubeconfig: { } path }, ..]
             ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
         return new(DrillPage.Create(new(mayControl, kubeconfig)));
     }

@@ -19,15 +19,13 @@ internal static class LiveEndpoints
 {
     private static readonly TimeSpan Reconnect = TimeSpan.FromSeconds(1);
 
-    /// <param name="mode">lab or real: shown, nothing depends on it.</param>
-    public static IServiceCollection AddLive(this IServiceCollection services, string mode)
+    public static IServiceCollection AddLive(this IServiceCollection services)
     {
         services.AddSingleton<FeedConnectionLimiter>();
         services.AddSignalR(o => o.MaximumReceiveMessageSize = LiveHub.MaxMessageSize)
             .AddJsonProtocol(json => json.PayloadSerializerOptions.Converters.Add(new LiveMessage.AsWritten()));
         services.AddSingleton<ClusterViews>();
         services.AddSingleton<LiveClients>();
-        services.AddSingleton(new LiveMode(mode));
         services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
         services.AddSingleton<LiveFeeds>();
         services.AddHostedService<LivePublisher>();

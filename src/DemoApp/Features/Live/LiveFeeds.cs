@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using DemoApp.Features.Operations;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Live;
 
@@ -10,7 +11,7 @@ internal sealed class LiveFeeds
 
     private readonly HiddenStory story;
 
-    public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, LiveMode mode)
+    public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, Target target)
     {
         this.story = story;
         Full = new(Snapshot, LiveMessage.Options);
@@ -20,7 +21,7 @@ internal sealed class LiveFeeds
         {
             var (clusters, outage) = views.Read();
             return new(
-                "snapshot", epoch, sequence, time.GetUtcNow(), mode.Name, clusters, [.. operations.Current.Take(MaxOperations)],
+                "snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. operations.Current.Take(MaxOperations)],
                 operations.Stop, outage, story.IsOn);
         }
 
@@ -40,6 +41,3 @@ internal sealed class LiveFeeds
         action(WithoutCause);
     }
 }
-
-/// <param name="Name">Either lab or real. It is only displayed.</param>
-internal sealed record LiveMode(string Name);

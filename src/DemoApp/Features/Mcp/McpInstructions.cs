@@ -1,6 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Mcp;
 
@@ -13,6 +13,12 @@ internal static class McpInstructions
         A shop normally uses its local testdb. It returns 500 while testdb refuses connections, and 504 while testdb accepts them but
         does not respond. A shop can fail over to testdb-federated, a service backed by the databases of all clusters.
 
+        Start with get_clusters. get_timeline lists what happened and when, and get_report summarizes the current or last outage.
+        """;
+
+    private const string PlainRedis = """
+        DemoApp shows what happens to a web shop when its Redis database fails. It runs on one real Redis server, without Kubernetes, so
+        there are no pods, no failover and no operations. The shop returns 500 while the user stops that server, and 504 while they pause it.
         Start with get_clusters. get_timeline lists what happened and when, and get_report summarizes the current or last outage.
         """;
 
@@ -37,6 +43,11 @@ internal static class McpInstructions
         var services = http.RequestServices;
         var role = http.User.IsPresenter() ? ForPresenters
             : services.GetRequiredService<HiddenStory>().IsOn ? ForHiddenStory : ForReaders;
-        return string.Join("\n\n", [Overview, services.GetRequiredService<ReportOptions>().Mode == "lab" ? Lab : Real, role]);
+        return services.GetRequiredService<Target>().Kind switch
+        {
+            TargetKind.Redis => PlainRedis,
+            TargetKind.Lab => string.Join("\n\n", Overview, Lab, role),
+            _ => string.Join("\n\n", Overview, Real, role),
+        };
     }
 }

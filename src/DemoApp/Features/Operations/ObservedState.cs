@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations;
@@ -41,8 +42,6 @@ internal sealed record ObservedState(
     public ImmutableDictionary<string, ClusterDiagnosis> Diagnoses { get; init; } = ImmutableDictionary<string, ClusterDiagnosis>.Empty;
 
     public DateTimeOffset Now { get; init; }
-
-    public bool IsPlainRedis => Clusters is [{ HasKubernetes: false }];
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
 
@@ -103,14 +102,14 @@ internal sealed record SiteRoute(string Site, string Service, ImmutableArray<str
     /// <summary>Whether the database behind the current service rejects writes because its memory is full.</summary>
     public bool IsOutOfMemory { get; init; }
 
-    /// <inheritdoc cref="SiteConfig.Section"/>
-    public string Section { get; init; } = "Clusters:n";
+    public ClusterSettings Settings { get; init; } = new("Clusters:n");
+
+    public string Section => Settings.Section;
 
     /// <summary>The host and port of the site's own database.</summary>
     public string Address { get; init; } = "";
 
-    /// <inheritdoc cref="SiteConfig.UsesPortForward"/>
-    public bool UsesPortForward { get; init; }
+    public bool UsesPortForward => Settings.UsesPortForward;
 
     /// <summary>The other sites whose address leads to this site's database, which is a mistake in the settings.</summary>
     public ImmutableArray<string> SameServerAs { get; init; } = [];

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 
@@ -9,16 +10,16 @@ namespace DemoApp.Features.Operations;
 internal sealed class ObservedStates(
     ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
     ClusterHistories histories, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
-    bool isLab, double pace = 1)
+    Target target, double labPace = 1)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
-    public bool IsLab => isLab;
+    public bool IsLab => target.IsLab;
 
     public ObservedState Current => new(
         clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
     {
-        IsLab = isLab,
-        Pace = pace,
+        IsLab = target.IsLab,
+        Pace = target.IsLab ? labPace : 1,
         MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
         Now = time.GetUtcNow(),
         Diagnoses = histories.Diagnoses,
@@ -90,9 +91,8 @@ internal sealed class ObservedStates(
         {
             Status = site.Health.Status,
             IsOutOfMemory = site.Health.IsOutOfMemory,
-            Section = config.Section,
+            Settings = config.Settings,
             Address = config.Access.Endpoint,
-            UsesPortForward = config.UsesPortForward,
             SameServerAs = [.. twins.Select(other => other.Config.Name)],
         };
     }

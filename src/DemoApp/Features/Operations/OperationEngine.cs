@@ -1,5 +1,6 @@
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Operations;
 
@@ -9,7 +10,8 @@ namespace DemoApp.Features.Operations;
 /// </summary>
 internal sealed class OperationEngine(
     OperationLog log, ObservedStates states, OperationGuards guards, OperationAccess access, LeaseManager leases, ClusterWatchers clusters,
-    OperationRegistry registry, OperationStore store, OperationRunner runner, OperationOptions options, TimeProvider time) : IDisposable
+    OperationRegistry registry, OperationStore store, OperationRunner runner, OperationOptions options, Target target,
+    TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -90,7 +92,7 @@ internal sealed class OperationEngine(
     private async Task<Inventory> InspectAsync(OperationKind kind, CancellationToken ct)
     {
         await states.Looked.WaitAsync(ct);
-        if (states.Current.IsPlainRedis)
+        if (!target.HasKubernetes)
         {
             throw OperationRefusedException.NotPossible(
                 "Operations need Redis Enterprise on Kubernetes, and DemoApp was started with --redis. Cause the outage yourself: "

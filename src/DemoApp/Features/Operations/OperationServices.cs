@@ -13,8 +13,7 @@ namespace DemoApp.Features.Operations;
 
 internal static class OperationServices
 {
-    /// <param name="mode">lab or real. Real clusters get the stricter guards.</param>
-    public static IServiceCollection AddOperations(this IServiceCollection services, IConfiguration configuration, string mode = "real")
+    public static IServiceCollection AddOperations(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<OperationOptions>().BindAndValidate(configuration.GetSection("Operations")).ValidateOnStart();
         services.ConfigureSwaggerGen(options =>
@@ -25,8 +24,8 @@ internal static class OperationServices
         });
         services.AddSingleton<OperationLog>();
         services.AddShared<ClusterHistories>();
-        var pace = double.TryParse(configuration["Lab:Pace"], CultureInfo.InvariantCulture, out var factor) && mode == "lab" ? factor : 1;
-        services.AddSingleton(s => ActivatorUtilities.CreateInstance<ObservedStates>(s, mode == "lab", pace));
+        var pace = double.TryParse(configuration["Lab:Pace"], CultureInfo.InvariantCulture, out var factor) ? factor : 1;
+        services.AddSingleton(s => ActivatorUtilities.CreateInstance<ObservedStates>(s, pace));
         services.AddSingleton<OperationGuards>();
         services.AddSingleton<OperationAccess>();
         services.AddSingleton<LeaseManager>();

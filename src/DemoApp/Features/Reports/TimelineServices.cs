@@ -8,6 +8,7 @@ using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
@@ -16,17 +17,17 @@ namespace DemoApp.Features.Reports;
 /// <summary>What happened when, and the report of it.</summary>
 internal static class TimelineServices
 {
-    /// <param name="mode">lab or real: where records are kept by default, and what is written upon them.</param>
-    public static IServiceCollection AddTimeline(this IServiceCollection services, IConfiguration configuration, string mode, string root)
+    public static IServiceCollection AddTimeline(this IServiceCollection services, IConfiguration configuration, string root)
     {
         services.TryAddSingleton(TimeProvider.System);
+        services.TryAddTarget(configuration);
         services.AddOptions<ReportOptions>()
             .BindAndValidate(configuration.GetSection("Report"))
-            .Configure(options =>
+            .Configure<Target>((options, target) =>
             {
-                var fallback = mode == "lab" ? Path.Combine(LabFolder.Of(configuration, root), "reports") : "reports";
+                var fallback = target.IsLab ? Path.Combine(LabFolder.Of(configuration, root), "reports") : "reports";
                 options.Directory = Path.GetFullPath(options.Directory is "" ? fallback : options.Directory, root);
-                options.Mode = mode;
+                options.Mode = target.Mode;
             })
             .ValidateOnStart();
         services.AddSingleton<EventLog>();

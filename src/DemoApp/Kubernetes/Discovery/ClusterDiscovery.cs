@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using DemoApp.Kubernetes.Kubeconfigs;
+using DemoApp.Platform.Targets;
 using k8s.Exceptions;
 
 namespace DemoApp.Kubernetes.Discovery;
@@ -11,19 +13,20 @@ internal static partial class ClusterDiscovery
 {
     private const int MaxNameLength = 40;
 
-    /// <returns>One message for each entry that could not be completed.</returns>
-    public static async Task<List<string>> CompleteAsync(IReadOnlyList<IConfigurationSection> entries, CancellationToken ct)
+    /// <param name="errors">Gets one message for each entry that could not be completed.</param>
+    public static async Task<ImmutableArray<ClusterSettings>> CompleteAsync(
+        ImmutableArray<ClusterSettings> entries, List<string> errors, CancellationToken ct)
     {
-        var listings = entries.Select(entry => ListAsync(ClusterConfig.From(entry) with { Name = Describe(entry) }, ct)).ToList();
-        List<string> errors = [];
-        foreach (var (entry, listing) in entries.Zip(listings))
+        var listings = entries.Where(entry => entry.Discover == true)
+            .ToDictionary(entry => entry, entry => ListAsync(ClusterConfig.From(entry) with { Name = Describe(entry) }, ct));
+        foreach (var (entry, listing) in listings)
         {
             try
             {
                 var (recs, databases) = await listing;
-                if ((ChooseRec(entry, recs) ?? ChooseDatabase(entry, databases)) is { } error)
+                if (ChooseRec(entry, recs, errors) is { } withRec && ChooseDatabase(withRec, databases, errors) is { } complete)
                 {
-                    errors.Add(error);
+                    entries = entries.Replace(entry, complete);
                 }
             }
             catch (ApiAnswerException e)
@@ -36,78 +39,90 @@ internal static partial class ClusterDiscovery
             }
         }
 
-        ChooseNames(entries);
-        return errors;
+        return [.. ChooseNames(entries).Select(entry => entry with { ContextNamespace = ReadContextNamespace(entry) })];
     }
 
-    /// <returns>The error, or null once the entry names its rec.</returns>
-    internal static string? ChooseRec(IConfigurationSection entry, ImmutableArray<FoundRec> recs)
+    /// <returns>The entry with its rec, or null after an error.</returns>
+    internal static ClusterSettings? ChooseRec(ClusterSettings entry, ImmutableArray<FoundRec> recs, List<string> errors)
     {
-        var space = ClusterConfig.From(entry).Namespace;
+        var space = entry.NamespaceOrDefault;
         var names = recs.Where(rec => rec.Namespace == space).Select(rec => rec.Name).ToList();
         if (names.Count == 0)
         {
             var elsewhere = recs.IsEmpty ? "" : $" Found {string.Join(", ", recs)}.";
-            return $"{Describe(entry)} has no RedisEnterpriseCluster in namespace {space}.{elsewhere} "
-                + $"Set --namespace or {entry.Path}:Namespace, or use --redis for a plain Redis.";
+            errors.Add($"{Describe(entry)} has no RedisEnterpriseCluster in namespace {space}.{elsewhere} "
+                + $"Set --namespace or {entry.Section}:Namespace, or use --redis for a plain Redis.");
+            return null;
         }
 
-        var wanted = Get(entry, "Rec") ?? names.Find(name => names.Count == 1 || name == entry["Name"]);
+        var wanted = entry.Rec ?? names.Find(name => names.Count == 1 || name == entry.Name);
         if (wanted is null || !names.Contains(wanted))
         {
             var problem = wanted is null ? "several RedisEnterpriseClusters" : $"no RedisEnterpriseCluster named {wanted}";
-            return $"{Describe(entry)} has {problem} in namespace {space}. Found {string.Join(", ", names)}. "
-                + $"Choose with --{entry.Path}:Rec={names[0]}.";
+            errors.Add($"{Describe(entry)} has {problem} in namespace {space}. Found {string.Join(", ", names)}. "
+                + $"Choose with --{entry.Section}:Rec={names[0]}.");
+            return null;
         }
 
-        entry["Rec"] = wanted;
-        return null;
+        return entry with { Rec = wanted };
     }
 
-    /// <returns>The error, or null once the entry names its database.</returns>
-    internal static string? ChooseDatabase(IConfigurationSection entry, ImmutableArray<FoundDatabase> databases)
+    /// <returns>The entry with its database, or null after an error.</returns>
+    internal static ClusterSettings? ChooseDatabase(ClusterSettings entry, ImmutableArray<FoundDatabase> databases, List<string> errors)
     {
-        var space = ClusterConfig.From(entry).Namespace;
-        var wanted = Get(entry, "Database") ?? Get(entry, "Redb");
+        var (space, wanted) = (entry.NamespaceOrDefault, entry.Database ?? entry.Redb);
         if (wanted is null && databases.IsEmpty)
         {
-            return $"{Describe(entry)} has no database in namespace {space}: no REDB, REAADB or database Service is visible. "
-                + $"Create a database, or name it with --{entry.Path}:Database=NAME.";
+            errors.Add($"{Describe(entry)} has no database in namespace {space}: no REDB, REAADB or database Service is visible. "
+                + $"Create a database, or name it with --{entry.Section}:Database=NAME.");
+            return null;
         }
+
         if (wanted is null && databases.Length > 1)
         {
-            return $"{Describe(entry)} has several databases in namespace {space}. "
+            errors.Add($"{Describe(entry)} has several databases in namespace {space}. "
                 + $"Found {string.Join(", ", databases.Select(database => database.Name))}. "
-                + $"Choose with --{entry.Path}:Database={databases[0].Name}.";
+                + $"Choose with --{entry.Section}:Database={databases[0].Name}.");
+            return null;
         }
 
         // A name that was not found may still be right, because the account may not be permitted to list Services.
-        var name = entry["Database"] = wanted ?? databases[0].Name;
-        if (databases.Contains(new(name, HasResource: true)))
-        {
-            entry["Redb"] ??= name;
-        }
-        return null;
+        var name = wanted ?? databases[0].Name;
+        var hasResource = databases.Contains(new(name, HasResource: true));
+        return entry with { Database = name, Redb = entry.Redb ?? (hasResource ? name : null) };
     }
 
     /// <summary>
     /// Names the clusters after their recs. If those names collide, it uses the contexts, and as the last resort numbers.
     /// </summary>
-    internal static void ChooseNames(IReadOnlyList<IConfigurationSection> entries)
+    internal static ImmutableArray<ClusterSettings> ChooseNames(ImmutableArray<ClusterSettings> entries)
     {
-        Func<IConfigurationSection, string>[] schemes =
-            [entry => ToName(entry["Rec"]), entry => ToName(entry["Context"]), entry => $"cluster-{entry.Key}"];
+        Func<ClusterSettings, string>[] schemes =
+        [
+            entry => ToName(entry.Rec), entry => ToName(entry.Context), entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
+        ];
         foreach (var scheme in schemes)
         {
-            var names = entries.Select(entry => Get(entry, "Name") ?? scheme(entry)).ToList();
-            if (!names.Contains("") && names.Distinct().Count() == names.Count)
+            var named = entries.Select(entry => entry is { Discover: true, Name: null } ? entry with { Name = scheme(entry) } : entry).ToList();
+            if (named.All(entry => entry.Name != "") && named.DistinctBy(entry => entry.Name).Count() == named.Count)
             {
-                foreach (var (entry, name) in entries.Zip(names))
-                {
-                    entry["Name"] = name;
-                }
-                return;
+                return [.. named];
             }
+        }
+
+        return entries;
+    }
+
+    private static string? ReadContextNamespace(ClusterSettings entry)
+    {
+        try
+        {
+            return KubeconfigFile.Read(entry.Kubeconfig, entry.Context).Namespace;
+        }
+        catch (KubeConfigException)
+        {
+            // The validation of the settings reports this.
+            return null;
         }
     }
 
@@ -128,9 +143,7 @@ internal static partial class ClusterDiscovery
         return name[Math.Max(0, name.Length - MaxNameLength)..].Trim('-');
     }
 
-    private static string Describe(IConfigurationSection entry) => Get(entry, "Context") is { } name ? $"Context {name}" : entry.Path;
-
-    private static string? Get(IConfigurationSection entry, string key) => string.IsNullOrWhiteSpace(entry[key]) ? null : entry[key];
+    private static string Describe(ClusterSettings entry) => entry.Context is { } name ? $"Context {name}" : entry.Section;
 
     [GeneratedRegex("[^a-z0-9]+")]
     private static partial Regex NotInName();

@@ -40,7 +40,9 @@ internal static class KubeconfigFile
             e is KubeConfigException or IOException or UnauthorizedAccessException or YamlException or FormatException or CryptographicException
                 or ArgumentException)
         {
-            throw new KubeConfigException($"the kubeconfig {string.Join(':', files)} cannot be read: {e.Message.ReplaceLineEndings(" ")}", e);
+            var place = e is YamlException yaml ? $"line {yaml.Start.Line}, column {yaml.Start.Column}: " : "";
+            throw new KubeConfigException(
+                $"the kubeconfig {string.Join(':', files)} cannot be read: {place}{e.Message.ReplaceLineEndings(" ")}", e);
         }
     }
 
@@ -73,7 +75,11 @@ internal static class KubeconfigFile
         };
         read.TokenProvider = Provider(cluster, user);
         read.AccessToken = read.TokenProvider is null ? user.Token : null;
-        return new(read) { Proxy = string.IsNullOrEmpty(cluster.ProxyUrl) ? null : new(cluster.ProxyUrl) };
+        return new(read)
+        {
+            Proxy = string.IsNullOrEmpty(cluster.ProxyUrl) ? null : new(cluster.ProxyUrl),
+            Namespace = string.IsNullOrEmpty(context.Namespace) ? null : context.Namespace,
+        };
     }
 
     /// <summary>Some tools write the address at which a server listens, which is none that can be connected to.</summary>
@@ -135,4 +141,7 @@ internal sealed record ClusterAddress(KubernetesClientConfiguration Read)
 {
     /// <summary>Null: that of the environment, if there is one.</summary>
     public Uri? Proxy { get; init; }
+
+    /// <summary>The namespace that the context names, or null.</summary>
+    public string? Namespace { get; init; }
 }

@@ -21,7 +21,9 @@ internal sealed record KubeconfigText
         stream.Load(new StringReader(text));
         var file = stream.Documents is [var document, ..] ? document.RootNode : null;
         CurrentContext = file.Text("current-context") is { Length: > 0 } current ? current : null;
-        Contexts = Named(file, "contexts", "context", context => new KubeconfigContext(context.Text("cluster"), context.Text("user")));
+        Contexts = Named(
+            file, "contexts", "context",
+            context => new KubeconfigContext(context.Text("cluster"), context.Text("user"), context.Text("namespace")));
         Clusters = Named(file, "clusters", "cluster", cluster => Cluster(cluster, folder));
         Users = Named(file, "users", "user", user => User(user, folder));
     }
@@ -100,7 +102,7 @@ internal sealed record KubeconfigText
 }
 
 /// <summary>The names of a cluster and a user, each of which may stand in another file.</summary>
-internal sealed record KubeconfigContext(string? Cluster, string? User);
+internal sealed record KubeconfigContext(string? Cluster, string? User, string? Namespace);
 
 internal sealed record KubeconfigCluster(string? Server)
 {

@@ -1,4 +1,5 @@
 using System.Net.WebSockets;
+using System.Text;
 using DemoApp.Platform;
 using k8s;
 
@@ -11,6 +12,7 @@ namespace DemoApp.Kubernetes.Tunnels;
 internal static class PortForward
 {
     private const byte DataChannel = 0;
+    private const int MaxErrorLength = 2048;
     private const int BufferSize = 16 * 1024;
 
     private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(5);
@@ -36,10 +38,11 @@ internal static class PortForward
     }
 
     /// <summary>Copies in both directions until one side ends or fails.</summary>
-    public static async Task RelayAsync(Stream client, WebSocket pod, CancellationToken ct)
+    /// <param name="onError">Gets what the node says before it closes, if the pod refuses or resets the connection.</param>
+    public static async Task RelayAsync(Stream client, WebSocket pod, Action<string> onError, CancellationToken ct)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] directions = [SendAsync(client, pod, ended.Token), ReceiveAsync(pod, client, ended.Token)];
+        Task[] directions = [SendAsync(client, pod, ended.Token), ReceiveAsync(pod, client, onError, ended.Token)];
         await Task.WhenAny(directions);
         await ended.CancelAsync();
         // The client learns of a failure by the end of its connection.
@@ -56,22 +59,37 @@ internal static class PortForward
         }
     }
 
-    /// <summary>Ignores the error channel. The node writes to it when the pod refuses or resets the connection, and then closes.</summary>
-    private static async Task ReceiveAsync(WebSocket pod, Stream client, CancellationToken ct)
+    private static async Task ReceiveAsync(WebSocket pod, Stream client, Action<string> onError, CancellationToken ct)
     {
         var channel = new byte[1];
-        var hasReadPort = false;
+        HashSet<byte> begun = [];
         while (pod.State == WebSocketState.Open)
         {
             await using var message = WebSocketStream.CreateReadableMessageStream(pod);
-            var isData = await message.ReadAsync(channel, ct) == 1 && channel[0] == DataChannel;
-            if (isData && !hasReadPort)
+            if (await message.ReadAsync(channel, ct) == 0)
+            {
+                continue;
+            }
+
+            if (begun.Add(channel[0]))
             {
                 // Each channel begins with the port's number.
                 await message.ReadExactlyAsync(new byte[sizeof(ushort)], ct);
-                hasReadPort = true;
             }
-            await message.CopyToAsync(isData ? client : Stream.Null, BufferSize, ct);
+
+            if (channel[0] == DataChannel)
+            {
+                await message.CopyToAsync(client, BufferSize, ct);
+                continue;
+            }
+
+            var error = new byte[MaxErrorLength];
+            if (await message.ReadAtLeastAsync(error, error.Length, throwOnEndOfStream: false, ct) is > 0 and var length)
+            {
+                // The node wraps the cause in the ids of pod and sandbox, and Go puts the cause last.
+                onError(PlainText.Of(Encoding.UTF8.GetString(error, 0, length).Split(": ")[^1].Trim()));
+                return;
+            }
         }
     }
 }

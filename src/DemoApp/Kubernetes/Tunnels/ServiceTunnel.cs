@@ -8,7 +8,8 @@ namespace DemoApp.Kubernetes.Tunnels;
 
 /// <summary>
 /// A loopback port that stands for a Service. Unlike <c>kubectl port-forward</c>, it chooses a ready pod for each connection, so it
-/// outlives the pods. Without a ready pod it resets each connection. The port stays open, so that no other program can take it.
+/// outlives the pods, and after a failure it takes the next one. Without a ready pod it resets each connection.
+/// The port stays open, so that no other program can take it.
 /// </summary>
 internal sealed class ServiceTunnel : IDisposable
 {
@@ -18,6 +19,8 @@ internal sealed class ServiceTunnel : IDisposable
     private readonly Func<PodPort, CancellationToken, Task<WebSocket>> open;
     private volatile PodPort[] pods = [];
     private volatile Failure? lastFailure;
+    private volatile Failure? lastRefusal;
+    private volatile PodPort? preferred;
 
     /// <param name="open">Opens a port-forward, or throws <see cref="ApiAnswerException"/>.</param>
     public ServiceTunnel(Func<PodPort, CancellationToken, Task<WebSocket>> open)
@@ -32,11 +35,16 @@ internal sealed class ServiceTunnel : IDisposable
     /// <summary>Why the last port-forward did not open. It is null if that one opened, or if its pod is gone.</summary>
     public string? Error => lastFailure is { } failure && pods.Contains(failure.Pod) ? failure.Reason : null;
 
+    /// <summary>What the node last said of a ready pod that did not take the connection. The port-forward itself works then.</summary>
+    public string? Refusal =>
+        lastRefusal is (var pod, var reason) && pods.Contains(pod) ? $"the node reports for {pod.Pod}:{pod.Port}: {reason}" : null;
+
     /// <summary>Sets the Service's ready pods, and closes the connections to all others.</summary>
     public void SetPods(ImmutableArray<PodPort> ready)
     {
         pods = [.. ready];
         firstPods.TrySetResult();
+        lastRefusal = Refusal is null ? null : lastRefusal;
         if (Error is null)
         {
             // The next pod of a StatefulSet has the same name, and must not inherit the failure.
@@ -70,7 +78,8 @@ internal sealed class ServiceTunnel : IDisposable
 
     private async Task ForwardAsync(Socket client, CancellationToken ct)
     {
-        if (pods is not [var pod, ..])
+        var ready = pods;
+        if ((Array.Find(ready, candidate => candidate == preferred) ?? ready.FirstOrDefault()) is not { } pod)
         {
             client.Close(timeout: 0);
             return;
@@ -83,11 +92,11 @@ internal sealed class ServiceTunnel : IDisposable
             connections[client] = pod;
             using var socket = await open(pod, ct);
             lastFailure = null;
-            await PortForward.RelayAsync(stream, socket, ct);
+            await PortForward.RelayAsync(stream, socket, reason => lastRefusal = PassOver(reason), ct);
         }
         catch (ApiAnswerException e)
         {
-            lastFailure = new(pod, e.Message);
+            lastFailure = PassOver(e.Message);
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
         {
@@ -97,6 +106,12 @@ internal sealed class ServiceTunnel : IDisposable
         {
             connections.TryRemove(client, out _);
             client.Dispose();
+        }
+
+        Failure PassOver(string reason)
+        {
+            preferred = ready[(Array.IndexOf(ready, pod) + 1) % ready.Length];
+            return new(pod, reason);
         }
     }
 

@@ -1,3 +1,4 @@
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace DemoApp.Platform.Errors;
@@ -7,10 +8,10 @@ namespace DemoApp.Platform.Errors;
 /// unknown site. Asks neither Redis nor Kubernetes.
 /// </summary>
 internal sealed partial class FailuresMiddleware(
-    RequestDelegate next, IConfiguration configuration, RoomNotice notice, RoomStatus room, TimeProvider time,
+    RequestDelegate next, Target target, RoomNotice notice, RoomStatus room, TimeProvider time,
     ILogger<FailuresMiddleware> logger)
 {
-    private readonly string[] sites = [.. configuration.GetSection("Clusters").GetChildren().Select(site => site["Name"]).OfType<string>()];
+    private readonly string[] sites = [.. target.Clusters.Select(cluster => cluster.Name).OfType<string>()];
 
     public async Task InvokeAsync(HttpContext context)
     {

@@ -1,9 +1,14 @@
 namespace DemoApp.Platform.Errors;
 
-/// <summary>Gives the fail pages what other parts already know. Both functions only read memory, so the pages work in any outage.</summary>
+/// <summary>Gives the fail pages what other parts already know. The functions only read memory, so the pages work in any outage.</summary>
 /// <param name="IsShopDown">Whether a site's shop was last seen failing.</param>
 /// <param name="RefreshSeconds">How often attendees' pages refresh themselves; 0 means never.</param>
 internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> RefreshSeconds)
 {
     public static RoomStatus Unknown { get; } = new(_ => false, () => 0);
+
+    public bool HasPods { get; init; } = true;
+
+    /// <summary>Whether DemoApp cannot reach a site's API server or its port-forward, which no act of the demo causes.</summary>
+    public Func<string, bool> IsCutOff { get; init; } = _ => false;
 }

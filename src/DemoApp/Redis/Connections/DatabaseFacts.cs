@@ -8,9 +8,7 @@ internal static class DatabaseFacts
     /// <summary>Tells the databases behind one address apart; null: it does not say.</summary>
     public static async Task<string?> IdentityAsync(IDatabase database) => Field(await InfoAsync(database, "server"), "run_id");
 
-    /// <summary>Whether it is a replica: such a database is no place to return to.</summary>
-    public static async Task<bool> IsReplicaAsync(IDatabase database) => Field(await InfoAsync(database, "replication"), "role") == "slave";
-
+    /// <summary>Only the lab has this section. Without it, no lag and no peers are shown.</summary>
     public static async Task<ReplicationFacts> ReplicationAsync(IDatabase database) =>
         ReplicationFacts.Parse(await InfoAsync(database, "active-active"));
 

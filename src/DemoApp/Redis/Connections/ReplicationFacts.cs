@@ -23,11 +23,6 @@ internal sealed record ReplicationFacts(string? Site, ImmutableArray<PeerFacts> 
         return new(DatabaseFacts.Field(info, "site"), peers.ToImmutable());
     }
 
-    /// <summary>Whether all but the last moment of what this one has is there too. Nobody waits for a peer that is not named.</summary>
-    public bool IsCaughtUp(string? peer, TimeSpan mostLag) =>
-        peer is null || Peers.FirstOrDefault(other => other.Site == peer) is not { } facts
-        || (facts.Up && (facts.Backlog == 0 || facts.Lag <= mostLag));
-
     private static long Number(IEnumerable<string> values) =>
         long.TryParse(values.FirstOrDefault(), NumberStyles.Integer, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

@@ -18,6 +18,9 @@ internal sealed partial class TestdbConnection(
 {
     public const string ShopClientName = "demoapp-shop";
 
+    /// <summary>The prefix keeps the key within the shop's ACL.</summary>
+    private const string ProbeKey = "shop:probe";
+
     private readonly CancellationTokenSource closing = new();
     private volatile ConnectionMultiplexer? current;
     private ConfigurationOptions? settings;
@@ -64,11 +67,14 @@ internal sealed partial class TestdbConnection(
         static database => database.PingAsync(), cancellationToken);
 
     /// <summary>
-    /// Whether writes are taken: a SET that is carried out only where the key is, and it never is. A replica and a database without
-    /// memory refuse it all the same.
+    /// Tests the commands of a page without storing anything: ZADD XX changes only a member that exists, and none does. A replica and a
+    /// database without memory refuse it all the same.
     /// </summary>
     public Task<PingResult> ProbeWritesAsync(CancellationToken cancellationToken) => AskAsync(
-        static database => database.StringSetAsync("demoapp:probe", RedisValue.EmptyString, when: When.Exists), cancellationToken);
+        static database => Task.WhenAll(
+            database.SortedSetAddAsync(ProbeKey, "probe", 0, SortedSetWhen.Exists | SortedSetWhen.GreaterThan),
+            database.HashGetAllAsync(ProbeKey)),
+        cancellationToken);
 
     /// <summary>Connects anew and swaps. Null when it worked, otherwise what stood in the way.</summary>
     public async Task<PingResult?> ReplaceAsync(CancellationToken cancellationToken)
@@ -97,7 +103,7 @@ internal sealed partial class TestdbConnection(
         catch (Exception error) when (error is RedisException or TimeoutException)
         {
             Log.ConnectFailed(logger, access.Endpoint, error.Message, error);
-            return new(TestdbStatus.Refused, null, "no connection");
+            return await FindRejectionAsync(cancellationToken) ?? new(TestdbStatus.Refused, null, "no connection");
         }
     }
 
@@ -202,6 +208,14 @@ internal sealed partial class TestdbConnection(
         {
             return ServerComplaint.OfLibrary(error.Message) ?? new(TestdbStatus.Refused, null, "connection lost");
         }
+    }
+
+    /// <summary>The library does not say why a server was of no use to it. SELECT shows a Sentinel and a missing database.</summary>
+    public async Task<PingResult?> FindRejectionAsync(CancellationToken cancellationToken)
+    {
+        string[] select = ["SELECT", $"{access.Address.ToOptions().DefaultDatabase ?? 0}"];
+        var result = await RawPing.SendCommandAsync(select, access, null, options.ProbeLimit, time, cancellationToken);
+        return result.Talks ? result : null;
     }
 
     private void Retire(ConnectionMultiplexer? old)

@@ -1,69 +1,71 @@
-using DemoApp.Redis.Connections;
-
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// Overlapping PINGs on fresh sockets until the first is answered: none waits for the one before it. A silent database has one more PING
-/// that is never given up: when that connection is answered or ends, the silence may be over, and a fresh PING is sent at once.
+/// Probes a database that is down until it answers. Only the timer starts probes, and a result never does. So each interval costs at most
+/// <see cref="MaxConnectionsPerInterval"/> connections, however and whenever they end.
 /// </summary>
 internal static class FirstAnswer
 {
-    /// <summary>So long the patient PING waits before it is sent again.</summary>
-    private static readonly TimeSpan Patient = TimeSpan.FromHours(1);
+    /// <summary>A probe makes up to two connections, and a watch up to three.</summary>
+    public const int MaxConnectionsPerInterval = 5;
 
-    /// <param name="told">Awaited with each result that is no answer.</param>
+    private static readonly TimeSpan WatchTimeout = TimeSpan.FromHours(1);
+
+    /// <param name="ping">Sends one PING on a new connection, with the given timeout.</param>
+    /// <param name="onFailure">Is awaited with each result that is no answer.</param>
     public static async Task<PingResult> WaitAsync(
-        TestdbAccess access, Func<PingResult, Task> told, OutageBackoff pace, TestdbOptions options, TimeProvider time,
+        Func<TimeSpan, CancellationToken, Task<PingResult>> ping, Func<PingResult, Task> onFailure, OutageBackoff pace, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        using var others = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var underway = new List<Task<PingResult>>();
-        Task<PingResult>? second = null, patient = null;
+        using var answered = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        List<Task<PingResult>> running = [];
+        Task<PingResult>? watch = null;
+        var isSilent = false;
         try
         {
             while (true)
             {
-                underway.Add(AskAsync(options.ProbeLimit));
-                var pause = pace.WaitAsync(cancellationToken);
-                while (!pause.IsCompleted)
+                running.Add(ProbeAsync());
+                if (isSilent && watch is null or { IsCompleted: true })
                 {
-                    var first = await Task.WhenAny([pause, .. underway]);
-                    if (first is not Task<PingResult> answer)
-                    {
-                        break;
-                    }
-                    underway.Remove(answer);
-                    var result = await answer;
-                    if (answer == patient)
-                    {
-                        patient = null;
-                        underway.Add(AskAsync(options.ProbeLimit));
-                        continue;
-                    }
-                    if (result.IsServing)
+                    running.Add(watch = WatchAsync());
+                }
+
+                var interval = pace.WaitAsync(cancellationToken);
+                while (await Task.WhenAny([.. running, interval]) is Task<PingResult> finished)
+                {
+                    running.Remove(finished);
+                    var result = await finished;
+                    if (result.IsServing || result.RejectsCredentials)
                     {
                         return result;
                     }
-                    if (result.Cut && answer != second)
-                    {
-                        underway.Add(second = AskAsync(options.ProbeLimit));
-                        continue;
-                    }
-                    if (result.Status == TestdbStatus.Silent && patient is null)
-                    {
-                        underway.Add(patient = AskAsync(Patient));
-                    }
-                    await told(result);
+
+                    isSilent = result.Status == TestdbStatus.Silent;
+                    await onFailure(result);
                 }
-                await pause;
+
+                await interval;
             }
         }
         finally
         {
-            await others.CancelAsync();
-            await ((Task)Task.WhenAll(underway)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await answered.CancelAsync();
+            await ((Task)Task.WhenAll(running)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        Task<PingResult> AskAsync(TimeSpan limit) => RawPing.SendAsync(access, null, limit, time, others.Token);
+        // A database may close its connections as it comes back, so a PING that was cut is repeated once.
+        async Task<PingResult> ProbeAsync()
+        {
+            var result = await ping(timeout, answered.Token);
+            return result.Cut ? await ping(timeout, answered.Token) : result;
+        }
+
+        // One connection stays open to a silent database, because its end is the first sign of a repair.
+        async Task<PingResult> WatchAsync()
+        {
+            await ping(WatchTimeout, answered.Token);
+            return await ProbeAsync();
+        }
     }
 }

@@ -15,5 +15,11 @@ internal readonly record struct PingResult(TestdbStatus Status, TimeSpan? Latenc
     /// <summary>The connection leads to a replica. After a failover, a new connection to the same address may reach the primary.</summary>
     public bool NeedsNewConnection { get; init; }
 
+    /// <summary>Whether the password is missing or wrong.</summary>
+    public bool RejectsCredentials { get; init; }
+
+    /// <inheritdoc cref="TestdbHealth.Remedy"/>
+    public string? Remedy { get; init; }
+
     public bool IsServing => Status == TestdbStatus.Serving;
 }

@@ -51,7 +51,7 @@ internal sealed class ProberMachine(TestdbOptions options)
     private ProberState AwaitLatePing(PingResult newSocket) =>
         new(ProberPhase.AwaitingLatePing, newSocket.IsServing ? options.HedgeAfter / 3 : null, newSocket);
 
-    private static ProberStep AfterCheck(PingResult check, PingResult? newSocket)
+    private ProberStep AfterCheck(PingResult check, PingResult? newSocket)
     {
         if (check.IsServing || check is { Talks: true, NeedsNewConnection: false })
         {
@@ -63,12 +63,19 @@ internal sealed class ProberMachine(TestdbOptions options)
     private ProberState Pause(ProberInput input) =>
         new(ProberPhase.Idle, input.Member.LastProbe.IsServing ? input.Interval : options.ProbeInterval);
 
-    private static ProberStep AfterNewSocket(PingResult ping) =>
-        ping.IsServing ? new(new(ProberPhase.Connecting, Earlier: ping)) : new(new(ProberPhase.Down), ping);
+    private ProberStep AfterNewSocket(PingResult ping) => ping switch
+    {
+        { IsServing: true } => new(new(ProberPhase.Connecting, Earlier: ping)),
+        { RejectsCredentials: true } => BackOff(ping),
+        _ => new(new(ProberPhase.Down), ping),
+    };
 
     private ProberStep AfterConnect(ProberInput input, PingResult ping)
     {
-        if (input.Result.IsServing && input.Member.ServerError is not null)
+        // PING and the handshake also succeed on a server that rejects or holds back writes.
+        var doubtsWrites = input.Member is { ServerError: not null } or { Suspicion: Suspicion.Slow }
+            || input.Member.LastProbe == ServerComplaint.HeldWrites;
+        if (input.Result.IsServing && doubtsWrites)
         {
             return new(new(ProberPhase.TestingNewConnection, Earlier: ping));
         }
@@ -84,8 +91,12 @@ internal sealed class ProberMachine(TestdbOptions options)
     }
 
     /// <summary>The longer pause keeps the prober from connecting in a loop to a database that rejects every write.</summary>
-    private ProberStep AfterFirstWrite(PingResult write, PingResult ping) =>
-        write.Talks ? new(new(ProberPhase.Idle, options.QuietProbeInterval), write) : new(CheckNow, ping, IsNewConnection: true);
+    private ProberStep AfterFirstWrite(PingResult write, PingResult ping) => write switch
+    {
+        { Talks: true } => new(new(ProberPhase.Idle, options.QuietProbeInterval), write),
+        { Status: TestdbStatus.Silent } => new(new(ProberPhase.BackingOff, options.RetryInterval), ServerComplaint.HeldWrites),
+        _ => new(CheckNow, ping, IsNewConnection: true),
+    };
 
     /// <summary>A rejection, such as a wrong password, is retried less often than a network failure.</summary>
     private ProberStep BackOff(PingResult failure) =>

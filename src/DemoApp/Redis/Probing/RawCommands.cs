@@ -2,18 +2,16 @@ using System.Text;
 
 namespace DemoApp.Redis.Probing;
 
-/// <summary>Sends PING over a raw stream. It sends AUTH first, because Redis does not report LOADING to unauthenticated clients.</summary>
+/// <summary>Sends a command over a raw stream. It sends AUTH first, because Redis does not report LOADING to unauthenticated clients.</summary>
 internal static class RawCommands
 {
-    private static readonly byte[] Ping = Command("PING");
-
-    /// <summary>Returns the reply to PING, or whatever arrived instead. The result is empty if the connection was closed.</summary>
-    public static async Task<ReadOnlyMemory<byte>> PingAsync(
-        Stream stream, string? user, string? password, CancellationToken cancellationToken)
+    /// <summary>Returns its one-line reply, or whatever arrived instead. The result is empty if the connection was closed.</summary>
+    public static async Task<ReadOnlyMemory<byte>> SendAsync(
+        Stream stream, string[] command, string? user, string? password, CancellationToken cancellationToken)
     {
         var signsIn = !string.IsNullOrEmpty(password);
         var auth = !signsIn ? [] : string.IsNullOrEmpty(user) ? Command("AUTH", password!) : Command("AUTH", user, password!);
-        await stream.WriteAsync((byte[])[.. auth, .. Ping], cancellationToken);
+        await stream.WriteAsync((byte[])[.. auth, .. Command(command)], cancellationToken);
         var buffer = new byte[512];
         var length = 0;
         while (true)
@@ -26,7 +24,8 @@ internal static class RawCommands
                 return reply;
             }
             var first = reply.Span.IndexOf("\r\n"u8) + 2;
-            if (first >= 2 && !signsIn)
+            // After a rejected AUTH the command runs as the default user, and may succeed.
+            if (first >= 2 && (!signsIn || reply.Span.StartsWith("-WRONGPASS"u8)))
             {
                 return reply;
             }

@@ -13,13 +13,21 @@ namespace DemoApp.Redis.Probing;
 /// </summary>
 internal static class RawPing
 {
-    /// <param name="endpoint">One behind the service; null: the service itself.</param>
-    public static async Task<PingResult> SendAsync(
-        TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    /// <param name="endpoint">
+    /// A pod behind the service, or null for the service itself. A pod gets no password, because in another network its address may be a
+    /// stranger's. So its NOAUTH counts as an answer.
+    /// </param>
+    public static Task<PingResult> SendAsync(
+        TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken) =>
+        SendCommandAsync(["PING"], access, endpoint, limit, time, cancellationToken);
+
+    /// <param name="command">Its reply must be a simple string.</param>
+    public static async Task<PingResult> SendCommandAsync(
+        string[] command, TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         using var patience = new LinkedTimeout(limit, time, cancellationToken);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        var connected = false;
+        var (connected, isPod) = (false, endpoint is not null);
         TlsProbe? tls = null;
         try
         {
@@ -35,8 +43,11 @@ internal static class RawPing
             await using var secure = tls is null ? null : await tls.OpenAsync(plain, patience.Token);
             patience.CancelAfter(limit);
             var started = time.GetTimestamp();
-            var reply = await RawCommands.PingAsync((Stream?)secure ?? plain, settings.User, settings.Password, patience.Token);
-            return Judge(reply.Span, time.GetElapsedTime(started));
+            var password = isPod ? null : settings.Password;
+            var reply = await RawCommands.SendAsync((Stream?)secure ?? plain, command, settings.User, password, patience.Token);
+            var latency = time.GetElapsedTime(started);
+            var result = Judge(reply.Span, latency);
+            return isPod && result.RejectsCredentials ? new(TestdbStatus.Serving, latency, null) : result;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -100,8 +111,9 @@ internal static class RawPing
 
     private static PingResult JudgeError(string error, TimeSpan latency)
     {
-        var isTurnedAway = error.StartsWith(ServerComplaint.TooManyClients, StringComparison.Ordinal);
-        if (ServerComplaint.Of(error) is { } complaint && (complaint.Status == TestdbStatus.Silent || isTurnedAway))
+        // A user may lack the right to PING, and a replica or a full server is tested with a write.
+        if (ServerComplaint.Of(error) is { } complaint && (complaint.Status == TestdbStatus.Silent || complaint.RejectsCredentials
+            || error.StartsWith("ERR ", StringComparison.Ordinal)))
         {
             return complaint;
         }

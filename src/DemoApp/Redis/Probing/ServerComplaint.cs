@@ -6,39 +6,57 @@ namespace DemoApp.Redis.Probing;
 /// </summary>
 internal static class ServerComplaint
 {
-    /// <summary>Redis sends this error in place of a first reply, and closes the connection.</summary>
-    public const string TooManyClients = "ERR max number of clients";
+    private const string UsePrimary = "Use the address of the primary.";
+    private const string Wait = "Wait until that is over.";
+    private const string ReachNodes = "DemoApp must be able to reach every node of the Redis cluster at the address that it announces.";
 
-    private static readonly (string Prefix, TestdbStatus Status, string Detail)[] Known =
+    private static readonly (string Prefix, TestdbStatus Status, string Detail, string? Remedy)[] Known =
     [
-        ("LOADING", TestdbStatus.Silent, "is loading its data (LOADING)"),
-        ("MASTERDOWN", TestdbStatus.Silent, "is a replica that has lost its master (MASTERDOWN)"),
-        ("CLUSTERDOWN", TestdbStatus.Silent, "belongs to a Redis cluster that is down (CLUSTERDOWN)"),
-        ("TRYAGAIN", TestdbStatus.Silent, "is moving its keys (TRYAGAIN)"),
-        ("BUSY ", TestdbStatus.Silent, "is busy with a script (BUSY)"),
-        ("READONLY", TestdbStatus.Refused, "rejects writes: it is a read-only replica (READONLY)"),
-        ("OOM", TestdbStatus.Refused, "rejects writes: its memory is full (OOM)"),
-        ("MISCONF", TestdbStatus.Refused, "rejects writes: it cannot save to its disk (MISCONF)"),
-        ("NOREPLICAS", TestdbStatus.Refused, "rejects writes: it has too few replicas (NOREPLICAS)"),
-        ("NOAUTH", TestdbStatus.Refused, "requires a password (NOAUTH)"),
-        ("WRONGPASS", TestdbStatus.Refused, "rejects the password (WRONGPASS)"),
-        ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)"),
-        ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)"),
-        ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)"),
-        (TooManyClients, TestdbStatus.Refused, "accepts no more connections (max number of clients)"),
+        ("LOADING", TestdbStatus.Silent, "is loading its data (LOADING)", Wait),
+        ("MASTERDOWN", TestdbStatus.Silent, "is a replica that has lost its master (MASTERDOWN)", UsePrimary),
+        ("CLUSTERDOWN", TestdbStatus.Silent, "belongs to a Redis cluster that is down (CLUSTERDOWN)",
+            "Every slot needs a running primary. redis-cli --cluster check shows which have none."),
+        ("TRYAGAIN", TestdbStatus.Silent, "is moving its keys (TRYAGAIN)", Wait),
+        ("BUSY ", TestdbStatus.Silent, "is busy with a script (BUSY)", "Wait for the script, or end it with SCRIPT KILL."),
+        ("READONLY", TestdbStatus.Refused, "rejects writes: it is a read-only replica (READONLY)", UsePrimary),
+        ("OOM", TestdbStatus.Refused, "rejects writes: its memory is full (OOM)", "Delete keys, or raise its memory limit."),
+        ("MISCONF", TestdbStatus.Refused, "rejects writes: it cannot save to its disk (MISCONF)", "Its log says what is wrong with the disk."),
+        ("NOREPLICAS", TestdbStatus.Refused, "rejects writes: it has too few replicas (NOREPLICAS)",
+            "Start its replicas, or lower min-replicas-to-write."),
+        ("NOAUTH", TestdbStatus.Refused, "requires a password (NOAUTH)", null),
+        ("WRONGPASS", TestdbStatus.Refused, "rejects the password (WRONGPASS)", null),
+        ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)",
+            "Add these rules to the user's ACL: ~shop:* +@read +@write +@connection +info"),
+        ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)", ReachNodes),
+        ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)", ReachNodes),
+        ("ERR max number of clients", TestdbStatus.Refused, "accepts no more connections (max number of clients)",
+            "Close other clients, or raise maxclients."),
+        ("ERR DB index", TestdbStatus.Refused, "has no database with that number", "Leave the database's number out of the address."),
+        // The shop's commands never vary, so these two errors are about the server.
+        ("ERR syntax error", TestdbStatus.Refused, "does not understand the shop's commands", "The shop needs Redis 6.2 or later, for ZADD GT."),
+        ("ERR unknown command", TestdbStatus.Refused, "lacks the commands for data, as a Sentinel does",
+            "Use the address of the primary. SENTINEL MASTERS shows it."),
     ];
+
+    public static PingResult HeldWrites { get; } = new(TestdbStatus.Silent, null, "answers, but holds back writes")
+    {
+        Talks = true,
+        Remedy = "Wait for its failover to end, or end a CLIENT PAUSE with CLIENT UNPAUSE.",
+    };
 
     /// <param name="message">The error reply, without its leading minus.</param>
     /// <returns>Null: the error is the command's, a mistake of ours.</returns>
     public static PingResult? Of(string message)
     {
-        foreach (var (prefix, status, detail) in Known)
+        foreach (var (prefix, status, detail, remedy) in Known)
         {
             if (message.StartsWith(prefix, StringComparison.Ordinal))
             {
                 return new(status, null, $"answers, but {detail}")
                 {
                     Talks = true,
+                    Remedy = remedy,
+                    RejectsCredentials = prefix is "NOAUTH" or "WRONGPASS",
                     IsOutOfMemory = prefix == "OOM",
                     NeedsNewConnection = prefix is "READONLY" or "MASTERDOWN",
                 };
@@ -55,7 +73,7 @@ internal static class ServerComplaint
             return Of("READONLY");
         }
         return message.Contains("serving hashslot", StringComparison.Ordinal)
-            ? new(TestdbStatus.Refused, null, "answers, but redirects to an address that is not reachable (MOVED)") { Talks = true }
+            ? Of("MOVED")!.Value with { Detail = "answers, but redirects to an address that is not reachable (MOVED)" }
             : null;
     }
 }

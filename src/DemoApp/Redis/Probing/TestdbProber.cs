@@ -92,7 +92,8 @@ internal sealed partial class TestdbProber(
                 return await connection.PingAfreshAsync(ct);
             case Probe.FirstReply:
                 return await FirstAnswer.WaitAsync(
-                    connection.Access, failure => PublishAsync(failure, isNewConnection: false, ct), backoff, options, time, ct);
+                    (timeout, token) => RawPing.SendAsync(connection.Access, null, timeout, time, token),
+                    failure => PublishAsync(failure, isNewConnection: false, ct), backoff, options.ProbeLimit, ct);
             case Probe.Connect:
                 return await connection.ReplaceAsync(ct) ?? Connected;
             case Probe.Renew:

@@ -1,4 +1,3 @@
-using DemoApp.Redis.Connections;
 
 namespace DemoApp.Redis.Routes;
 
@@ -10,6 +9,7 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
 {
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
 
+    private readonly ReplicationMarker marker = new(time);
     private TimeSpan delay = options.FailbackAfter;
     private long? failedBackAt;
 
@@ -59,7 +59,7 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
         {
             return;
         }
-        var isCaughtUp = await IsCaughtUpAsync(remote).WaitAsync(options.Deadline, time, cancellationToken);
+        var isCaughtUp = await IsCaughtUpAsync(remote, cancellationToken);
         // The local database may have failed again during that check.
         if (isCaughtUp && Local.State.IsHealthy && Local.State.HealthySince == since)
         {
@@ -69,16 +69,11 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
         }
     }
 
-    private async Task<bool> IsCaughtUpAsync(RouteMember remote)
-    {
-        if (Local.Database is not { } mine || remote.Database is not { } theirs || await DatabaseFacts.IsReplicaAsync(mine))
-        {
-            return false;
-        }
-        var here = await DatabaseFacts.ReplicationAsync(mine);
-        var there = await DatabaseFacts.ReplicationAsync(theirs);
-        return here.IsCaughtUp(there.Site, options.FailbackLag) && there.IsCaughtUp(here.Site, options.FailbackLag);
-    }
+    /// <summary>A repaired database answers before it has its data. The way back also shows that it accepts writes.</summary>
+    private async Task<bool> IsCaughtUpAsync(RouteMember remote, CancellationToken cancellationToken) =>
+        Local.Database is { } mine && remote.Database is { } theirs
+        && await marker.ArrivesAsync(theirs, mine, options.FailbackLag, cancellationToken)
+        && await marker.ArrivesAsync(mine, theirs, options.FailbackLag, cancellationToken);
 
     private static partial class Log
     {

@@ -22,10 +22,10 @@ public sealed partial class OwnRedisTests
         var stage = await browsers.OpenAsync($"{demo.Address}stage");
         var console = await browsers.OpenAsync(demo.SignInLink);
 
-        await Expect(console.Locator("#act")).ToContainTextAsync("kill -STOP PID");
-        await console.GetByRole(AriaRole.Button, new() { Name = "Setup", Exact = true }).ClickAsync();
+        await Expect(console.Locator(".plain-guide")).ToContainTextAsync("kill -STOP PID");
+        await console.ToggleDetailAsync("Setup");
         await console.GetByRole(AriaRole.Button, new() { Name = "Check the setup" }).ClickAsync();
-        await Expect(console.Locator(".setup")).ToContainTextAsync("The database accepts a write.");
+        await Expect(console.Locator(".setup")).ToContainTextAsync("The shop's commands work.");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, (await demo.AskAsync(Requests.Reset)).Status);
 
         foreach (var (signal, status, title) in new[] { ("STOP", 504, "Redis is silent"), ("KILL", 500, "Redis is down") })

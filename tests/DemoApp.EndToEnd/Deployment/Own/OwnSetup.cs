@@ -17,12 +17,19 @@ internal static class OwnSetup
     ];
 
     public static DemoProgram Start(params string[] args) =>
-        DemoProgram.Host("1", [.. TargetFlags.Expand(args).Args, "--Report:Keep=none"]);
+        DemoProgram.Host("1", [.. ToSettings(args), "--Report:Keep=none"]);
 
     public static Task<SetupReport> CheckAsync(params string[] args)
     {
-        string[] settings = ["--applicationName=DemoApp", .. TargetFlags.Expand(args).Args];
+        string[] settings = ["--applicationName=DemoApp", .. ToSettings(args)];
         var start = new StartOptions(AppFolders.Find(Repository.Root), settings, Room: false) { IsCheck = true };
-        return Task.Run(() => CheckHost.CheckAsync(start, options => Program.Build(options)));
+        return Task.Run(() => CheckHost.CheckAsync(start, options => Program.Build(options), _ => { }));
+    }
+
+    private static IReadOnlyList<string> ToSettings(string[] args)
+    {
+        IReadOnlyList<string> settings = [];
+        Commands.RunAsync(args, SettingCatalog.All, start => Task.FromResult(settings = start.Settings), null!).GetAwaiter().GetResult();
+        return settings;
     }
 }

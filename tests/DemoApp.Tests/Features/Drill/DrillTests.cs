@@ -3,8 +3,9 @@ using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
-using DemoApp.Tests.Features.Operations;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
+using DemoApp.Tests.Features.Operations;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
@@ -97,8 +98,8 @@ public sealed class DrillTests : IDisposable
     [Fact]
     public void Page_WithoutKubectlOnThePath_SaysWhereToGetIt()
     {
-        var clusters = new ConfigurationBuilder().AddInMemoryCollection([new("0:Name", "a")]).Build().GetChildren();
-        var (drill, banner) = (new DrillView(DrillStatus.Running, true, []), new StartBanner("http://localhost", [.. clusters]));
+        var target = new Target(TargetKind.Lab, [new("0") { Name = "a" }]);
+        var (drill, banner) = (new DrillView(DrillStatus.Running, true, []), new StartBanner("http://localhost", target));
         Assert.Contains("https://kubernetes.io/", DrillText.Page(drill, banner, folder.FullName), StringComparison.Ordinal);
 
         File.WriteAllText(Path.Combine(folder.FullName, OperatingSystem.IsWindows() ? "kubectl.exe" : "kubectl"), "");

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -85,7 +86,7 @@ public sealed class OperationRunTests
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
         var states = new ObservedStates(
             clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, new(), time), new(), options, time,
-            services: null!, isLab: true);
+            services: null!, new(TargetKind.Lab, []));
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,

@@ -1,5 +1,7 @@
 using DemoApp.Features.Reports;
+using DemoApp.Platform.Targets;
 using DemoApp.Tests.Platform.Settings;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Xunit;
 
@@ -26,5 +28,8 @@ public sealed class ReportOptionsTests
     public void Keep_IsReadInAnyCase() => Assert.Equal(KeepReports.ConfigMap, Read("real", ("Report:Keep", "configmap")).Keep);
 
     private static ReportOptions Read(string mode, params (string Key, string? Value)[] settings) =>
-        TestOptions.Create<ReportOptions>((services, configuration) => services.AddTimeline(configuration, mode, "/root"), settings);
+        TestOptions.Create<ReportOptions>(
+            (services, configuration) => services.AddSingleton(new Target(mode == "lab" ? TargetKind.Lab : TargetKind.Clusters, []))
+                .AddTimeline(configuration, "/root"),
+            settings);
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using DemoApp.Kubernetes.Discovery;
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 
@@ -11,12 +13,16 @@ public sealed class ClusterDiscoveryTests
     {
         var entry = Entries("0:Context=east")[0];
 
+        List<string> errors = [];
+        Assert.Null(ClusterDiscovery.ChooseRec(entry, [new("a", "redis"), new("b", "redis")], errors));
+        Assert.Null(ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)], errors));
+
         Assert.Equal(
             "Context east has several RedisEnterpriseClusters in namespace redis. Found a, b. Choose with --Clusters:0:Rec=a.",
-            ClusterDiscovery.ChooseRec(entry, [new("a", "redis"), new("b", "redis")]));
+            errors[0]);
         Assert.Equal(
             "Context east has several databases in namespace redis. Found cart, testdb. Choose with --Clusters:0:Database=cart.",
-            ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)]));
+            errors[1]);
     }
 
     [Theory]
@@ -26,8 +32,8 @@ public sealed class ClusterDiscoveryTests
     {
         var entry = Entries($"0:Database={database}")[0];
 
-        Assert.Null(ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)]));
-        Assert.Equal((database, redb), (entry["Database"], entry["Redb"]));
+        entry = ClusterDiscovery.ChooseDatabase(entry, [new("cart", true), new("testdb", false)], [])!;
+        Assert.Equal((database, redb), (entry.Database, entry.Redb));
     }
 
     [Fact]
@@ -38,10 +44,10 @@ public sealed class ClusterDiscoveryTests
         {
             var entries = Entries("0:Rec=rec", "1:Rec=rec", $"0:Context={NextContext()}", $"1:Context={NextContext()}");
 
-            ClusterDiscovery.ChooseNames(entries);
+            entries = ClusterDiscovery.ChooseNames(entries);
 
-            Assert.All(entries, entry => Assert.Matches("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", entry["Name"]));
-            Assert.NotEqual(entries[0]["Name"], entries[1]["Name"]);
+            Assert.All(entries, entry => Assert.Matches("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", entry.Name));
+            Assert.NotEqual(entries[0].Name, entries[1].Name);
         }
 
         string NextContext() => random.GetString("aaaA1-_:/@. ü", random.Next(1, 100));
@@ -54,14 +60,14 @@ public sealed class ClusterDiscoveryTests
     {
         var entries = Entries("0:Rec=rec", $"1:Rec={secondRec}", "0:Context=arn:aws:eks:eu:1:cluster/East", "1:Context=gke_shop_west");
 
-        ClusterDiscovery.ChooseNames(entries);
+        entries = ClusterDiscovery.ChooseNames(entries);
 
-        Assert.Equal(names, string.Join(' ', entries.Select(entry => entry["Name"])));
+        Assert.Equal(names, string.Join(' ', entries.Select(entry => entry.Name)));
     }
 
-    private static IConfigurationSection[] Entries(params string[] settings)
+    private static ImmutableArray<ClusterSettings> Entries(params string[] settings)
     {
         var configuration = new ConfigurationBuilder().AddCommandLine([.. settings.Select(setting => $"Clusters:{setting}")]).Build();
-        return [.. configuration.GetSection("Clusters").GetChildren()];
+        return [.. Target.Bind(configuration).Clusters.Select(entry => entry with { Discover = true })];
     }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
+using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Tunnels;
 using Xunit;
 
@@ -46,5 +47,32 @@ public sealed class ServiceTunnelTests
         Assert.Equal(sent, received);
         Assert.Equal(IPAddress.Loopback, tunnel.Endpoint.Address);
         await Assert.ThrowsAsync<WebSocketException>(() => pod.ReceiveAsync(received, ct));
+    }
+
+    [Fact(Timeout = 60_000)]
+    public async Task Failure_PassesOnToTheNextPod_WhoseRefusalIsNoBrokenTunnel()
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var frames = new MemoryStream();
+        using var node = WebSocket.CreateFromStream(frames, new() { IsServer = true });
+        byte[] error = [1, 0x3d, 0x2b, .. "error forwarding port 11069 to pod 3f2a: connect: connection refused"u8];
+        await node.SendAsync(error, WebSocketMessageType.Binary, endOfMessage: true, ct);
+        using var tunnel = new ServiceTunnel((target, _) => target.Pod == "rec-0"
+            ? throw new ApiAnswerException("no route to the node")
+            : Task.FromResult(WebSocket.CreateFromStream(new MemoryStream(frames.ToArray()), new())));
+        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
+        _ = tunnel.RunAsync(ct);
+
+        Assert.Equal(("no route to the node", null), await ConnectAsync());
+        Assert.Equal((null, "the node reports for rec-1:11069: connection refused"), await ConnectAsync());
+
+        async Task<(string?, string?)> ConnectAsync()
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(tunnel.Endpoint, ct);
+            await client.GetStream().CopyToAsync(Stream.Null, ct).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            return (tunnel.Error, tunnel.Refusal);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -49,6 +50,7 @@ public sealed class PathPrefixTests
         var builder = WebApplication.CreateEmptyBuilder(new() { Args = [$"--Hosting:PathBase={pathBase}"] });
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         builder.Services.AddRouting().AddFailures().AddPathPrefix();
+        builder.Services.TryAddTarget(builder.Configuration);
         return builder.Build();
     }
 }

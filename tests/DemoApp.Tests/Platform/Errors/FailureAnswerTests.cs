@@ -1,4 +1,5 @@
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -59,7 +60,7 @@ public sealed class FailureAnswerTests
     {
         context.Request.Headers.Accept = "application/json";
         var middleware = new FailuresMiddleware(
-            _ => throw error, new ConfigurationBuilder().Build(), new RoomNotice(), RoomStatus.Unknown, TimeProvider.System,
+            _ => throw error, new(TargetKind.Lab, []), new RoomNotice(), RoomStatus.Unknown, TimeProvider.System,
             NullLogger<FailuresMiddleware>.Instance);
         return middleware.InvokeAsync(context);
     }

@@ -1,4 +1,5 @@
 using DemoApp.Platform.Errors;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Configuration;
@@ -70,7 +71,7 @@ public sealed class FailuresMiddlewareTests
     }
 
     private Task InvokeAsync(RequestDelegate next) =>
-        new FailuresMiddleware(next, new ConfigurationBuilder().Build(), new(), RoomStatus.Unknown, TimeProvider.System, log).InvokeAsync(http);
+        new FailuresMiddleware(next, new(TargetKind.Lab, []), new(), RoomStatus.Unknown, TimeProvider.System, log).InvokeAsync(http);
 
     private sealed class StartedResponse : HttpResponseFeature
     {

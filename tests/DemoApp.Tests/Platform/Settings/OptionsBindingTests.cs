@@ -129,7 +129,7 @@ public sealed class OptionsBindingTests
     private static void Register(IServiceCollection services, IConfiguration configuration)
     {
         services.AddShop(configuration).AddAudience(configuration).AddTestdb(configuration).AddOperations(configuration);
-        services.AddTimeline(configuration, "real", Path.GetTempPath()).AddAuth(configuration);
+        services.AddTimeline(configuration, Path.GetTempPath()).AddAuth(configuration);
         services.AddHiddenStory(configuration);
         services.AddStage(configuration);
         services.AddDrain(configuration);

@@ -10,7 +10,7 @@ namespace DemoApp.Tests.Redis.Access;
 public sealed class PasswordTests : IDisposable
 {
     /// <summary>What docs/clusters.md says a user needs.</summary>
-    private static readonly string[] Rights = ["on", "~shop:*", "~strategies", "~demoapp:probe", "+@read", "+@write", "+@connection", "+info"];
+    private static readonly string[] Rights = ["on", "~shop:*", "~strategies", "+@read", "+@write", "+@connection", "+info"];
 
     private readonly string user = Path.GetTempFileName();
     private readonly string password = Path.GetTempFileName();

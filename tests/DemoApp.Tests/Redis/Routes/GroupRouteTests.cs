@@ -54,7 +54,7 @@ public sealed class GroupRouteTests : IDisposable
     }
 
     [Fact]
-    public async Task OwnDatabase_Back_IsUsedAgainOnlyAfterAWhileOfAnswers()
+    public async Task OwnDatabase_Back_IsUsedAgainOnlyOnceWritesArriveInBothDirections()
     {
         await using var shop = await StartAsync(("Testdb:FailbackAfter", "00:00:01"));
         own.Stop();
@@ -64,7 +64,28 @@ public sealed class GroupRouteTests : IDisposable
         var returned = TimeProvider.System.GetTimestamp();
         own.Start();
 
-        await UntilAnsweredByAsync(shop, own.Port);
+        await using var mine = await own.ConnectAsync();
+        await using var theirs = await other.ConnectAsync();
+        RedisKey[] marker = [];
+        await Poll.UntilAsync("a marker", () => (marker = [.. theirs.GetServers()[0].Keys(pattern: "shop:check:*")]).Length == 1);
+        var first = await theirs.GetDatabase().StringGetAsync(marker[0]);
+        await Poll.UntilAsync("a second attempt", async () => await theirs.GetDatabase().StringGetAsync(marker[0]) != first);
+        Assert.Equal(other.Port, await WriteAsync(shop));
+
+        // The test replicates the marker, as an Active-Active database would.
+        HashSet<RedisValue> copied = [RedisValue.Null];
+        await Poll.UntilAsync("the failback", async () =>
+        {
+            foreach (var (from, to) in new[] { (theirs, mine), (mine, theirs) })
+            {
+                if (await from.GetDatabase().StringGetAsync(marker[0]) is var value && copied.Add(value))
+                {
+                    await to.GetDatabase().StringSetAsync(marker[0], value);
+                }
+            }
+
+            return await WriteAsync(shop) == own.Port;
+        });
         Assert.True(TimeProvider.System.GetElapsedTime(returned) >= TimeSpan.FromSeconds(1));
     }
 

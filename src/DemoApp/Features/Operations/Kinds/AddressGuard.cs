@@ -35,7 +35,7 @@ internal static class AddressGuard
         if (!route.UsesPortForward)
         {
             return $"{route.Address}, the address of the database in {cluster.Name}, has never answered ({health.Detail}). "
-                + $"Check {AddressSetting(cluster, world)}.";
+                + $"Check {route.Settings.TestdbSetting}.";
         }
         if (cluster.Endpoints.IsEmpty)
         {
@@ -57,11 +57,12 @@ internal static class AddressGuard
 
     public static string CredentialsAdvice(ClusterSnapshot cluster, ObservedState world)
     {
-        var section = world.Route(cluster.Name).Section;
-        return $"The password and TLS are set by {AddressSetting(cluster, world)}, {section}:TestdbPasswordFile "
-            + $"and {section}:TestdbCaFile.";
+        var settings = world.Route(cluster.Name).Settings;
+        var advice = $"The password and TLS are set by {settings.TestdbSetting}, {settings.Section}:TestdbPasswordFile "
+            + $"and {settings.Section}:TestdbCaFile.";
+        return settings is { UsesPortForward: true, Testdb: null }
+            ? $"{advice} An address turns the port-forward off, so set both, as in --{settings.Section}:PortForward=true "
+                + $"--{settings.TestdbSetting}={settings.ServiceHost},ssl=true,sslHost=NAME."
+            : advice;
     }
-
-    private static string AddressSetting(ClusterSnapshot cluster, ObservedState world) =>
-        cluster.HasKubernetes ? $"{world.Route(cluster.Name).Section}:Testdb" : "--redis";
 }

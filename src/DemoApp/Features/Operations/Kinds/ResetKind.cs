@@ -141,15 +141,15 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             && (FaultAdvice.Blocking(cluster) is null || world.History(cluster.Name).IsInOutage));
 
     private static bool CanRepair(ClusterSnapshot cluster, ObservedState world) =>
-        !IsPlainRedis(cluster) && AddressGuard.BrokenTunnel(cluster, world) is null;
+        !HasNoRec(cluster) && AddressGuard.BrokenTunnel(cluster, world) is null;
 
     /// <summary>A rec that DemoApp may not list can still exist.</summary>
-    private static bool IsPlainRedis(ClusterSnapshot cluster) => cluster is { Rec: null, RecDenial: null };
+    private static bool HasNoRec(ClusterSnapshot cluster) => cluster is { Rec: null, RecDenial: null };
 
     /// <summary>Describes a database that is down and that no step can bring back; null otherwise.</summary>
     private static string? OutOfReach(ClusterSnapshot cluster, ObservedState world)
     {
-        if (IsPlainRedis(cluster) && world.Health(cluster.Name) is { IsDown: true, Talks: false })
+        if (HasNoRec(cluster) && world.Health(cluster.Name) is { IsDown: true, Talks: false })
         {
             return $"{Wording.Database(cluster)} is down, and has no rec that could recover it. Start or resume its server";
         }

@@ -66,7 +66,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             name, "patch-route", $"{name}: patch ConfigMap {map}",
             cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch))
         {
-            Needs = AccessNeeds.Route,
+            Needs = cluster.LacksRouteMap && service != ClusterConfig.Own ? AccessNeeds.FirstRoute : AccessNeeds.Route,
             Act = async (context, ct) =>
             {
                 // Only a plan that has announced it may leave a write for later.

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
@@ -6,88 +7,107 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Operations.Setup;
 
 /// <summary>
-/// Checks whether the talk would work, by planning its acts without starting them. It changes nothing but one key that expires. A check
+/// Checks whether the talk would work, by planning its acts without starting them. It changes nothing but keys that expire. A check
 /// that depends on a failed one is left out, so that one mistake is reported once.
 /// </summary>
 internal sealed class SetupChecker(ObservedStates states, OperationAccess access, WriteCheck writeCheck)
 {
     private static readonly OperationCaller Caller = new("the setup check");
 
-    public async Task<SetupReport> RunAsync(CancellationToken ct)
+    public Task<SetupReport> RunAsync(CancellationToken ct) => RunAsync(_ => { }, ct);
+
+    /// <param name="onChecked">Gets each result as soon as it is known, from any thread.</param>
+    public async Task<SetupReport> RunAsync(Action<SetupCheck> onChecked, CancellationToken ct)
     {
         await states.Looked.WaitAsync(ct);
         var world = states.Current;
-        var clusters = Task.WhenAll(world.Clusters.Select(cluster => CheckClusterAsync(cluster, world, ct)));
-        List<SetupCheck> checks = [];
+        var parts = world.Clusters.Select(cluster => CheckClusterAsync(cluster, world, ct)).ToList();
         if (world.Names.All(world.Serves))
         {
-            var parts = await Task.WhenAll(CheckWritesAsync(ct), CheckSharedActsAsync(world, ct));
-            checks.AddRange(parts.SelectMany(part => part));
+            parts.AddRange(CheckWritesAsync(ct), CheckSharedActsAsync(world, ct));
         }
 
-        var byCluster = (await clusters).SelectMany(part => part).Concat(checks).GroupBy(check => check.Cluster);
-        return new([.. byCluster.SelectMany(group => group)]);
+        var results = await Task.WhenAll(parts.Select(CollectAsync));
+        return new([.. results.SelectMany(part => part).GroupBy(check => check.Cluster).SelectMany(group => group)]);
+
+        async Task<List<SetupCheck>> CollectAsync(IAsyncEnumerable<SetupCheck> part)
+        {
+            List<SetupCheck> checks = [];
+            await foreach (var check in part)
+            {
+                checks.Add(check);
+                onChecked(check);
+            }
+
+            return checks;
+        }
     }
 
-    private async Task<List<SetupCheck>> CheckClusterAsync(ClusterSnapshot cluster, ObservedState world, CancellationToken ct)
+    private async IAsyncEnumerable<SetupCheck> CheckClusterAsync(
+        ClusterSnapshot cluster, ObservedState world, [EnumeratorCancellation] CancellationToken ct)
     {
-        var (name, database) = (cluster.Name, SetupRules.Database(cluster, world));
-        if (!cluster.HasKubernetes)
+        var (name, api) = (cluster.Name, SetupRules.ApiServer(cluster));
+        if (cluster.HasKubernetes)
         {
-            return [database];
+            yield return api;
         }
 
-        var api = SetupRules.ApiServer(cluster);
-        if (api.Status == CheckStatus.Fail)
+        if (SetupRules.Namespace(world.Route(name).Settings) is { } warning)
         {
-            return [api, database];
-        }
-        if (cluster.Rec is null)
-        {
-            return [api, SetupRules.Rec(cluster), database];
+            yield return warning;
         }
 
-        var permissions = await Task.WhenAll(
-            ReviewAsync(name, StoryActs.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct),
-            ReviewAsync(name, StoryActs.Repair, "repair the database", new RepairRequest(name).Draft(world), ct));
-        List<SetupCheck> checks = [api, SetupRules.Rec(cluster), .. permissions, database];
-        if (world.Names.All(world.Serves))
+        if (api.Status != CheckStatus.Fail)
         {
-            checks.Add(SetupRules.Repair(cluster, world));
+            yield return SetupRules.Rec(cluster);
         }
-        return checks;
+
+        var hasRec = api.Status != CheckStatus.Fail && cluster.Rec is not null;
+        if (hasRec)
+        {
+            yield return await ReviewAsync(name, StoryActs.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);
+            yield return await ReviewAsync(name, StoryActs.Repair, "repair the database", new RepairRequest(name).Draft(world), ct);
+        }
+
+        yield return SetupRules.Database(cluster, world);
+        if (hasRec && world.Names.All(world.Serves))
+        {
+            yield return SetupRules.Repair(cluster, world);
+        }
     }
 
-    private async Task<List<SetupCheck>> CheckWritesAsync(CancellationToken ct)
+    private async IAsyncEnumerable<SetupCheck> CheckWritesAsync([EnumeratorCancellation] CancellationToken ct)
     {
         var writes = await writeCheck.RunAsync(ct);
         // The write check has also read the servers' ids.
         var world = states.Current;
         var distinct = SetupRules.Distinct(world);
-        if (distinct.Status == CheckStatus.Fail)
+        foreach (var write in distinct.Status == CheckStatus.Fail ? [] : writes)
         {
-            return [distinct];
+            yield return SetupRules.Write(write, world);
         }
 
-        var checks = writes.ConvertAll(write => SetupRules.Write(write, world));
-        return world.Clusters.Length > 1 ? [.. checks, distinct] : checks;
+        if (world.Clusters.Length > 1)
+        {
+            yield return distinct;
+        }
     }
 
-    private async Task<List<SetupCheck>> CheckSharedActsAsync(ObservedState world, CancellationToken ct)
+    private async IAsyncEnumerable<SetupCheck> CheckSharedActsAsync(ObservedState world, [EnumeratorCancellation] CancellationToken ct)
     {
         if (world.Clusters.Any(cluster => cluster is not { Connected: true, Rec: not null }))
         {
-            return [];
+            yield break;
         }
 
         var failover = StorySettings.From(new(), world).Away(world);
-        List<SetupCheck> checks = [SetupRules.Failover(failover, world)];
+        yield return SetupRules.Failover(failover, world);
         if (failover is not null)
         {
-            checks.Add(await ReviewAsync(null, StoryActs.Federate, "fail the shop over", failover.Draft(world), ct));
+            yield return await ReviewAsync(null, StoryActs.Federate, "fail the shop over", failover.Draft(world), ct);
         }
-        checks.Add(await ReviewAsync(null, StoryActs.Reset, "reset everything", ResetKind.Request.Draft(world), ct));
-        return checks;
+
+        yield return await ReviewAsync(null, StoryActs.Reset, "reset everything", ResetKind.Request.Draft(world), ct);
     }
 
     private async Task<SetupCheck> ReviewAsync(string? cluster, string act, string purpose, OperationDraft draft, CancellationToken ct) =>

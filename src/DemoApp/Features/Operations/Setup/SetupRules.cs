@@ -1,6 +1,7 @@
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using static DemoApp.Features.Operations.Setup.CheckStatus;
 
@@ -26,6 +27,9 @@ internal static class SetupRules
         return new(cluster.Name, "api", Pass, "The API server responds.");
     }
 
+    public static SetupCheck? Namespace(ClusterSettings cluster) => cluster.NamespaceWarning is { } warning
+        ? new(cluster.Name, "namespace", Warn, warning, $"To change it, set --namespace or {cluster.Section}:Namespace.") : null;
+
     public static SetupCheck Rec(ClusterSnapshot cluster)
     {
         if (BreakGuard.OfRecovery(cluster) is { } refusal)
@@ -34,7 +38,8 @@ internal static class SetupRules
         }
 
         var licence = cluster.Rec!.License is { Length: > 0 } ? "its licence is valid" : "it does not report its licence";
-        var summary = $"The rec {cluster.RecName} is in state {cluster.Rec.State} and has volumes, and {licence}.";
+        var summary =
+            $"The rec {cluster.RecName} in namespace {cluster.Namespace} is in state {cluster.Rec.State} and has volumes, and {licence}.";
         return cluster.Rec.IsUp
             ? new(cluster.Name, "rec", Pass, summary)
             : new(cluster.Name, "rec", Fail, summary, $"The talk needs the state Running. See {NodeLoss.DescribeLine(cluster)}");
@@ -46,7 +51,7 @@ internal static class SetupRules
         var name = $"permissions.{act}";
         if (!review.Denied.IsEmpty)
         {
-            var remedy = $"Grant the account what k8s/base/role.yaml lists. {string.Join(' ', review.Reasons)}";
+            var remedy = $"Grant the account each missing right, in a Role of that namespace. {string.Join(' ', review.Reasons)}";
             return new(cluster, name, Fail, $"DemoApp is not allowed to {purpose}.", remedy);
         }
         if (review.Steps.FirstOrDefault(answer => answer?.Unknown is not null) is { } unknown)
@@ -67,7 +72,7 @@ internal static class SetupRules
 
         var remedy = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world) ?? health switch
         {
-            { Talks: true } => $"It {health.Detail}. {AddressGuard.CredentialsAdvice(cluster, world)}",
+            { Talks: true } => $"It {health.Detail}. {health.Remedy ?? AddressGuard.CredentialsAdvice(cluster, world)}",
             _ when cluster.Rec is null => $"It has gone down ({health.Detail}). Start or resume the server.",
             { NeverAnswered: true } => $"It has not answered yet ({health.Detail}). If the cluster was broken, reset it on the console.",
             _ => $"It is down ({health.Detail}). A reset on the console brings it back.",
@@ -84,8 +89,8 @@ internal static class SetupRules
     {
         if (write.Error is { } error)
         {
-            var advice = AddressGuard.CredentialsAdvice(world.Cluster(write.Site), world);
-            return new(write.Site, "write", Fail, $"A test write failed: {error.TrimEnd('.')}.", $"The shop must write shop:*. {advice}");
+            var remedy = write.Remedy ?? AddressGuard.CredentialsAdvice(world.Cluster(write.Site), world);
+            return new(write.Site, "write", Fail, $"A test write failed: {error.TrimEnd('.')}.", remedy);
         }
         if (write.MissingIn is [var first, ..])
         {
@@ -97,7 +102,7 @@ internal static class SetupRules
         }
 
         var others = Wording.List(world.Names.Where(name => name != write.Site));
-        return new(write.Site, "write", Pass, others.Length == 0 ? "The database accepts a write." : $"A write arrives in {others}.");
+        return new(write.Site, "write", Pass, others.Length == 0 ? "The shop's commands work." : $"A write arrives in {others}.");
     }
 
     public static SetupCheck Repair(ClusterSnapshot cluster, ObservedState world)

@@ -24,6 +24,9 @@ internal sealed partial class LeaseManager(
     /// <summary>When each Lease was first seen at its current version. Expiry counts from then, because clocks may differ.</summary>
     private readonly ConcurrentDictionary<string, (string Version, long Timestamp)> firstSeen = new(StringComparer.Ordinal);
 
+    /// <summary>The last read of each Lease, and a time after which another replica has written it.</summary>
+    private readonly ConcurrentDictionary<string, (string Version, DateTimeOffset At, DateTimeOffset? WrittenAfter)> reads = [];
+
     /// <summary>Replicas of earlier releases use the same names, so they must not change.</summary>
     public static ImmutableArray<string> NamesFor(IEnumerable<string> clusters, OperationSubject subject)
     {
@@ -76,6 +79,9 @@ internal sealed partial class LeaseManager(
         return (null, blocker);
     }
 
+    /// <summary>Returns when this replica last saw another one renew or release one of the Leases; null if it never did.</summary>
+    public DateTimeOffset? LastSignOfLife(LeaseClaim claim) => claim.Holds.Max(hold => reads.GetValueOrDefault(hold.Name).WrittenAfter);
+
     /// <summary>Returns false if another replica has taken the Lease since it was claimed.</summary>
     public async Task<bool> VerifyAsync(LeaseClaim claim, string name) =>
         await RenewAsync(claim.Holds.Single(hold => hold.Name == name)) is null;
@@ -87,6 +93,12 @@ internal sealed partial class LeaseManager(
         {
             // Every Lease is looked at, so that those of a dead replica all expire together.
             var leases = await Task.WhenAll(claim.Holds.Select(hold => apis.Home.Leases.ReadAsync(hold.Name)));
+            foreach (var lease in leases.OfType<LeaseState>())
+            {
+                var hasChanged = reads.TryGetValue(lease.Name, out var last) && last.Version != lease.Version;
+                reads[lease.Name] = (lease.Version, time.GetUtcNow(), hasChanged ? last.At : last.WrittenAfter);
+            }
+
             if (leases.Where(IsHeldElsewhere).ToArray() is [var first, ..])
             {
                 return first!.Operation;
@@ -179,6 +191,12 @@ internal sealed partial class LeaseManager(
         finally
         {
             var isReleased = !hold.MayBeHeld || await TryReleaseAsync(hold);
+            if (hold.MayBeHeld)
+            {
+                // This replica's own writes are no sign of another one.
+                reads.TryRemove(hold.Name, out _);
+            }
+
             claimed.TryRemove(hold.Name, out _);
             if (!isReleased)
             {

@@ -14,6 +14,8 @@ internal sealed partial class TakeoverController(
     /// <summary>Limits how often the Leases of each operation are read.</summary>
     private readonly ConcurrentDictionary<string, long> lastPolls = new(StringComparer.Ordinal);
 
+    private readonly DateTimeOffset runningSince = time.GetUtcNow();
+
     public async Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
     {
         var isMine = registry.IsMine(view.Id);
@@ -97,12 +99,25 @@ internal sealed partial class TakeoverController(
             runner.Fail(id, $"interrupted by a restart: {e.Message}");
         }
 
+        if (!world.IsLab && !IsHandover(view, claim))
+        {
+            log.Change(id, Unattended.Mark);
+            steps = view.Kind.Cause is null ? steps : [.. steps.Select(Unattended.WithoutWrite)];
+        }
+
         // What a later operation has changed in the same way is not this one's to take back.
         var repeated = view.IsRunning ? [] : OperationOrder.RepeatedIn(view, log.Current);
         steps = [.. steps.Select(step => repeated.Contains(step.Lane) ? step with { Rollback = null } : step)];
 
         // The runner also rolls back an operation that has ended, stores it and releases its Leases.
         runner.Start(view, steps, claim, isResumed: true);
+    }
+
+    /// <summary>Returns whether this replica has seen the former holder at work a moment ago, so that DemoApp never stopped.</summary>
+    private bool IsHandover(OperationView view, LeaseClaim claim)
+    {
+        var recently = time.GetUtcNow() - options.Lease - Unattended.MaxGap;
+        return leases.LastSignOfLife(claim) > recently || (view.StartedAt > runningSince && view.StartedAt > recently);
     }
 
     private static partial class Log

@@ -15,12 +15,16 @@ internal enum StoryCommand
 /// <summary>Applies presenters' commands to a story. A stored command carries a GUID, so that a repeated one counts as new.</summary>
 internal static class StoryCommands
 {
-    public static OperationView Obey(OperationView view, StoryCommand word, DateTimeOffset now) => word switch
+    public static OperationView Obey(OperationView view, StoryCommand word, DateTimeOffset now)
     {
-        StoryCommand.Pause => StoryMachine.Pause(view),
-        StoryCommand.Resume => StoryMachine.Resume(view, now),
-        _ => StoryMachine.Next(view, now),
-    };
+        var attended = view with { Story = view.Story! with { WasInterrupted = false } };
+        return word switch
+        {
+            StoryCommand.Pause => StoryMachine.Pause(view),
+            StoryCommand.Resume => StoryMachine.Resume(attended, now),
+            _ => StoryMachine.Next(attended, now),
+        };
+    }
 
     /// <summary>
     /// Returns whether to record this stage report. The largest of several open pages wins, as it is likely the projector.

@@ -18,6 +18,7 @@ internal static class StoryPosition
         var settings = StorySettings.From(request with { Cluster = ChooseCluster(view, world) }, world);
         view = Follow(view with { Story = view.Story! with { Cluster = settings.Cluster } }, settings, world, now);
 
+        view = Unattended.PauseBeforeBreak(view);
         var started = world.AllOperations.FirstOrDefault(operation => operation.Id == view.Story!.Operation);
         var context = StoryScript.Look(view.Story!.Next!, settings, world, started, now);
         (view, var start) = StoryMachine.Step(view, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);

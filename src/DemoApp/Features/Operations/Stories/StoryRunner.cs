@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Features.Operations.Setup;
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Platform.Targets;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Features.Operations.Stories;
@@ -11,7 +12,7 @@ namespace DemoApp.Features.Operations.Stories;
 /// </summary>
 internal sealed partial class StoryRunner(
     OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, OperationEngine engine,
-    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup,
+    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup, Target target,
     TimeProvider time, ILogger<StoryRunner> logger)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
@@ -30,6 +31,8 @@ internal sealed partial class StoryRunner(
             }
         }
 
+        // This is the wall clock, because a monotonic one may stand still while a laptop sleeps.
+        var lastStep = time.GetUtcNow();
         while (log.Find(id) is { IsRunning: true })
         {
             mailbox.Receive(id);
@@ -39,10 +42,20 @@ internal sealed partial class StoryRunner(
             {
                 Wait(id, $"The state of {unseen} is not known right now.");
             }
-            else if (Step(id, world) is { } request && !await TryStartAsync(id, request, ct))
+            else
             {
-                await Task.Delay(RetryInterval, time, ct);
+                if (!target.IsLab && time.GetUtcNow() - lastStep > Unattended.MaxGap)
+                {
+                    log.Change(id, Unattended.Mark);
+                }
+
+                lastStep = time.GetUtcNow();
+                if (Step(id, world) is { } request && !await TryStartAsync(id, request, ct))
+                {
+                    await Task.Delay(RetryInterval, time, ct);
+                }
             }
+
             await Task.Delay(PollInterval, time, ct);
         }
     }
@@ -57,7 +70,8 @@ internal sealed partial class StoryRunner(
             (var next, start) = StoryPosition.Step(
                 view, request, world with { AllOperations = log.Current }, wanted => Refusal(wanted, world), options.Deadline, now);
             return next is { IsRunning: false, Story.Rehearsal: true }
-                ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now) } } : next;
+                ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now, target.CanFailOver) } }
+                : next;
         });
         return start;
     }

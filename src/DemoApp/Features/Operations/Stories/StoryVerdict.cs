@@ -7,10 +7,10 @@ namespace DemoApp.Features.Operations.Stories;
 internal static class StoryVerdict
 {
     /// <param name="hasPasscode">Whether a presenter passcode is configured.</param>
-    public static ImmutableArray<StoryCheck> Of(OperationView view, bool hasPasscode, DateTimeOffset now)
+    public static ImmutableArray<StoryCheck> Of(OperationView view, bool hasPasscode, DateTimeOffset now, bool canFailOver = true)
     {
         var stage = view.Story!.Stage is { } status && now - status.At <= StageSight.Fresh ? status : null;
-        return [Phones(stage), Stage(stage), Passcode(hasPasscode), Restart(view.Kept), Acts(view)];
+        return [Phones(stage), Stage(stage), Passcode(hasPasscode), Restart(view.Kept), Acts(view, canFailOver)];
     }
 
     private static StoryCheck Phones(StageSight? stage) => new("phones", stage?.Phones, stage switch
@@ -33,11 +33,13 @@ internal static class StoryVerdict
     private static string Format(StoryTime time) =>
         string.Create(CultureInfo.InvariantCulture, $"{StoryActs.Title(time.Act)} {time.Seconds:0.#} s");
 
-    private static StoryCheck Acts(OperationView view)
+    private static StoryCheck Acts(OperationView view, bool canFailOver)
     {
-        var missing = StoryActs.All.Zip(view.Steps).Where(one => one.Second.Status != StepStatus.Succeeded).ToArray();
+        var missing = StoryActs.All.Zip(view.Steps)
+            .Where(act => act.Second.Status != StepStatus.Succeeded && (canFailOver || act.First != StoryActs.Federate)).ToArray();
+        var planned = canFailOver ? "All six acts" : "One cluster cannot fail over. The other five acts";
         return new("acts", missing.Length == 0, missing.Length == 0
-            ? $"All six acts worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Format))}."
+            ? $"{planned} worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Format))}."
             : string.Join(" ", missing.Select(
                 one => $"{StoryActs.Title(one.First)} did not work: {one.Second.Detail ?? "it was skipped."}")));
     }

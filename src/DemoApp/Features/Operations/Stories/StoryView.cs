@@ -25,6 +25,9 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
     /// <summary>Whether the outage may be a stall, because no recovery was seen. If it ends, the break is still to come.</summary>
     public bool IsTentative { get; init; }
 
+    /// <summary>Whether DemoApp was stopped or cut off from real clusters since the presenter's last command.</summary>
+    public bool WasInterrupted { get; init; }
+
     /// <summary>Counts the returns to an earlier act, so that a repeated act starts a new operation.</summary>
     public int Rewinds { get; init; }
 

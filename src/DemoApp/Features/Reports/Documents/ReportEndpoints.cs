@@ -33,7 +33,7 @@ internal static class ReportEndpoints
             var (report, none) = await FindAsync(shelf, id, http.RequestAborted);
             return await PageAsync(http, shelf, report, none, options);
         }).ExcludeFromDescription();
-        app.MapGet("/replay/{id?}", () => new HtmlResult(ReplayPage.Create())).ExcludeFromDescription();
+        app.MapGet("/replay/{id?}", ReplayEndpoint.ShowAsync).ExcludeFromDescription();
     }
 
     private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf shelf, RunBook runs, string? id, string? format)

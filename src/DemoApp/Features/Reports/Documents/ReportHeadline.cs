@@ -1,4 +1,6 @@
 using System.Globalization;
+using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Reports.Events;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -8,13 +10,16 @@ internal static class ReportHeadline
 {
     public static string Title(Report report) => (ShopsDown(report), DatabasesDown(report)) switch
     {
+        _ when HasLostContact(report) && !report.Events.Any(change => change.Step == StepNames.Break) => "No connection to the clusters",
         ([_, ..] shops, _) => $"Outage in {Names(shops)}",
         (_, [_, ..] databases) => $"Database outage in {Names(databases)}",
         _ => $"No outage in {Subject(report)}{(IsRunning(report) ? " so far" : "")}",
     };
 
     /// <summary>For example "The shop in demo-clustera was down for 53 s; no acknowledged write was lost."</summary>
-    public static string Sentence(Report report) => $"{Impact(report)}; {Writes(report)}.";
+    public static string Sentence(Report report) => HasLostContact(report)
+        ? $"{Impact(report)}; {Writes(report)}. DemoApp also lost every API server, so its own network may have failed."
+        : $"{Impact(report)}; {Writes(report)}.";
 
     /// <summary>Returns the durations that the bands show, and the lost writes. One that was not measured says why.</summary>
     public static IEnumerable<Figure> Figures(Report report)
@@ -52,6 +57,9 @@ internal static class ReportHeadline
 
         double Total(Func<ClusterPeriod, bool> counts) => ClusterPeriod.Total(report, sincePodsLost.Where(counts));
     }
+
+    private static bool HasLostContact(Report report) => !report.Sites.IsEmpty && report.Sites.All(site => site.Times.StoppedAt is not null
+        && report.Events.Any(change => change is { Kind: EventKind.Reach, Value: "no" } && change.Cluster == site.Site));
 
     private static double DatabaseDowntime(Report report, SiteReport site) =>
         ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));

@@ -14,6 +14,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     private static readonly TimeSpan OlderFor = TimeSpan.FromMinutes(10);
 
     private readonly ImmutableArray<string> ownEndpoints = [.. testdb.Sites.Select(site => site.Access.Endpoint)];
+    private readonly bool isSingleServer = testdb.Sites is [{ Settings.Kubernetes: false }];
     private long olderUntil = long.MinValue;
 
     /// <summary>
@@ -56,7 +57,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
             var here = Math.Min(marks[index] + current, writes - evicted);
             if (writes > 0)
             {
-                seen.Add(roster.See(write.Attendee, new(claim.Site, route.Site, isOwnDatabase, writes, here) { Issued = claim.Issued }));
+                var sight = new WriteSight(claim.Site, route.Site, isOwnDatabase, writes, here);
+                seen.Add(roster.See(write.Attendee, sight with { Issued = claim.Issued, IsOnlyCopy = isSingleServer }));
             }
         }
         return new(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));

@@ -8,6 +8,8 @@ public sealed class FailurePageModel
     internal FailurePageModel(Failure failure, IEnumerable<string> sites, string? notice, RoomStatus room)
     {
         (Failure, Notice, RefreshSeconds) = (failure, notice, room.RefreshSeconds());
+        HasPods = room.HasPods;
+        IsCutOff = failure.Site is { } failing && room.IsCutOff(failing);
         OtherShop = sites.FirstOrDefault(site => site != failure.Site && !room.IsShopDown(site));
     }
 
@@ -15,6 +17,11 @@ public sealed class FailurePageModel
 
     /// <summary>A site whose shop is up; null if there is none.</summary>
     internal string? OtherShop { get; }
+
+    internal bool HasPods { get; }
+
+    /// <inheritdoc cref="RoomStatus.IsCutOff"/>
+    internal bool IsCutOff { get; }
 
     internal int RefreshSeconds { get; }
 

@@ -5,6 +5,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Lab.Hosting;
+using DemoApp.Platform.Targets;
 using k8s;
 using k8s.Models;
 using Microsoft.Extensions.Hosting;
@@ -51,11 +52,14 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>The test's own client of the home cluster.</summary>
     public k8s.Kubernetes Home { get; }
 
+    /// <summary>What the replicas take the lab for.</summary>
+    private TargetKind Kind { get; init; }
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public static async Task<TestLab> StartAsync()
+    public static async Task<TestLab> StartAsync(TargetKind kind = TargetKind.Lab)
     {
-        var lab = new TestLab();
+        var lab = new TestLab { Kind = kind };
         await lab.host.StartAsync(CancellationToken.None);
         await lab.AddReplicaAsync();
         await lab.UntilHealthyAsync();
@@ -65,7 +69,7 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>Starts a replica. Without an interceptor, it waits until the replica has read the clusters and the records.</summary>
     public async Task<TestReplica> AddReplicaAsync(Interceptor? intercept = null)
     {
-        var replica = new TestReplica(addresses, Clock);
+        var replica = new TestReplica(addresses, Clock, Kind);
         replica.Intercept = intercept ?? replica.Intercept;
         replicas.Add(replica);
         await replica.StartAsync();

@@ -7,6 +7,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -28,7 +29,7 @@ internal sealed class TestReplica : IAsyncDisposable
     private int callsInFlight;
     private volatile bool isDead;
 
-    public TestReplica(LabAddresses lab, TimeProvider clock)
+    public TestReplica(LabAddresses lab, TimeProvider clock, TargetKind kind)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         var (services, settings) = (builder.Services, builder.Configuration);
@@ -43,15 +44,16 @@ internal sealed class TestReplica : IAsyncDisposable
         }));
         settings["Operations:RemoveNodes"] = "true";
         settings["Testdb:QuietProbeInterval"] = "150ms";
+        var target = Target.Bind(settings) with { Kind = kind };
         ImmutableArray<ClusterConfig> clusters =
         [
-            .. settings.GetSection("Clusters").GetChildren().Select(ClusterConfig.From)
+            .. target.Clusters.Select(ClusterConfig.From)
                 .Select(cluster => cluster with { CreateHandler = () => new Handler(this, cluster.Name) }),
         ];
         services.AddSingleton(clock).AddSingleton(_ => new RunningClock(TimeProvider.System));
-        services.AddClusters(_ => clusters);
+        services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
-        services.AddSingleton(new PresenterOptions()).AddOperations(settings, "lab");
+        services.AddSingleton(new PresenterOptions()).AddOperations(settings);
         host = builder.Build();
     }
 

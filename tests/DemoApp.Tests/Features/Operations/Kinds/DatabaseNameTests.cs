@@ -3,6 +3,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using Microsoft.Extensions.Configuration;
 using Xunit;
@@ -21,7 +22,8 @@ public sealed partial class DatabaseNameTests
     public void Names_ThatAreNotSet_FollowTheRedb(string? redb, string? database, string? service, string expected, string expectedService)
     {
         var settings = new Dictionary<string, string?> { ["0:Redb"] = redb, ["0:Database"] = database, ["0:Service"] = service };
-        var config = ClusterConfig.From(new ConfigurationBuilder().AddInMemoryCollection(settings).Build().GetSection("0"));
+        var config = ClusterConfig.From(
+            ClusterSettings.Bind(new ConfigurationBuilder().AddInMemoryCollection(settings).Build().GetSection("0"), []));
 
         Assert.Equal((expected, expectedService), (config.Database, config.Service));
     }

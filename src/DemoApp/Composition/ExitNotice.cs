@@ -1,0 +1,57 @@
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
+
+namespace DemoApp.Composition;
+
+/// <summary>Names each real cluster that stays broken when DemoApp ends, with the commands that repair it.</summary>
+internal static class ExitNotice
+{
+    public static void PrintWhenStopping(WebApplication app) => app.Lifetime.ApplicationStopping.Register(() =>
+    {
+        var services = app.Services;
+        if (services.GetRequiredService<Target>().Kind == TargetKind.Clusters && app.Lifetime.ApplicationStarted.IsCancellationRequested)
+        {
+            foreach (var line in Describe(services.GetRequiredService<ObservedStates>().Current))
+            {
+                Console.WriteLine($"  {line}");
+            }
+        }
+    });
+
+    public static string[] Describe(ObservedState world)
+    {
+        string[] lines = [.. world.Clusters.SelectMany(cluster => DescribeFaults(cluster).Concat(DescribeDatabase(cluster, world)))];
+        return lines.Length == 0 ? [] : ["", .. lines, "You can also start DemoApp again, and reset everything."];
+    }
+
+    private static string[] DescribeFaults(ClusterSnapshot cluster)
+    {
+        string[] faults = [.. cluster.Chaos.Faults.Where(chaos => chaos is { IsShown: true, HasEnded: false }).Select(chaos => chaos.Name)];
+        return faults.Length == 0 ? [] : [$"{cluster.Name} still has a network fault. To end it:", $"  {EndFaultKind.Command(cluster, faults)}"];
+    }
+
+    private static string[] DescribeDatabase(ClusterSnapshot cluster, ObservedState world)
+    {
+        var repair = $"  {DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}";
+        return world.Diagnose(cluster.Name) switch
+        {
+            { InRecovery: true } => [$"{cluster.Name} is still in recovery. Once its rec is Running, repair its database:", repair],
+            { Incident: { EndedAt: null, Recovery: true }, Facts.IsDatabaseDown: true } =>
+                [$"{cluster.Name} is still broken. To repair its database:", repair],
+            _ when !cluster.Connected =>
+                [$"DemoApp cannot reach {cluster.Name}, so it does not know whether that is broken:", $"  {cluster.Line("get", "rec")}"],
+            { Nodes.Quorum: false } =>
+            [
+                $"{cluster.Name} has no quorum. If its pods do not return, recover it, and repair its database once its rec is Running:",
+                $"  {RecoverySteps.PatchLine(cluster)}", repair,
+            ],
+            { Repair: RepairNeed.Unknown, Facts.IsBlocked: false } =>
+                [$"The database in {cluster.Name} does not answer. If it waits for a repair:", repair],
+            _ => [],
+        };
+    }
+}

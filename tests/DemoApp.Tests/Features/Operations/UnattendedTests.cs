@@ -1,0 +1,75 @@
+using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Platform.Targets;
+using DemoApp.Tests.Features.Operations.FailureMatrix;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Operations;
+
+[FullTier]
+public sealed class UnattendedTests
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("Clusters", "restart", true)]
+    [InlineData("Clusters", "sleep", true)]
+    [InlineData("Clusters", "takeover", false)]
+    [InlineData("Lab", "restart", false)]
+    public async Task Story_InterruptedBeforeItsBreak_WaitsForAPersonOnRealClusters(string target, string interruption, bool pauses)
+    {
+        await using var lab = await TestLab.StartAsync(Enum.Parse<TargetKind>(target));
+        var first = lab.Replica;
+        var id = (await lab.WaitAsync(first.Engine.StartAsync(new StoryRequest(Pause: "PT20S"), TestLab.Presenter, null, Ct))).Id;
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(2));
+
+        if (interruption == "sleep")
+        {
+            lab.Clock.Advance(TimeSpan.FromMinutes(5));
+        }
+        else if (interruption == "takeover")
+        {
+            await lab.AddReplicaAsync();
+            await lab.AdvanceAsync(TestLab.Lease);
+            await lab.RemoveAsync(first);
+        }
+        else
+        {
+            await lab.RestartAsync();
+        }
+
+        await lab.UntilAsync("a pause or a break", () => HasBroken() || lab.Replica.Log.Find(id)!.Status == OperationStatus.Paused);
+        Assert.Equal(!pauses, HasBroken());
+
+        lab.Replica.Log.Change(id, view => StoryCommands.Obey(view, StoryCommand.Resume, lab.Clock.GetUtcNow()));
+        await lab.UntilAsync("the break", HasBroken);
+
+        bool HasBroken() => lab.Replica.Log.Current.Any(view => view.Kind is BreakKind);
+    }
+
+    [Fact]
+    public async Task Break_WhosePatchWasNeverSent_IsNotSentAfterARestart()
+    {
+        await using var lab = await TestLab.StartAsync(TargetKind.Clusters);
+        var first = lab.Replica;
+        first.Intercept = (_, request, _, send) =>
+        {
+            if (request.Method == HttpMethod.Patch && request.RequestUri!.AbsolutePath.Contains("redisenterpriseclusters"))
+            {
+                first.Kill();
+            }
+
+            return send();
+        };
+        var id = (await lab.WaitAsync(first.Engine.StartAsync(new BreakRequest([Scenario.A]), TestLab.Presenter, null, Ct))).Id;
+        await lab.UntilAsync("the patch", () => first.IsDead);
+        await lab.AdvanceAsync(TimeSpan.FromSeconds(1));
+
+        await lab.RestartAsync();
+        await lab.UntilAsync("the end of the break", () => lab.Replica.Log.Find(id) is { IsRunning: false });
+
+        Assert.Contains("does not start a failure", lab.Replica.Log.Find(id)!.Result, StringComparison.Ordinal);
+        Assert.True(lab.Replica.State.Serves(Scenario.A));
+    }
+}

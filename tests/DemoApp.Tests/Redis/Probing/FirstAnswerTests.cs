@@ -1,0 +1,45 @@
+using DemoApp.Redis;
+using DemoApp.Redis.Probing;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Redis.Probing;
+
+public sealed class FirstAnswerTests
+{
+    private const int Intervals = 60;
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    [Fact]
+    public Task Probes_WhateverTheTimingOfTheirFailures_StayWithinTheirBound() =>
+        Parallel.ForAsync(1, 25, TestContext.Current.CancellationToken, async (seed, _) => await PlayAsync(seed));
+
+    private static async Task PlayAsync(int seed)
+    {
+        var (random, clock, connections) = (new Random(seed), new FakeTimeProvider(), 0);
+        var endings = random.GetItems(["refusal", "silence", "reset", "close"], random.Next(1, 4));
+        var maxDelayMs = random.GetItems([1, 80, 700, 2900], 1)[0];
+        using var stop = new CancellationTokenSource();
+
+        var waiting = FirstAnswer.WaitAsync(PingAsync, _ => Task.CompletedTask, new(Interval, clock), TimeSpan.FromSeconds(3), stop.Token);
+        for (var tick = 0; tick < Intervals * 5; tick++)
+        {
+            clock.Advance(Interval / 5);
+            await Task.Delay(TimeSpan.FromMilliseconds(tick % 5 == 0 ? 1 : 0), TimeProvider.System);
+        }
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+
+        async Task<PingResult> PingAsync(TimeSpan timeout, CancellationToken ct)
+        {
+            var bound = (1 + (int)((clock.GetUtcNow() - clock.Start) / Interval)) * FirstAnswer.MaxConnectionsPerInterval;
+            var number = Interlocked.Increment(ref connections);
+            Assert.True(number <= bound, $"Seed {seed}: {number} connections, and the bound is {bound}.");
+            var dice = new Random((seed * 1000) + number);
+            var ending = endings[dice.Next(endings.Length)];
+            await Task.Delay(ending == "silence" ? timeout : TimeSpan.FromMilliseconds(dice.Next(maxDelayMs)), clock, ct);
+            return new(ending == "silence" ? TestdbStatus.Silent : TestdbStatus.Refused, null, ending) { Cut = ending is "reset" or "close" };
+        }
+    }
+}
