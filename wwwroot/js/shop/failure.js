@@ -1,6 +1,7 @@
 // The fail page: refreshes at the room's rate, turns from 500 to 504 when a refresh would, and returns to the shop when testdb responds
 // again. It follows the feed (/js/shared/live.js), and polls GET /api/v1/live while that is unavailable.
 import { guardAgainstTheNetwork } from './offline.js';
+import { fieldsOf, outbox, showOutbox } from './outbox-view.js';
 import { startRefreshTimer } from './refresh-timer.js';
 import { rooted } from "../shared/root.js";
 
@@ -11,7 +12,6 @@ const next = document.getElementById('next');
 const form = document.getElementById('kept');
 const loaded = performance.now();
 const shownAt = Date.parse(at);
-const sentKey = `sent-again:${location.pathname}`;
 // What the feed calls a route that answers as this page says.
 const told = { NotReachable: 'Refused', NoAnswer: 'Silent' }[kind];
 const code = { NotReachable: 500, NoAnswer: 504 }[kind];
@@ -83,24 +83,21 @@ function turn() {
 function leave() {
   if (leaving) return;
   leaving = true;
-  next.textContent = 'Redis is back. Returning to the shop.';
+  next.textContent = form ? 'Redis is back. Press the button above to resend your request.' : 'Redis is back. Returning to the shop.';
   // Three hundred pages that return do so within half a second, not at the same instant.
-  setTimeout(() => {
-    // Not replace(href): behind "#cart" that would only scroll.
-    if (!form) location.reload();
-    else if (isFirstTime()) form.submit();
-    else next.textContent = 'Redis is back. Press the button above to resend your request.';
-  }, Math.random() * 400);
+  if (!form) setTimeout(() => location.reload(), Math.random() * 400);
 }
 
-/** A form that fails again and again is not sent by itself for ever. A browser that can keep nothing leaves it to the reader. */
-function isFirstTime() {
-  try {
-    const isFirst = sessionStorage.getItem(sentKey) === null;
-    sessionStorage.setItem(sentKey, '1');
-    return isFirst;
-  } catch {
-    return false;
+/** This page answers a form that the browser submitted itself, as a page of an earlier release does. */
+function takeOverForm() {
+  const shop = rooted(`/sites/${site}`);
+  if (outbox) {
+    leaving = true;
+    outbox.add(fieldsOf(form), 'your last request', true);
+    location.replace(shop);
+  } else {
+    // Back and reload would otherwise ask whether to send the form again.
+    history.replaceState(null, '', shop);
   }
 }
 
@@ -125,7 +122,9 @@ if (since) {
 }
 setInterval(show, 1000);
 setInterval(ask, ASK_MS);
-form?.addEventListener('submit', () => { leaving = true; });
+if (form) takeOverForm();
+showOutbox();
+setInterval(showOutbox, 1000);
 
 // The pages that say "your network is fine" must not say so when it is not.
 const suspect = guardAgainstTheNetwork(() => {});

@@ -4,7 +4,8 @@ import { askForPage, exchange, overlapsForm, PATIENCE_MS } from "./page-parts.js
 
 let left = -Infinity;
 
-document.addEventListener("submit", leave);
+// The outbox cancels the forms that it takes, and those survive a reload.
+addEventListener("submit", (event) => { if (!event.defaultPrevented) leave(); });
 document.addEventListener("click", (event) => { if (event.target.closest('a:not([href^="#"])')) leave(); });
 
 /** A form is on its way, or a link is followed: for a reload the browser would drop it, and with it what was to go into the cart. */

@@ -8,16 +8,9 @@ const site = document.body.dataset.site;
 // The screens' one word for each state of the API.
 const words = { Refused: 'Down' };
 
-try {
-  // The shop is here: a form kept by a fail page may be sent by itself again.
-  for (const key of Object.keys(sessionStorage)) if (key.startsWith('sent-again:')) sessionStorage.removeItem(key);
-} catch {
-  // A browser that blocks cookies keeps nothing here either.
-}
-
 const suspect = guardAgainstTheNetwork(() => { void refresh(suspect); });
 const followRate = startRefreshTimer({ refresh: () => refresh(suspect), onFailed: suspect });
-sendFormsInPlace({ onFailed: suspect });
+sendFormsInPlace({ onFailed: () => refresh(suspect) });
 
 /** The page may be older than an outage, so the status line and the links to other shops follow the feed. */
 function show({ clusters }, isStale) {

@@ -35,6 +35,7 @@ internal static class ShopEndpoints
         var page = app.ServiceProvider.GetRequiredService<PageEndpoint>();
         app.MapGet("/", (RequestDelegate)page.ShowHomeAsync).ExcludeFromDescription().ShortCircuit();
         app.MapGet("/sites/{cluster}", (RequestDelegate)page.ShowAsync).ExcludeFromDescription().ShortCircuit();
+        app.MapGet(FirstVisit.Route, page.CountAttendee).ExcludeFromDescription().ShortCircuit();
         app.MapPost("/sites/{cluster}/cart", (RequestDelegate)app.ServiceProvider.GetRequiredService<CartForm>().ChangeAsync)
             .DisableAntiforgery().ExcludeFromDescription().ShortCircuit();
         // Where a browser lands that repeats a failed form by its address bar.

@@ -62,6 +62,7 @@ internal static partial class AccessTable
         new("GET", "/api/v1/me", Caller.Anonymous),
         new("ANY", "/hubs/live", Caller.Anonymous),
         new("ANY", "/hubs/live/negotiate", Caller.Anonymous),
+        new("GET", "/attendance", Caller.Anonymous),
         new("GET", "/away.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),

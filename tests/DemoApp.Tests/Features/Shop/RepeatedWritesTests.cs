@@ -235,6 +235,25 @@ public sealed partial class RepeatedWritesTests
     }
 
     [Fact]
+    public async Task Order_OfACartThatAnotherTabOrderedAndRefilled_SaysSo()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("quantity", "99"));
+        var full = (await host.GetAsync("/")).Body;
+        var shown = VersionField().Match(full).Groups[1].Value;
+        await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+        await host.PostAsync("/sites/site-a/cart", ("product", "camera"));
+
+        var repeated = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("cart", shown));
+
+        var page = (await host.GetAsync(repeated.Headers.Location!.OriginalString.Split('#')[0])).Body;
+        Assert.Contains("99, the most that a cart holds", full, StringComparison.Ordinal);
+        Assert.Contains("You had already ordered that cart", page, StringComparison.Ordinal);
+        Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray());
+    }
+
+    [Fact]
     public async Task Order_WhoseListEntryWasRejected_IsListedAfterTheNextPage()
     {
         using var redis = new RedisServer();

@@ -5,7 +5,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
-/// POST /sites/{cluster}/cart: a form of the page. The fail page keeps its fields, the request id among them, and sends them again.
+/// POST /sites/{cluster}/cart: a form of the page. The outbox or the fail page may send it again, with the same request id.
 /// </summary>
 internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout checkout, AttendeeWrites writes)
 {
@@ -14,6 +14,9 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout chec
 
     /// <summary>The page says that nothing was ordered for as long as the cart has the version in this query parameter.</summary>
     public const string NotOrdered = "not-ordered";
+
+    /// <summary>With this query parameter too, the page adds that the cart of the form had been ordered before.</summary>
+    public const string Repeat = "repeat";
 
     public static string PageOf(string cluster) => $"/sites/{Uri.EscapeDataString(cluster)}";
 
@@ -43,9 +46,9 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout chec
             {
                 writes.Acknowledge(write);
             }
-            else if (order.ChangedTo is { } version)
+            if (order.ChangedTo is { } version)
             {
-                (query, place) = ($"?{NotOrdered}={version}", "#cart");
+                (query, place) = ($"?{NotOrdered}={version}{(order.IsRepeat ? $"&{Repeat}" : "")}", "#cart");
             }
         }
         else

@@ -7,7 +7,8 @@ namespace DemoApp.Features.Shop.Orders;
 
 /// <param name="IsWritten">Whether the order was stored, for the first time or again.</param>
 /// <param name="ChangedTo">The cart's version, if nothing was ordered because the page showed another.</param>
-internal readonly record struct CheckoutResult(bool IsWritten, string? ChangedTo = null);
+/// <param name="IsRepeat">Whether the cart that the page showed had been ordered before.</param>
+internal readonly record struct CheckoutResult(bool IsWritten, string? ChangedTo = null, bool IsRepeat = false);
 
 /// <summary>
 /// Orders the cart that the page showed, or nothing. It needs no lock: orders of the same cart are one order, and of two different ones
@@ -26,11 +27,13 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
         var request = shownVersion ?? requestId;
         var id = CartEntry.IdOfOrder(request);
         var order = log.PlacedOrders.FirstOrDefault(placed => placed.Id == id);
+        var isRepeat = log.Contains(id);
+        var refilledTo = isRepeat && log.Cart.Quantity > 0 ? log.Version : null;
         if (order is null)
         {
-            if (log.Contains(id))
+            if (isRepeat)
             {
-                return new(IsWritten: false);
+                return new(IsWritten: false, refilledTo, isRepeat);
             }
             if (shownVersion is not null && shownVersion != log.Version)
             {
@@ -47,7 +50,7 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
         fields = await site.CallAsync((database, _) => WriteAsync(database, write, order), isOrder: true, cancellationToken);
         write.History.AddChange(new(write.Number, order.At));
         maintenance.AfterRead(site, write, CartLog.Read(fields));
-        return new(IsWritten: true);
+        return new(IsWritten: true, refilledTo, isRepeat);
     }
 
     private static async Task<HashEntry[]> WriteAsync(IDatabase database, AttendeeWrite write, CartEntry order)

@@ -1,6 +1,7 @@
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Writes;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Html;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Pages;
@@ -21,6 +22,17 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         return Task.CompletedTask;
     }
 
+    /// <summary>Answers the beacon of a <see cref="FirstVisit"/>, without asking Redis.</summary>
+    public IResult CountAttendee(HttpContext context, string site, int status)
+    {
+        if (sites.Find(site) is { } shop)
+        {
+            writes.CountFirstPage(context, shop, status);
+        }
+        context.Response.Headers.CacheControl = "no-store";
+        return Results.NoContent();
+    }
+
     private async Task ShowAsync(HttpContext context, TestdbSite site)
     {
         var write = writes.Begin(context, site);
@@ -28,6 +40,7 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         if (lacksCookie)
         {
             CartCookie.Give(context);
+            context.Features.Set(context.Request.IsFromFrame() ? null : new FirstVisit(site.Config.Name));
         }
 
         var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
@@ -42,7 +55,8 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         }
         if (context.Request.QueryString.HasValue && context.Request.Query[CartForm.NotOrdered] == state.CartVersion)
         {
-            state = state with { News = RecentCartChange.NotOrdered };
+            var isRepeat = context.Request.Query.ContainsKey(CartForm.Repeat);
+            state = state with { News = RecentCartChange.NotOrdered, WasOrderedBefore = isRepeat };
         }
         await page.WriteAsync(context, site.Config.Name, state);
     }

@@ -38,6 +38,15 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
             : throw OverQuota(context, "Keep the cookie named cart, and send it with each request.");
     }
 
+    /// <summary>Counts the caller as an attendee whose first page had this status.</summary>
+    public void CountFirstPage(HttpContext context, TestdbSite site, int status)
+    {
+        if (CartCookie.Read(context.Request) is { } id && Admit(context, id) is { Last: null } attendee)
+        {
+            attendee.Answered(Outcomes.Of(status), site.Config.Name, time.GetUtcNow());
+        }
+    }
+
     /// <summary>Testdb has replied. The response's cookie will say so too.</summary>
     public void Acknowledge(AttendeeWrite write) => roster.Acknowledge(write.Attendee, write.Site, write.Number);
 
