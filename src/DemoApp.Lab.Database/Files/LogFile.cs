@@ -20,7 +20,7 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
     /// <exception cref="IOException">The write failed.</exception>
     public void Append(ReadOnlySpan<byte> records, IReadOnlyList<ReadOnlyMemory<byte>>? segments)
     {
-        file ??= Open(VolumeFiles.Log(directory, index), FileMode.OpenOrCreate);
+        file ??= SharedFile.Open(VolumeFiles.Log(directory, index), FileMode.OpenOrCreate, FileAccess.ReadWrite);
         try
         {
             if (segments is null)
@@ -62,7 +62,7 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
         RandomAccess.Write(staged.Handle, segments[0].Span, 0);
         RandomAccess.Write(staged.Handle, segments[2].Span, recordLength - segments[2].Length);
         RandomAccess.SetLength(staged.Handle, recordLength);
-        File.Move(staged.Path, to, overwrite: true);
+        SharedFile.Replace(staged.Path, to);
         Dispose();
         (file, earlierBytes) = (staged.Handle, earlierBytes + length);
         (index, length) = (from, recordLength);
@@ -78,11 +78,8 @@ internal sealed class LogFile(string directory, long index, long length) : IDisp
     /// Opens an empty file. <see cref="FileMode.Create"/> would truncate even a new file, and ext4 flushes a truncated file when it is
     /// closed (auto_da_alloc), which would stall every write of the database.
     /// </summary>
-    public static SafeFileHandle Create(string path) =>
-        Open(path, new FileInfo(path) is { Exists: true, Length: > 0 } ? FileMode.Create : FileMode.OpenOrCreate);
-
-    private static SafeFileHandle Open(string path, FileMode mode) =>
-        File.OpenHandle(path, mode, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
+    public static SafeFileHandle Create(string path) => SharedFile.Open(
+        path, new FileInfo(path) is { Exists: true, Length: > 0 } ? FileMode.Create : FileMode.OpenOrCreate, FileAccess.ReadWrite);
 
     /// <summary>Truncates a partly written record. If that fails too, the next record overwrites it.</summary>
     private void RollBack()

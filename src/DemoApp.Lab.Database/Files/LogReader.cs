@@ -129,7 +129,7 @@ internal sealed class LogReader(Func<string> volume) : IDisposable
             try
             {
                 var path = VolumeFiles.Log(directory, index);
-                file = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+                file = SharedFile.Open(path, FileMode.Open, FileAccess.Read);
                 (fileIndex, offset) = (index, index == closed.Index ? closed.Offset : 0);
                 return true;
             }

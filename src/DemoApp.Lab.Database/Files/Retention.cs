@@ -35,20 +35,19 @@ internal static class Retention
             else
             {
                 // A power failure must not find the old snapshot deleted and the new one unwritten.
-                using var file = File.OpenHandle(
-                    VolumeFiles.Snapshot(directory, newest), FileMode.Open, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
+                using var file = SharedFile.Open(VolumeFiles.Snapshot(directory, newest), FileMode.Open, FileAccess.Write);
                 RandomAccess.FlushToDisk(file);
             }
         }
 
         foreach (var index in snapshots.Skip(keptSnapshots))
         {
-            File.Delete(VolumeFiles.Snapshot(directory, index));
+            SharedFile.Delete(VolumeFiles.Snapshot(directory, index));
         }
 
         foreach (var index in logs.Where(index => index < firstLog))
         {
-            File.Delete(VolumeFiles.Log(directory, index));
+            SharedFile.Delete(VolumeFiles.Log(directory, index));
         }
     }
 

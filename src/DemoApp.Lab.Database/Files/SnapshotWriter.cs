@@ -19,7 +19,7 @@ internal sealed class SnapshotWriter : IValueSink, IDisposable
         foreach (var volume in volumes)
         {
             var path = VolumeFiles.UnfinishedOf(VolumeFiles.Snapshot(volume.Directory, head.Position.Index));
-            Try(() => files.Add((volume, path, File.OpenHandle(path, FileMode.Create, FileAccess.Write))));
+            Try(() => files.Add((volume, path, SharedFile.Open(path, FileMode.Create, FileAccess.Write))));
         }
     }
 

@@ -71,7 +71,7 @@ internal sealed class Volume : IDisposable
     public void Keep(SnapshotFile head)
     {
         var file = VolumeFiles.Snapshot(Directory, head.Position.Index);
-        File.Move(VolumeFiles.UnfinishedOf(file), file, overwrite: true);
+        SharedFile.Replace(VolumeFiles.UnfinishedOf(file), file);
     }
 
     /// <inheritdoc cref="Retention.Prune"/>
@@ -135,12 +135,12 @@ internal sealed class Volume : IDisposable
         {
             foreach (var index in VolumeFiles.Logs(Directory))
             {
-                File.Delete(VolumeFiles.Log(Directory, index));
+                SharedFile.Delete(VolumeFiles.Log(Directory, index));
             }
 
             foreach (var index in VolumeFiles.Snapshots(Directory))
             {
-                File.Delete(VolumeFiles.Snapshot(Directory, index));
+                SharedFile.Delete(VolumeFiles.Snapshot(Directory, index));
             }
         }
     }

@@ -58,7 +58,7 @@ internal sealed record VolumeContent(ReplicaId? Self, Replica Replica, LogPositi
         foreach (var index in snapshots)
         {
             var file = VolumeFiles.Snapshot(directory, index);
-            if (SnapshotFile.Decode(File.ReadAllBytes(file), out var state) is { } head)
+            if (SnapshotFile.Decode(SharedFile.ReadAllBytes(file), out var state) is { } head)
             {
                 var reading = SnapshotCodec.Read(state);
                 if (reading.IsWhole)
@@ -118,7 +118,7 @@ internal sealed record VolumeContent(ReplicaId? Self, Replica Replica, LogPositi
 
             var file = VolumeFiles.Log(directory, logs[i]);
             var replay = new LogReplay(replica);
-            var scan = LogScan.Run(File.ReadAllBytes(file), tail, (_, payload) => replay.Apply(payload));
+            var scan = LogScan.Run(SharedFile.ReadAllBytes(file), tail, (_, payload) => replay.Apply(payload));
             replay.Flush();
             if (!replay.IsWhole || scan.Damaged > 0 || (scan.Torn && i + 1 < logs.Count))
             {

@@ -24,7 +24,7 @@ public static class VolumeFormat
     /// <summary>Returns the version at the start of a file, or null if there is none.</summary>
     public static int? ReadVersion(string file)
     {
-        using var stream = File.OpenRead(file);
+        using var stream = SharedFile.OpenRead(file);
         var start = new byte[Math.Min(stream.Length, MaxScanBytes)];
         stream.ReadExactly(start);
         if (SnapshotFile.Decode(start, out var state) is not null)

@@ -24,7 +24,7 @@ internal readonly record struct VolumeState(ReplicaId Owner, LogPosition Tail, b
         {
             var file = VolumeFiles.Log(directory, index);
             var start = from.Index < index ? new LogPosition(from.Epoch, index, 0) : from;
-            var scan = LogScan.Run(File.ReadAllBytes(file), start, (_, payload) => VolumeFormat.Check(file, payload));
+            var scan = LogScan.Run(SharedFile.ReadAllBytes(file), start, (_, payload) => VolumeFormat.Check(file, payload));
             whole &= scan.Damaged == 0 && from.Index >= index;
             from = scan.Tail.Index > from.Index ? scan.Tail : from;
             (logIndex, length) = (index, scan.Whole);
@@ -36,7 +36,7 @@ internal readonly record struct VolumeState(ReplicaId Owner, LogPosition Tail, b
 
         foreach (var (file, end) in torn)
         {
-            using var handle = File.OpenHandle(file, FileMode.Open, FileAccess.ReadWrite);
+            using var handle = SharedFile.Open(file, FileMode.Open, FileAccess.ReadWrite);
             RandomAccess.SetLength(handle, end);
         }
 
@@ -49,7 +49,7 @@ internal readonly record struct VolumeState(ReplicaId Owner, LogPosition Tail, b
         foreach (var index in VolumeFiles.Snapshots(directory))
         {
             var file = VolumeFiles.Snapshot(directory, index);
-            if (SnapshotFile.Decode(File.ReadAllBytes(file), out var state) is { } head)
+            if (SnapshotFile.Decode(SharedFile.ReadAllBytes(file), out var state) is { } head)
             {
                 VolumeFormat.Check(file, state);
                 return (head.Self, head.Position, whole);

@@ -33,7 +33,7 @@ internal static class Follower
 
         foreach (var log in logs)
         {
-            var bytes = File.ReadAllBytes(log);
+            var bytes = SharedFile.ReadAllBytes(log);
             var (missing, missesMerge) = (0, false);
             var scan = LogScan.Run(bytes, volume.Tail, (record, _) =>
             {

@@ -12,14 +12,21 @@ internal sealed class DiskKeeper(ReportOptions options, ILogger<DiskKeeper> logg
 
     private readonly SummaryCache summaries = new(logger);
 
-    public async Task KeepAsync(Report report, CancellationToken cancellationToken)
+    /// <summary>Windows neither replaces nor deletes a report while a request reads it.</summary>
+    private readonly Lock files = new();
+
+    public Task KeepAsync(Report report, CancellationToken cancellationToken)
     {
-        AtomicFile.Write(PathOf(report.Id), file => ReportJson.Write(report, file));
-        summaries.Add(report);
-        foreach (var old in Ids().Skip(options.Most))
+        lock (files)
         {
-            await DeleteAsync(old, cancellationToken);
+            AtomicFile.Write(PathOf(report.Id), file => ReportJson.Write(report, file));
+            summaries.Add(report);
+            foreach (var old in Ids().Skip(options.Most))
+            {
+                Delete(old);
+            }
         }
+        return Task.CompletedTask;
     }
 
     public Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken) =>
@@ -27,11 +34,16 @@ internal sealed class DiskKeeper(ReportOptions options, ILogger<DiskKeeper> logg
 
     public Task<IEnumerable<string>> IdsAsync(CancellationToken cancellationToken) => Task.FromResult(Ids());
 
-    public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken)
+    public Task<Report?> FindAsync(string id, CancellationToken cancellationToken) => Task.FromResult(Find(id));
+
+    private Report? Find(string id)
     {
         try
         {
-            return ReportJson.IsId(id) ? ReportJson.Read(await File.ReadAllTextAsync(PathOf(id), cancellationToken), $"Report {id}") : null;
+            lock (files)
+            {
+                return ReportJson.IsId(id) ? ReportJson.Read(File.ReadAllText(PathOf(id)), $"Report {id}") : null;
+            }
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -40,11 +52,11 @@ internal sealed class DiskKeeper(ReportOptions options, ILogger<DiskKeeper> logg
     }
 
     /// <summary>What a later release wrote is not this program's to delete.</summary>
-    private async Task DeleteAsync(string id, CancellationToken cancellationToken)
+    private void Delete(string id)
     {
         try
         {
-            await FindAsync(id, cancellationToken);
+            Find(id);
             File.Delete(PathOf(id));
         }
         catch (NewerFormatException)
