@@ -5,7 +5,7 @@ using DemoApp.Tester.Verdicts;
 
 namespace DemoApp.Tester;
 
-/// <summary>Learns what the application does, and plays each scenario. Each scenario gets new processes.</summary>
+/// <summary>Learns what the application does, and plays each scenario.</summary>
 internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
 {
     private AppTestOptions Options => lab.Options;
@@ -13,7 +13,7 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
     /// <summary>Adds the results to the report, or why the rest could not be run.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
-        await using var application = new Application(lab);
+        await using var application = new Application(lab, output);
         try
         {
             await StartAsync(application, ct);
@@ -58,6 +58,8 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         report.Remarks.AddRange(learner.DescribeStart());
         TextReport.WriteBaseline(report, output);
 
+        // The test cannot take a seed back from the user's server, and the command may refuse to seed twice.
+        var keepsProcesses = Options.Attaches || (!lab.OwnsServer && learner.HasSeeded(baseline));
         Observation? last = null;
         foreach (var (index, scenario) in Options.Scenarios.Index())
         {
@@ -80,27 +82,31 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
             {
                 return await runner.RunAsync(scenario, baseline, ct);
             }
-            if (!Options.Attaches)
+            if (keepsProcesses)
             {
-                await RestartAsync(application, ct);
-                return await runner.RunAsync(scenario, await learner.WaitForSameWorkAsync(baseline, ct), ct);
+                var result = await RunWithoutRestartAsync(runner, scenario, last, ct);
+                if (Options.Attaches || result.Verdict == Verdict.Passed)
+                {
+                    return result;
+                }
+                output.WriteLine("  That did not pass, perhaps because of an earlier scenario");
             }
-            if (await runner.WaitForRecoveryAsync(last, ct))
-            {
-                return await runner.RunAsync(scenario, baseline, ct);
-            }
-            var gap = $"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone.";
-            return new(scenario, null) { Gaps = [gap] };
+            // A fault leaves traces in a client, such as a grown pool, a longer retry delay or another order of its servers.
+            await application.PrepareRestartAsync(ct);
+            await application.StartAsync(ct);
+            return await runner.RunAsync(scenario, await learner.WaitForSameWorkAsync(baseline, ct), ct);
         }
     }
 
-    /// <summary>A fault leaves traces in a client, such as a grown pool, a longer retry delay or another order of its servers.</summary>
-    private async Task RestartAsync(Application application, CancellationToken ct)
+    private async Task<ScenarioResult> RunWithoutRestartAsync(
+        ScenarioRunner runner, Scenario scenario, Observation last, CancellationToken ct)
     {
-        // A request that is cut off could leave a lock behind, which the new process would wait for.
-        await application.Load.StopAsync(ScenarioRunner.RunUp);
-        await application.DisposeAsync();
-        await (lab.Sentinel?.HealAsync(ct) ?? Task.CompletedTask);
-        await application.StartAsync(ct);
+        output.WriteLine($"  The application is not restarted. Waiting for it to recover from {last.Scenario.Name}");
+        if (await runner.WaitForRecoveryAsync(last, ct))
+        {
+            return await runner.RunAsync(scenario, last.Baseline, ct);
+        }
+        var gap = $"The application has not recovered from {last.Scenario.Name}. Restart it, and run this scenario alone.";
+        return new(scenario, null) { Gaps = [gap] };
     }
 }

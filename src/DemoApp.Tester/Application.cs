@@ -2,14 +2,17 @@ using System.Net.Sockets;
 using DemoApp.Tester.Learning;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Requests;
+using DemoApp.Tester.Servers;
 
 namespace DemoApp.Tester;
 
 /// <summary>The application under test: its process, its workers, and the requests to it.</summary>
-internal sealed class Application(TestLab lab) : IAsyncDisposable
+internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDisposable
 {
-    /// <summary>How long a port may stay taken, for example by the copy that was just stopped.</summary>
+    /// <summary>How long a port may stay taken, for example by a copy that the user has just stopped.</summary>
     private static readonly TimeSpan PortTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(2);
 
     private List<WorkerSupervisor> workers = [];
 
@@ -26,11 +29,14 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
 
     public IReadOnlyList<WorkerExit> WorkerExits => [.. workers.SelectMany(worker => worker.Exits)];
 
+    private IEnumerable<Uri> LocalUrls =>
+        lab.Options.Requests.Urls.Select(url => new Uri(RequestTemplate.Fill(url, 0))).Where(url => url.IsLoopback);
+
     /// <summary>Starts the processes. The caller stops the previous ones first.</summary>
     /// <exception cref="AppTestException">It cannot be started, or its port is taken.</exception>
     public async Task StartAsync(CancellationToken ct)
     {
-        foreach (var url in lab.Options.Requests.Urls.Select(url => new Uri(RequestTemplate.Fill(url, 0))).Where(url => url.IsLoopback))
+        foreach (var url in LocalUrls)
         {
             // Otherwise the test would judge another program, such as a copy of the application that is still running.
             if (!await lab.WaitAsync(() => !IsListening(url), PortTimeout, ct))
@@ -44,11 +50,40 @@ internal sealed class Application(TestLab lab) : IAsyncDisposable
         workers = [.. Enumerable.Range(1, lab.Options.Workers.Count).Select(number => new WorkerSupervisor(lab, number))];
     }
 
+    /// <summary>Stops the processes, and empties a server that the test owns. The next start then finds what the first one found.</summary>
+    /// <exception cref="AppTestException">The application keeps its port.</exception>
+    public async Task PrepareRestartAsync(CancellationToken ct)
+    {
+        output.WriteLine(lab.OwnsServer ? "  Restarting the application on an empty Redis" : "  Restarting the application");
+        // A request that is cut off could leave a lock behind, which the new process would wait for.
+        await Load.StopAsync(ScenarioRunner.RunUp);
+        await DisposeAsync();
+
+        // A container is no child of its command, and may take much longer to stop.
+        foreach (var url in LocalUrls.Where(IsListening))
+        {
+            output.WriteLine($"  Waiting up to {Wording.Format(StopTimeout)} for it to stop listening at {url.Authority}");
+            if (!await lab.WaitAsync(() => !IsListening(url), StopTimeout, ct))
+            {
+                throw new AppTestException($"The application still listens at {url.Authority}. Its command must stop it on SIGTERM.");
+            }
+        }
+        if (lab.Sentinel is { } group)
+        {
+            output.WriteLine("  Waiting for the Sentinels to agree");
+            await group.HealAsync(ct);
+        }
+        if (lab.OwnsServer)
+        {
+            await ServerProbe.EmptyAsync(lab.Sentinel?.Server ?? lab.Server, lab.Time, ct);
+        }
+    }
+
     /// <summary>Returns the last lines of the command and of each worker.</summary>
     public async Task<string[]> DescribeOutputAsync()
     {
-        var output = Process is null ? [] : await Process.DescribeOutputAsync();
-        return [.. output, .. workers.SelectMany(worker => worker.DescribeOutput())];
+        var lines = Process is null ? [] : await Process.DescribeOutputAsync();
+        return [.. lines, .. workers.SelectMany(worker => worker.DescribeOutput())];
     }
 
     public async ValueTask DisposeAsync()

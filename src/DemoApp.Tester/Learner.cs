@@ -43,7 +43,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <exception cref="AppTestException">It does not.</exception>
     public async Task<Baseline> WaitForSameWorkAsync(Baseline earlier, CancellationToken ct)
     {
-        isRestarted = true;
+        (isRestarted, hasNamedProblem) = (true, false);
         var servedAt = await StartRequestsAsync(ct);
         // A start may take any time, so no pause in it exceeds a limit.
         var patientLab = lab with { Options = Options with { BackWithin = Options.StartTimeout } };
@@ -62,6 +62,10 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work yet as it did before.";
         }
     }
+
+    /// <summary>Returns whether the application has made a write that is no part of its recurring work.</summary>
+    public bool HasSeeded(Baseline baseline) => Exchanges.Any(
+        exchange => exchange is { IsWrite: true, WasApplied: true } && !baseline.Expectations.Any(work => work.Matches(exchange)));
 
     /// <summary>Stops the test if the server has refused a command that the application needs.</summary>
     public void CheckRefusals()
@@ -233,6 +237,8 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     private string Advise(Exchange refused) => refused.Activity.Command switch
     {
         "SENTINEL" when !Options.UsesSentinel => Mismatches.NeedsSentinel,
+        "CLUSTER" when Exchanges.Count(exchange => exchange.Activity.Command is "CLUSTER") == 1 =>
+            "Some clients only probe with that. If yours is set to cluster mode, set it to a single server.",
         "CLUSTER" => ServerProbe.NoCluster,
         _ when refused.ErrorCode is "NOAUTH" or "WRONGPASS" or "NOPERM" =>
             "Use the credentials in REDIS_URL, and check what that user may do.",

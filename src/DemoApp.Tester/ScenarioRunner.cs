@@ -90,7 +90,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         };
     }
 
-    /// <returns>Whether an attached application is ready for another fault.</returns>
+    /// <returns>Whether an application that keeps running is ready for another fault.</returns>
     public async Task<bool> WaitForRecoveryAsync(Observation last, CancellationToken ct)
     {
         await (lab.Sentinel?.HealAsync(ct) ?? Task.CompletedTask);
@@ -103,7 +103,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
     /// <summary>A refused connection leaves no trace, so the address accepts the first one. The fault counts from then.</summary>
     private async Task StartColdAsync(CancellationToken ct)
     {
-        await application.DisposeAsync();
+        await application.PrepareRestartAsync(ct);
         await lab.First.SetModeAsync(ProxyMode.Silent, ct);
         await application.StartAsync(ct);
         application.Load.Start();

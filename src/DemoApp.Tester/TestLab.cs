@@ -22,6 +22,9 @@ internal sealed record TestLab(
     /// <summary>The address that the faults hit: the first cluster's, or the master's.</summary>
     public FaultProxy First => Sentinel?.Master ?? Proxies[0];
 
+    /// <summary>The test never deletes anything on a server of the user's.</summary>
+    public bool OwnsServer => Server is not ExternalServer;
+
     /// <summary>Where the application looks for Redis first.</summary>
     public int Port => Proxies[0].Port;
 

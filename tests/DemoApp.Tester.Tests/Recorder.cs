@@ -19,7 +19,7 @@ internal static class Recorder
 
     private static async Task<Recording> RunAsync(TestLab lab, CancellationToken ct)
     {
-        await using var application = new Application(lab);
+        await using var application = new Application(lab, TextWriter.Null);
         await application.StartAsync(ct);
         try
         {

@@ -32,7 +32,7 @@ internal sealed class SentinelGroup(
 
     public required string MasterName { get; init; }
 
-    public IRedisServer Server => nodes[0].Server;
+    public IRedisServer Server => nodes[masterIndex].Server;
 
     public IReadOnlyList<FaultProxy> Sentinels => [.. sentinels.Select(sentinel => sentinel.Proxy)];
 

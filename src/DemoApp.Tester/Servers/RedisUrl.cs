@@ -19,7 +19,8 @@ internal sealed partial record RedisUrl(
     public string ClientOptions { get; private init; } = "";
 
     /// <summary>The database and the protocol as such options.</summary>
-    public string SessionOptions => (Database == 0 ? "" : $",defaultDatabase={Database}") + (Protocol is null ? "" : $",protocol=resp{Protocol}");
+    public string SessionOptions =>
+        (Database == 0 ? "" : $",defaultDatabase={Database}") + (Protocol is null ? "" : $",protocol=resp{Protocol}");
 
     public static bool HasScheme(string text) => Scheme().IsMatch(text.Trim());
 

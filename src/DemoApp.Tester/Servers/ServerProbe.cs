@@ -49,9 +49,11 @@ internal static partial class ServerProbe
         return new(replies[2]);
     }
 
-    /// <summary>Empties a server that the test has started, and that refuses FLUSHALL, as an Active-Active database does.</summary>
-    public static async Task DeleteKeysAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
+    /// <summary>Empties a server that the test has started.</summary>
+    public static async Task EmptyAsync(IRedisServer server, TimeProvider time, CancellationToken ct)
     {
+        await AskAsync(server, [RespValue.EncodeCommand("FLUSHALL"), RespValue.EncodeCommand("FUNCTION", "FLUSH")], time, ct);
+        // An Active-Active database refuses FLUSHALL.
         var keys = (await AskAsync(server, [RespValue.EncodeCommand("KEYS", "*")], time, ct))[0].Items;
         foreach (var chunk in keys.Chunk(1000))
         {

@@ -41,6 +41,10 @@ internal sealed class Advice(Observation seen)
         {
             return $"One of the application's processes has exited. {Supervisor}";
         }
+        if (HasStoppedFetching(late))
+        {
+            return "It has stopped fetching. After an error, a worker must fetch again on a new connection, or exit to be restarted.";
+        }
         if (seen.Scenario.NeedsSecondCluster || seen.Failover is not null || !WasUnreachable || FindErrorCode(late) is not null)
         {
             return ForLateReturn(late);
@@ -80,7 +84,9 @@ internal sealed class Advice(Observation seen)
         return Say(needed, AreConnectionsDead ? settings.DeadConnection : settings.Timeout);
     }
 
-    public string? ForLateReturn(Recovery late)
+    public string? ForLateReturn(Recovery late) => ForClient(late) ?? ForSkippedRedis();
+
+    private string? ForClient(Recovery late)
     {
         if (FindErrorCode(late) is { } code)
         {
@@ -98,7 +104,7 @@ internal sealed class Advice(Observation seen)
         {
             return "When the first address of REDIS_URLS fails, the application must switch to the second.";
         }
-        if (seen.Had(ProxyMode.Demoted))
+        if (seen.Had(ProxyMode.Demoted) && !HasConnectedSinceReturn())
         {
             return ForError("READONLY");
         }
@@ -116,6 +122,24 @@ internal sealed class Advice(Observation seen)
     }
 
     private static string Say(string behaviour, string? more) => more is null ? behaviour : $"{behaviour}\n{more}";
+
+    /// <summary>While Redis can be reached, every attempt shows on the wire.</summary>
+    private bool HasStoppedFetching(Recovery late) =>
+        late.After is null && !WasUnreachable && seen.Failover is null && FindErrorCode(late) is not ("NOGROUP" or "NOSCRIPT")
+        && !seen.Exchanges.Any(fetch => late.Expectation!.Matches(fetch) && (fetch.IsOpen || fetch.SentAt > seen.Now - seen.BackWithin));
+
+    private bool HasConnectedSinceReturn() =>
+        seen.Exchanges.DistinctBy(exchange => exchange.Connection).Any(first => first.SentAt >= seen.ReturnedAt && first.Succeeded);
+
+    private string? ForSkippedRedis()
+    {
+        var (from, until) = (seen.ReturnedAt + PromptReconnect, seen.ReturnedAt + seen.BackWithin);
+        var hasAnswered = seen.Requests.Any(request => request.Status is not null && request.StartedAt >= from && request.EndedAt < until);
+        var hasAsked = seen.Exchanges.Any(
+            exchange => exchange is { IsWork: true, IsFromWorker: false } && exchange.SentAt >= from && exchange.SentAt < until);
+        return hasAnswered && !hasAsked
+            ? "It answered requests without asking Redis. If a circuit breaker does that, it must try Redis again sooner." : null;
+    }
 
     /// <summary>One command's error often keeps the application from sending the others.</summary>
     private string? FindErrorCode(Recovery late) => seen.Baseline.Expectations.OrderBy(expected => expected != late.Expectation)

@@ -16,6 +16,11 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
 
     private int UnwrittenCount => Accepted.Count(request => !written.Contains(request.Number));
 
+    /// <summary>A write may follow its response, so the latest requests do not count.</summary>
+    private int MinWrites => requests.Count(request => url.IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
+
+    private int MaxWrites => requests.Count(request => url.IsAccepted(request) || request.IsOpen);
+
     private bool IsGet => seen.Options.Requests.EffectiveMethod == HttpMethod.Get;
 
     /// <summary>A POST that reads before it writes more likely checks for a duplicate, and its write matters.</summary>
@@ -82,9 +87,10 @@ internal sealed class WriteRules(Observation seen, UrlBaseline url, TimeSpan jud
         }
         var applied = seen.Exchanges.Where(exchange => write.Matches(exchange) && exchange.WasApplied)
             .Where(exchange => exchange.SentAt >= requests[0].StartedAt).Sum(exchange => exchange.Count);
-        // A write may precede or follow its response, so the latest requests count for neither remark.
-        var atLeast = requests.Count(request => url.IsAccepted(request) && request.EndedAt < seen.Now - (4 * Rhythm.Burst));
-        var atMost = requests.Count(request => url.IsAccepted(request) || request.IsOpen);
+        // Timing does not prove which URL writes, so a remark must hold whichever it is.
+        var ofEachUrl = seen.Baseline.Urls.Where(other => !other.OnlyPings).Select(other => new WriteRules(seen, other, judgedUntil))
+            .Append(this).ToList();
+        var (atLeast, atMost) = (ofEachUrl.Min(rules => rules.MinWrites), ofEachUrl.Max(rules => rules.MaxWrites));
         var hint = seen.Options.Requests.HasToken(url.Url) ? "" : " Use {id} to follow each write.";
         if (applied < atLeast)
         {

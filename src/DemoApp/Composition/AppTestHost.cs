@@ -157,7 +157,7 @@ internal static class AppTestHost
             await lab.RestartTestdbAsync(0, ct);
             if (losesData)
             {
-                await ServerProbe.DeleteKeysAsync(this, Time, ct);
+                await ServerProbe.EmptyAsync(this, Time, ct);
             }
         }
 

@@ -87,7 +87,7 @@ public sealed class ExampleTests(SideBySide runs)
         return ["--url", test.Url, "--scenario", $"outage,{second}", "--", .. GetCommand(row)];
     }
 
-    private static string[] GetCommand(string language) => language switch
+    internal static string[] GetCommand(string language) => language switch
     {
         "csharp" => ["dotnet", Example("csharp", "bin", Repository.Configuration, "net10.0", "Cart.dll")],
         "node" => [PathTools.Find("node"), Example("node", "server.mjs")],

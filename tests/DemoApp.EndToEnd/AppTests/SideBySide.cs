@@ -36,6 +36,7 @@ public sealed class SideBySide : IAsyncDisposable
         Start<SentinelTests>("sentinel", SentinelTests.GetArguments);
         Start<FrameworkTests>("frameworks", FrameworkTests.GetArguments);
         Start<QueueTests>("queues", QueueTests.GetArguments);
+        Start<ShapeTests>("shapes", ShapeTests.GetArguments);
     }
 
     /// <param name="row">The test must name it in its <see cref="NeedsRunAttribute"/>.</param>

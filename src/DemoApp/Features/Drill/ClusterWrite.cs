@@ -10,6 +10,9 @@ internal sealed record ClusterWrite(
 {
     private const int MaxLength = 250;
 
+    /// <summary><c>kubectl rollout restart</c> sets it on the pod template.</summary>
+    private const string RestartAnnotation = "kubectl.kubernetes.io/restartedAt";
+
     /// <summary>The object as kubectl names it, such as redb/testdb.</summary>
     public string Target => Kind switch
     {
@@ -27,6 +30,7 @@ internal sealed record ClusterWrite(
             "create" => $"created {Target}",
             "delete" => $"deleted {Target}",
             "exec" => $"ran {string.Join(' ', Command is ["rladmin", ..] ? Command : Command.Take(1))} in {Target}",
+            _ when Fields.Count == 1 && Fields.Keys.Single().Contains(RestartAnnotation, StringComparison.Ordinal) => $"restarted {Target}",
             _ => $"{string.Join(", ", Fields.Select(DescribeField))} on {Target}",
         };
         return text.Length > MaxLength ? $"changed {Target}" : text;

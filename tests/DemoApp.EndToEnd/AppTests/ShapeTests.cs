@@ -1,0 +1,81 @@
+using System.Diagnostics;
+using DemoApp.EndToEnd.Deployment.Own;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.AppTests;
+
+/// <summary>What passed with release 13e716f4 still passes, and a verdict says only what it observed.</summary>
+[Collection(typeof(DefaultLimits))]
+public sealed class ShapeTests(SideBySide runs)
+{
+    private const string TwoScenarios = "node-failure,restart";
+    private static readonly string Script = Path.Combine(Repository.Root, "tests", "libraries", "shapes.py");
+
+    private static string Python => CondaTools.Find("python3");
+
+    [Theory]
+    [InlineData("manual-csharp", 0, "PASS  dead-connections")]
+    [InlineData("manual-node", 0, "PASS  dead-connections")]
+    [InlineData("manual-python", 0, "PASS  dead-connections")]
+    [InlineData("manual-orders", 0, "PASS  dead-connections")]
+    [InlineData("shape-seed", 0, "Restarting the application on an empty Redis")]
+    [InlineData("shape-reader", 0, "^(?!.*Writes are missing)")]
+    [InlineData("shape-worker", 1, "It has stopped fetching")]
+    [InlineData("shape-breaker", 1, "without asking Redis")]
+    [NeedsRun("{0}")]
+    public async Task CommandLine_GetsItsVerdict(string row, int exitCode, string output)
+    {
+        var run = await runs[row];
+
+        Assert.True(run.Answer.ExitCode == exitCode, run.Text);
+        Assert.Matches($"(?s){output}", run.Text);
+    }
+
+    [Fact]
+    public async Task Seed_OnTheUsersServer_RunsOnce()
+    {
+        using var redis = new PlainRedis();
+        await redis.StartAsync();
+        var test = new AppTestCommand();
+
+        var answer =
+            await test.RunAsync("--redis", redis.Address, "--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, "seed");
+
+        Assert.Contains("The application is not restarted", answer.Succeeded().Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Service_ThatNeedsTenSecondsToStop_IsWaitedFor()
+    {
+        var (test, pipe) = (new AppTestCommand(), Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()));
+        (await Tool.RunAsync("mkfifo", [pipe])).Succeeded();
+        using var daemon = Process.Start(new ProcessStartInfo(Python, [Script, "daemon", pipe]) { RedirectStandardError = true })!;
+        try
+        {
+            var answer = await test.RunAsync(
+                "--url", test.Url, "--scenario", TwoScenarios, "--", "sh", "-c", $"exec >{pipe}; echo $REDIS_URL $PORT; sleep 600");
+
+            Assert.Contains("to stop listening", answer.Succeeded().Output, StringComparison.Ordinal);
+        }
+        finally
+        {
+            daemon.Kill(entireProcessTree: true);
+            File.Delete(pipe);
+        }
+    }
+
+    internal static string[] GetArguments(string row, AppTestCommand test, string folder) => row.Split('-') switch
+    {
+        ["manual", "orders"] =>
+        [
+            "-X", "POST", "--url", $"http://{new Uri(test.Url).Authority}/orders/{{id}}", "--", "sh", "-c",
+            $"cd '{Repository.Root}/examples/python'; {Python} orders.py & while :; do {Python} packer.py; sleep 1; done",
+        ],
+        ["manual", var language] => ["--url", test.Url, "--", .. ExampleTests.GetCommand(language), "--resilient"],
+        [_, "seed"] => ["--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, "seed"],
+        [_, "worker"] => ["--scenario", "demotion", "--worker", $"{Python} '{Script}' worker"],
+        [_, "reader"] => ["--url", test.Url, "--url", $"{test.Url}/products", "--scenario", "out-of-memory", "--", Python, Script, "plain"],
+        _ => ["--url", test.Url, "--scenario", "slow", "--", Python, Script, "breaker"],
+    };
+}
