@@ -22,8 +22,6 @@ internal static partial class Resilient
         await Task.WhenAny(members.Select(member => member.Connection));
 
         app.MapPost("/cart", AddToCartAsync);
-        // GET is only here for older callers. Leave it out, because browsers and proxies repeat a GET whenever they like.
-        app.MapGet("/cart", AddToCartAsync);
 
         async Task<IResult> AddToCartAsync(HttpRequest request)
         {
@@ -52,7 +50,7 @@ internal static partial class Resilient
     {
         RateLimiterRejectedException => StatusCodes.Status429TooManyRequests,
         TimeoutRejectedException or RedisTimeoutException => StatusCodes.Status504GatewayTimeout,
-        RedisException or RedisCommandException or ObjectDisposedException => StatusCodes.Status500InternalServerError,
+        RedisException or RedisCommandException => StatusCodes.Status500InternalServerError,
         _ => null,
     };
 
@@ -105,7 +103,9 @@ internal static partial class Resilient
 
     private sealed class Member(ConfigurationOptions options)
     {
+        private static readonly TimeProvider Time = TimeProvider.System;
         private readonly Lock gate = new();
+        private long replacedAt;
 
         public Task<ConnectionMultiplexer> Connection { get; private set; } = ConnectionMultiplexer.ConnectAsync(options);
 
@@ -120,16 +120,25 @@ internal static partial class Resilient
             catch (Exception error) when (LeadsToReplica(redis, error))
             {
                 // After a failover, a connection may lead to a replica. One of the failed requests replaces it.
+                // The address may still lead there too, so this happens at most twice a second.
                 lock (gate)
                 {
-                    if (Connection == connection)
+                    if (Connection == connection && Time.GetElapsedTime(replacedAt) > TimeSpan.FromMilliseconds(500))
                     {
+                        replacedAt = Time.GetTimestamp();
                         Connection = ConnectionMultiplexer.ConnectAsync(options);
-                        _ = redis.CloseAsync();
+                        _ = CloseLaterAsync(redis);
                     }
                 }
                 throw;
             }
+        }
+
+        // Other requests still use the old connection. They get the server's own error, or their timeout, before it closes.
+        private static async Task CloseLaterAsync(ConnectionMultiplexer redis)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(2), Time);
+            await redis.DisposeAsync();
         }
 
         // A client that knows its server to be a replica refuses writes by itself, so it never gets READONLY.

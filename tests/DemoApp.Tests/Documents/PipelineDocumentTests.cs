@@ -10,7 +10,7 @@ public sealed class PipelineDocumentTests
     {
         var example = Read("examples/csharp/Resilient.cs");
 
-        Assert.Equal(example, Read("docs/writes.md").Split("```csharp\n")[1].Split("```")[0]);
+        Assert.Equal(example, Read("docs/writes.md").Split("```csharp\n")[^1].Split("```")[0]);
         Assert.InRange(example.Count('\n'), 1, 160);
     }
 
