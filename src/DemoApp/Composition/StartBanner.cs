@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Hosting.Server;
 
 namespace DemoApp.Composition;
 
-/// <summary>The text that the program prints once it listens. Scripts parse its lines with Passcode, redis-cli and Ctrl-C.</summary>
+/// <summary>The text that the program prints once the shop is ready. Scripts parse its lines with Passcode, redis-cli and Ctrl-C.</summary>
 /// <param name="Address">The program's address on this machine, without a trailing slash.</param>
 internal sealed record StartBanner(string Address, Target Target)
 {
@@ -39,14 +39,18 @@ internal sealed record StartBanner(string Address, Target Target)
     public bool IsWindows { get; init; } = OperatingSystem.IsWindows();
 
     /// <param name="app">Not started yet.</param>
-    public static void PrintWhenStarted(WebApplication app, StartOptions start) => app.Lifetime.ApplicationStarted.Register(() =>
+    public static void PrintWhenStarted(WebApplication app, StartOptions start) =>
+        app.Lifetime.ApplicationStarted.Register(() => _ = PrintWhenReadyAsync(app, start));
+
+    private static async Task PrintWhenReadyAsync(WebApplication app, StartOptions start)
     {
-        // This event also fires after a start that was interrupted, or whose lab failed.
+        await ShopWarmUp.RunAsync(app.Services);
+        // The event also fires after a start that was interrupted, or whose lab failed.
         if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
             Console.WriteLine(Create(app, start).GetText());
         }
-    });
+    }
 
     public string GetText()
     {
