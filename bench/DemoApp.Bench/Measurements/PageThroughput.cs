@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Bench.Load;
+using DemoApp.Bench.Proxies;
 using DemoApp.Bench.Running;
 
 namespace DemoApp.Bench.Measurements;
@@ -10,54 +11,76 @@ internal static class PageThroughput
     private const int Connections = 64;
     private static readonly int WarmUpSeconds = Runs.Size(12, quick: 1), TurnSeconds = Runs.Size(3, quick: 1);
     private static readonly int Rounds = Runs.Size(3, quick: 1);
-    private static readonly string[] Scripts = ["first", "returning"];
 
-    public static async Task<Figure[]> MeasureAsync(CancellationToken ct)
+    public static async Task<Figure[]> MeasureAsync(CancellationToken ct) =>
+        [.. await MeasureRoomAsync(ct), .. await MeasureLocalAsync(ct)];
+
+    private static async Task<Figure[]> MeasureRoomAsync(CancellationToken ct)
+    {
+        await using var redis = await Servers.RedisAsync(ct);
+        using var distant = new DelayProxy(redis.Port);
+        await using var ours = await Servers.DemoAppAsync([distant.Port], ct);
+        await using var naive = await Servers.NaiveAsync(distant.Port, ct);
+        await WarmUpAsync([ours, naive], ["returning", "room"], ct);
+        var rates = await MeasureRatesAsync([ours, naive], "room", ct);
+        return [Compare("a room's refreshes", naive.Name, rates[ours], rates[naive], limit: 1.5)];
+    }
+
+    private static async Task<List<Figure>> MeasureLocalAsync(CancellationToken ct)
     {
         await using var redis = await Servers.RedisAsync(ct);
         await using var ours = await Servers.DemoAppAsync([redis.Port], ct);
         await using var withoutRedis = await Servers.WithoutRedisAsync(redis.Port, ct);
         await using var naive = await Servers.NaiveAsync(redis.Port, ct);
         await using var express = await Servers.ExpressAsync(redis.Port, ct);
-        ServerProcess[] shops = [ours, withoutRedis, naive, express];
+        ServerProcess[] peers = [naive, express, withoutRedis];
+        await WarmUpAsync([ours, .. peers], ["first", "returning"], ct);
+
+        List<Figure> figures = [];
+        foreach (var (script, load) in new[] { ("first", "first visits"), ("returning", "cart changes and pages") })
+        {
+            var rates = await MeasureRatesAsync([ours, .. peers], script, ct);
+            figures.AddRange(peers.Select(peer => Compare(load, peer.Name, rates[ours], rates[peer], peer == naive ? 1.2 : null)));
+        }
+        return figures;
+    }
+
+    private static Figure Compare(string load, string peer, double ours, double theirs, double? limit)
+    {
+        var (name, note) = ($"{load} a second, DemoApp versus the {peer}", $"{ours:N0} versus {theirs:N0}");
+        return limit is { } least
+            ? Figure.AtLeast(name, ours / theirs, least, "×", note) : Figure.WithoutLimit(name, ours / theirs, "×", note);
+    }
+
+    private static async Task WarmUpAsync(ServerProcess[] shops, string[] scripts, CancellationToken ct)
+    {
         foreach (var shop in shops)
         {
             Console.WriteLine($"  {shop.Name}: a page with a cart has {await PlaceOrdersAsync(shop, ct)} bytes");
-            await Task.WhenAll(Scripts.Select(script => WrkAsync(shop, script, Connections / 2, WarmUpSeconds, ct)));
+            await Task.WhenAll(scripts.Select(script => WrkAsync(shop, script, Connections / 2, WarmUpSeconds, ct)));
         }
+    }
 
-        var rates = new Dictionary<(ServerProcess Shop, string Script), List<double>>();
-        foreach (var script in Scripts.SelectMany(script => Enumerable.Repeat(script, Rounds)))
+    /// <returns>The median of each shop's rounds.</returns>
+    private static async Task<Dictionary<ServerProcess, double>> MeasureRatesAsync(
+        ServerProcess[] shops, string script, CancellationToken ct)
+    {
+        var rates = shops.ToDictionary(shop => shop, _ => new List<double>());
+        foreach (var shop in Enumerable.Repeat(shops, Rounds).SelectMany(round => round))
         {
-            foreach (var shop in shops)
+            var (rate, failures) = await WrkAsync(shop, script, Connections, TurnSeconds, ct);
+            // wrk counts an error page as an answer, and a shop that fails or stalls would distort the ratio.
+            if (failures > 0 || rate == 0)
             {
-                var (rate, failures) = await WrkAsync(shop, script, Connections, TurnSeconds, ct);
-                // wrk counts an error page as an answer, and a shop that fails or stalls would distort the ratio.
-                if (failures > 0 || rate == 0)
-                {
-                    throw new InvalidOperationException($"{shop.Name}, {script}.lua: {failures} failures at {rate:0} requests a second.");
-                }
-                rates.TryAdd((shop, script), []);
-                rates[(shop, script)].Add(rate);
+                throw new InvalidOperationException($"{shop.Name}, {script}.lua: {failures} failures at {rate:0} requests a second.");
             }
+            rates[shop].Add(rate);
         }
-        foreach (var ((shop, script), rounds) in rates)
+        foreach (var (shop, rounds) in rates)
         {
             Console.WriteLine($"  {shop.Name}, {script}.lua: {string.Join(", ", rounds.Select(rate => $"{rate:0}"))} a second");
         }
-
-        var (toNaive, toExpress, toBare) = (Compare(naive), Compare(express), Compare(withoutRedis));
-        return
-        [
-            Figure.AtLeast("pages a second, DemoApp versus the naive shop", toNaive.Ratio, 1.2, "×", toNaive.Note),
-            Figure.WithoutLimit("pages a second, DemoApp versus the Express shop", toExpress.Ratio, "×", toExpress.Note),
-            Figure.WithoutLimit("pages a second, DemoApp versus the same page without Redis", toBare.Ratio, "×", toBare.Note),
-        ];
-
-        (double Ratio, string Note) Compare(ServerProcess peer) => Scripts
-            .Select(script => (Ours: rates[(ours, script)].Median(), Theirs: rates[(peer, script)].Median()))
-            .Select(rate => (Ratio: rate.Ours / rate.Theirs, Note: $"{rate.Ours:N0} versus {rate.Theirs:N0}"))
-            .MinBy(comparison => comparison.Ratio);
+        return rates.ToDictionary(pair => pair.Key, pair => pair.Value.Median());
     }
 
     /// <summary>Places five orders and fills a cart, so that every shop has the same to show. Returns the page's size.</summary>

@@ -27,7 +27,11 @@ internal static class StartTime
             }
             Console.WriteLine($"  starts: {string.Join(", ", seconds.Select(time => $"{time:0.00} s"))}");
             var spread = $"{seconds.Min():0.0} to {seconds.Max():0.0} s";
-            return [Figure.WithoutLimit("time from the tool's start to the first page", seconds.Median(), "s", spread)];
+            return
+            [
+                Figure.WithoutLimit("time from the tool's start to the first page", seconds.Median(), "s", spread),
+                await BusyStart.MeasureAsync(Path.Combine(tools, "demoapp"), ct),
+            ];
         }
         finally
         {

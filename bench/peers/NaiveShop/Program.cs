@@ -11,8 +11,10 @@ builder.Services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory 
 builder.Services.AddScoped<Carts>();
 builder.Services.AddScoped<Shop>();
 builder.Services.AddRazorPages();
+builder.Services.AddResponseCompression();
 
 var app = builder.Build();
+app.UseResponseCompression();
 app.UseRouting();
 app.UseAuthorization();
 app.MapRazorPages();
