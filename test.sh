@@ -3,6 +3,7 @@
 #   ./test.sh                 the quick tier: needs only the .NET SDK
 #   ./test.sh --all           both tiers and the linters; as root on Debian it installs the tools they need,
 #                             and with micromamba it installs kubectl, Kubernetes, etcd and Redis 8 into .tools/
+#   ./test.sh --windows       the database's quick tests as a Windows program, under Wine
 #   ./test.sh --coverage      the coverage of src/DemoApp by both tiers of tests/DemoApp.Tests
 #   ./test.sh Operations      both tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
@@ -139,6 +140,7 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need ruby ruby
   /usr/bin/python3 -c 'import redis' 2>/dev/null || need python3-redis python3-redis
   ruby -e 'require "sidekiq"' 2>/dev/null || need ruby-sidekiq ruby-sidekiq
+  need wine wine
   need php php-cli
   php --ri redis >/dev/null 2>&1 || need php-redis php-redis
   conda_tools
@@ -207,6 +209,22 @@ report() { # project
   [ "$code" != 0 ] || [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"
 }
 
+windows() { # filters of xunit. Wine enforces Windows' rules for open files.
+  local project=DemoApp.Lab.Database.Tests
+  local folder=tests/$project/bin/windows
+  command -v wine >/dev/null || { skip 1 "wine is missing, so no Windows build ran"; return; }
+  # A restore for one runtime adds it to the lock files, so these go to obj/.
+  dotnet publish "tests/$project" --configuration "$configuration" --runtime win-x64 --self-contained --output "$folder" --verbosity quiet \
+    -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false || { fail "the Windows build failed"; return; }
+  # The runtime crashes under Wine 8 unless it runs one test at a time, with these two switches.
+  # Wine closes a socket gracefully when it is asked for a reset, which ListeningPortTests needs.
+  WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 \
+    timeout "$max_seconds" wine "$folder/$project.exe" -noLogo -noColor -parallel none -trait- Tier=Full -class- '*.ListeningPortTests' \
+    -result-trx "Z:$results/Windows.trx" "$@" 2>&1 </dev/null | cat >"$results/Windows.log"
+  echo $? >"$results/Windows.exit"
+  report Windows
+}
+
 area() { # name -> runs its tests and ends
   local name=${1#EndToEnd/} project found=() among=("${units[@]}")
   [ "$name" = "$1" ] || among=("$stories")
@@ -264,6 +282,7 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   run "$stories"
   report "$stories"
   checks "$linters"
+  windows -class '*.FailoverTests' -class '*.Files.*'
   finish
 }
 
@@ -286,6 +305,7 @@ coverage() { # Coverlet's collector needs "dotnet test"
 case "${1:-}" in
   "") quick ;;
   --all) all ;;
+  --windows) need wine wine; windows; finish ;;
   --coverage) coverage ;;
   *) area "$1" ;;
 esac
