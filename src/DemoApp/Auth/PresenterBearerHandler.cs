@@ -51,6 +51,10 @@ internal sealed class PresenterBearerHandler(
         }
         Response.Headers.WWWAuthenticate = "Bearer";
         var token = tokens.AreLetIn ? " or your cluster token" : "";
+        if (Request.Headers.Authorization.ToString().StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase))
+        {
+            return ProblemAsync(401, "Wrong passcode", $"The passcode{token} is wrong. DemoApp prints its passcode, unless you set one.");
+        }
         return ProblemAsync(401, "Sign in first",
             $"Only the presenter can do this. Sign in at /admin, or send the passcode{token} as a bearer token.");
     }

@@ -118,8 +118,10 @@ internal static class Commands
 
         public override int Invoke(ParseResult parseResult)
         {
-            var flagValues = parseResult.RootCommandResult.Command.Options.SelectMany(option => parseResult.GetResult(option)?.Tokens ?? []);
-            var topic = parseResult.Tokens.Except(flagValues).FirstOrDefault(token => token.Type != TokenType.Option && token.Value != "help");
+            var flagValues =
+                parseResult.RootCommandResult.Command.Options.SelectMany(option => parseResult.GetResult(option)?.Tokens ?? []);
+            var topic =
+                parseResult.Tokens.Except(flagValues).FirstOrDefault(token => token.Type != TokenType.Option && token.Value != "help");
             return parseResult.Print(Help.GetText(topic?.Value, folders));
         }
     }

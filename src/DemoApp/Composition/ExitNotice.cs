@@ -31,7 +31,8 @@ internal static class ExitNotice
     private static string[] DescribeFaults(ClusterSnapshot cluster)
     {
         string[] faults = [.. cluster.Chaos.Faults.Where(chaos => chaos is { IsShown: true, HasEnded: false }).Select(chaos => chaos.Name)];
-        return faults.Length == 0 ? [] : [$"{cluster.Name} still has a network fault. To end it:", $"  {EndFaultKind.Command(cluster, faults)}"];
+        return faults.Length == 0
+            ? [] : [$"{cluster.Name} still has a network fault. To end it:", $"  {EndFaultKind.Command(cluster, faults)}"];
     }
 
     private static string[] DescribeDatabase(ClusterSnapshot cluster, ObservedState world)

@@ -23,6 +23,7 @@ internal static class RequestPipeline
         // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.
         app.UseRateLimiter();
         app.UseMiddleware<LoadSheddingMiddleware>();
+        app.IgnoreContentTypeOfEmptyBodies();
         app.UseBodyValidation();
         app.UseMiddleware<DryRunMiddleware>();
         app.UseHeadRequests();

@@ -135,7 +135,10 @@ internal sealed record ClusterSnapshot(
         };
 }
 
+/// <param name="Name">The object's name.</param>
 /// <param name="State">status.state, verbatim; null before the operator wrote one.</param>
+/// <param name="SpecStatus">Whether the operator accepts the spec: Valid or Invalid.</param>
+/// <param name="ClusterRecovery">The flag that a break sets. It is absent while the cause is hidden.</param>
 internal sealed record RecSnapshot(string Name, string? State, string? SpecStatus, bool ClusterRecovery)
 {
     /// <summary>The state of a cluster whose operator replaces its pods one by one.</summary>
@@ -148,7 +151,9 @@ internal sealed record RecSnapshot(string Name, string? State, string? SpecStatu
     [JsonIgnore]
     public bool IsRecovering => ClusterRecovery || State is "RecoveryReset" or "RecoveringFirstPod";
 
-    /// <summary>Whether the operator is at work. A new cluster passes through Initializing too, so that state alone is no recovery.</summary>
+    /// <summary>
+    /// Whether the operator is at work. A new cluster passes through Initializing too, so that state alone is no recovery.
+    /// </summary>
     [JsonIgnore]
     public bool IsStartingPods => IsRecovering || State == "Initializing";
 
@@ -156,6 +161,7 @@ internal sealed record RecSnapshot(string Name, string? State, string? SpecStatu
     [JsonIgnore]
     public bool IsUp => State is "Running" or RollingUpdate;
 
+    /// <summary>When the object was created.</summary>
     public DateTimeOffset? CreatedAt { get; init; }
 
     /// <summary>How many nodes the cluster is to have; null: its spec does not say.</summary>
@@ -175,6 +181,8 @@ internal sealed record RecSnapshot(string Name, string? State, string? SpecStatu
 }
 
 /// <summary>The API server's own table: column names in capitals and cells as kubectl prints them.</summary>
+/// <param name="Columns">The headings.</param>
+/// <param name="Rows">The cells of each object, in the order of the headings.</param>
 internal sealed record TableSnapshot(ImmutableArray<string> Columns, ImmutableArray<ImmutableArray<string>> Rows)
 {
     public static readonly TableSnapshot Empty = new([], []);

@@ -2,12 +2,19 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Redis;
 
-/// <summary>Refused: nothing listens, or the connection is cut. Silent: it accepts and does not answer.</summary>
+/// <summary>How a database answers.</summary>
 internal enum TestdbStatus
 {
+    /// <summary>It has not been probed yet.</summary>
     Unknown,
+
+    /// <summary>It answers.</summary>
     Serving,
+
+    /// <summary>Nothing listens, the connection is cut, or it answers with errors. A shop shows 500.</summary>
     Refused,
+
+    /// <summary>It accepts connections, but does not answer in time. A shop shows 504.</summary>
     Silent,
 }
 

@@ -57,7 +57,8 @@ internal sealed partial class TestdbMonitor
         {
             (status, detail) = (TestdbStatus.Refused, $"the port-forward is broken: {tunnelError}");
         }
-        else if (seen.Cut && route.Service == TestdbRoute.Own && sites.First(site => site.Name == route.Site).GetPodRefusal() is { } refusal)
+        else if (
+            seen.Cut && route.Service == TestdbRoute.Own && sites.First(site => site.Name == route.Site).GetPodRefusal() is { } refusal)
         {
             detail = refusal;
         }

@@ -21,6 +21,9 @@ internal sealed class TestdbSites : BackgroundService
 
     public TestdbSite Home => All[0];
 
+    public string DescribeUnknown(string name) =>
+        $"There is no cluster '{name}'. Use one of {string.Join(", ", All.Select(site => site.Config.Name))}.";
+
     public TestdbSite? Find(string name) => byName.GetValueOrDefault(name);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -1,4 +1,6 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
+using DemoApp.Features.Reports.Documents;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
@@ -65,7 +67,7 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
                 return;
             }
 
-            if ((schema["allOf"]?[0] ?? schema)["$ref"] is { } reference)
+            if ((schema["allOf"]?[0] ?? schema["oneOf"]?[0] ?? schema)["$ref"] is { } reference)
             {
                 schema = document["components"]!["schemas"]![$"{reference}".Split('/')[^1]]!;
             }
@@ -85,6 +87,34 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
                 }
             }
         }
+    }
+
+    [Fact]
+    public async Task Headline_OfTheReport_IsTheSameInEveryFormat()
+    {
+        var report = await GetAsync("/api/v1/report");
+        var (csv, markdown, html) = (await DownloadAsync("csv"), await DownloadAsync("md"), await DownloadAsync("html"));
+        using var workbook = new ZipArchive(await Lab.Http.GetStreamAsync(PathOf("xlsx"), TestContext.Current.CancellationToken));
+        using var reader = new StreamReader(workbook.GetEntry("xl/worksheets/sheet1.xml")!.Open());
+        var sheet = await reader.ReadToEndAsync(TestContext.Current.CancellationToken);
+        (string Field, string Name)[] durations =
+        [
+            ("shopDowntimeSeconds", "Shop downtime"), ("databaseDowntimeSeconds", "Database downtime"),
+            ("noPodReadySeconds", "No pod ready"), ("podsBackSeconds", "Pods back, database not"),
+        ];
+
+        Assert.Contains($",writesLost,{report["headline"]!["writesLost"]},", csv, StringComparison.Ordinal);
+        Assert.All(durations, figure =>
+        {
+            var seconds = (double)report["headline"]![figure.Field]!;
+            Assert.Contains($",{figure.Field},{seconds},", csv, StringComparison.Ordinal);
+            Assert.Matches($"{figure.Field}(<[^>]+>)+{seconds}<", sheet);
+            Assert.Matches($@"{figure.Name} \|.*\| {ReportWords.WholeSeconds(seconds)} \|", markdown);
+            Assert.Matches($@"{figure.Name}(\s*<[^>]+>)+{ReportWords.WholeSeconds(seconds)}<", html);
+        });
+
+        string PathOf(string format) => $"/api/v1/reports/{report["id"]}/download?format={format}";
+        Task<string> DownloadAsync(string format) => Lab.Http.GetStringAsync(PathOf(format), TestContext.Current.CancellationToken);
     }
 
     [Fact]

@@ -83,7 +83,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
             .. from path in document!["paths"]!.AsObject()
                from call in path.Value!.AsObject()
                let statuses = call.Value!["responses"]!.AsObject().Select(response => response.Key)
-               select new Call(call.Key.ToUpperInvariant(), path.Key, call.Value!["security"] is JsonArray { Count: > 0 }, [.. statuses]),
+               select new Call(call.Key.ToUpperInvariant(), path.Key, call.Value!["security"] is JsonArray { Count: 1 }, [.. statuses]),
         ];
     }
 

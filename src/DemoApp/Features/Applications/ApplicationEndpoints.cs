@@ -23,6 +23,10 @@ internal static class ApplicationEndpoints
 }
 
 /// <param name="Site">The cluster whose testdb the application uses.</param>
+/// <param name="Name">The name that its connections are grouped under.</param>
+/// <param name="Library">Its Redis client, if that has named itself.</param>
+/// <param name="Connections">How many connections it has open.</param>
+/// <param name="CommandsPerSecond">Its rate of commands. Null if the database cannot tell.</param>
 /// <param name="GoneSince">When the application lost its last connection; null while it is connected or sends commands.</param>
 /// <param name="BackAfterSeconds">
 /// The time from testdb's recovery until it reconnected; null if it never disconnected or is not back.
@@ -44,6 +48,7 @@ internal sealed record ApplicationView(
 }
 
 /// <summary>An application's outage, with durations in seconds. A value is null if the database cannot tell.</summary>
+/// <param name="BeganAt">When testdb stopped serving.</param>
 /// <param name="EndedAt">When testdb recovered; null while it is down.</param>
 /// <param name="RefusedSeconds">How long testdb refused connections.</param>
 /// <param name="SilentSeconds">How long testdb accepted connections without responding.</param>

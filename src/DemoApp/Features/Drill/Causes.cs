@@ -10,6 +10,8 @@ namespace DemoApp.Features.Drill;
 internal sealed record CauseKind(string Kind, string Title);
 
 /// <summary>What caused an incident, and where.</summary>
+/// <param name="Kind">The kind of cause, such as break.</param>
+/// <param name="Cluster">The cluster in which it happened.</param>
 internal sealed record Cause(string Kind, string Cluster)
 {
     public override string ToString() => $"{Causes.Describe(Kind)} in {Cluster}";

@@ -15,7 +15,6 @@ internal static class DrillEndpoints
     private static readonly string[] ProxyHeaders =
         ["Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
 
-    /// <param name="mode">lab or real. Only the lab stores drills.</param>
     public static void AddDrill(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton(s => new DrillStore(

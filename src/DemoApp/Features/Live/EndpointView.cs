@@ -6,9 +6,11 @@ using DemoApp.Redis.Probing;
 namespace DemoApp.Features.Live;
 
 /// <summary>One address behind a service, and whether it answers.</summary>
+/// <param name="Address">Its host and port.</param>
 /// <param name="Target">The pod behind it, <c>cluster/pod</c> when another cluster's; null where nobody says.</param>
 /// <param name="Ready">What Kubernetes says of it: kube-proxy sends connections there.</param>
 /// <param name="Status">What a PING says of it.</param>
+/// <param name="LatencyMs">The milliseconds of its last answer. Null without one.</param>
 /// <param name="Detail">One sentence for people; null while it answers and was asked itself.</param>
 internal sealed record EndpointView(string Address, string? Target, bool Ready, TestdbStatus Status, double? LatencyMs, string? Detail)
 {

@@ -19,6 +19,7 @@ namespace DemoApp.Features.Live;
 internal sealed record FaultView(
     string Name, string Kind, double? LatencyMs, ImmutableArray<string> Peers, string Direction, DateTimeOffset? Since)
 {
+    /// <summary>How far Chaos Mesh has got with it.</summary>
     public FaultPhase Phase { get; init; }
 
     /// <summary>Whether it affects traffic now.</summary>
@@ -27,7 +28,7 @@ internal sealed record FaultView(
     /// <summary>Whether it keeps the database's responses from reaching the shop. A repair cannot help then.</summary>
     public bool Blocks => Active && Type?.Blocks(LatencyMs) == true;
 
-    /// <summary>Whether it is meant to stop replication to <see cref="Peers"/>.</summary>
+    /// <summary>Whether it is meant to stop replication to its peers.</summary>
     public bool CutsLink => Active && Type?.TargetsPeers == true;
 
     /// <summary>Whether it should cut the link, but the database still reports its replication as up.</summary>
@@ -102,9 +103,10 @@ internal sealed record FaultView(
 [JsonConverter(typeof(EnumNameConverter<FaultPhase>))]
 internal enum FaultPhase
 {
-    /// <summary>This is the default, because earlier releases recorded only injected faults.</summary>
+    /// <summary>It is in effect. This is the default, because earlier releases recorded no other phase.</summary>
     [JsonStringEnumMemberName("injected")] Injected,
 
+    /// <summary>Chaos Mesh has not injected it yet.</summary>
     [JsonStringEnumMemberName("pending")] Pending,
 
     /// <summary>The object was deleted, but Chaos Mesh has not undone the fault yet.</summary>
@@ -115,4 +117,7 @@ internal enum FaultPhase
 }
 
 /// <summary>A fault that the operation <c>fault</c> can start.</summary>
+/// <param name="Kind">The value for a request's field fault.</param>
+/// <param name="Title">Its name for people.</param>
+/// <param name="Description">What it does.</param>
 internal sealed record FaultKindView(string Kind, string Title, string Description);

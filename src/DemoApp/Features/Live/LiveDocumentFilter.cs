@@ -9,6 +9,12 @@ internal sealed class LiveDocumentFilter : IDocumentFilter
 {
     public void Apply(OpenApiDocument swaggerDoc, DocumentFilterContext context)
     {
+        // No call returns these types, but the stream and the hub send them.
+        foreach (var message in (Type[])[typeof(ClusterMessage), typeof(OperationMessage), typeof(StopMessage), typeof(HeartbeatMessage)])
+        {
+            context.SchemaGenerator.GenerateSchema(message, context.SchemaRepository);
+        }
+
         // HiddenStory omits this field for callers from whom the cause is hidden.
         swaggerDoc.Components!.Schemas![nameof(RecSnapshot)].Required!.Remove("clusterRecovery");
 

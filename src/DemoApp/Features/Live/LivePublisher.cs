@@ -63,7 +63,8 @@ internal sealed class LivePublisher(
             // A message in which nothing has changed would give away where the hidden cause is.
             if (wasHidden && change.IsVisibleIn(HiddenStory.JsonWithoutCause))
             {
-                feeds.WithoutCause.Publish(sequence => Message(sequence) with { Outage = HiddenStory.OutageWithoutCause(changed.Clusters) });
+                feeds.WithoutCause.Publish(
+                    sequence => Message(sequence) with { Outage = HiddenStory.OutageWithoutCause(changed.Clusters) });
             }
 
             ClusterMessage Message(long sequence) => new("cluster", sequence, changed.At, change.After, changed.Outage);

@@ -9,14 +9,25 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Live;
 
 /// <summary>What the audience is told about one cluster: rec, pods, database and route as last observed.</summary>
+/// <param name="Name">The name that requests use.</param>
+/// <param name="Kubectl">The start of a kubectl command for this cluster and namespace.</param>
+/// <param name="Home">Whether this is the first cluster, which stores the operations.</param>
+/// <param name="Connected">Whether its API server answers.</param>
+/// <param name="ObservedAt">When its objects were last known to be current.</param>
+/// <param name="Error">Why its API server cannot be read. Null while it can.</param>
+/// <param name="Rec">The RedisEnterpriseCluster object. Null if none was seen.</param>
+/// <param name="Pods">The pods of the namespace, as kubectl lists them.</param>
+/// <param name="Database">How the cluster's own database answers, whichever one its shop uses.</param>
 /// <param name="Federated">What is behind its federated service; null: there is none.</param>
 internal sealed record ClusterView(
     string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
     ImmutableArray<EndpointView>? Federated, [property: JsonIgnore] ClusterHealth Condition, ClusterDiagnosis Diagnosis)
 {
+    /// <summary>Read this to know whether the cluster is well. To know whether its shop works, read route.status.</summary>
     public Health Health { get; init; } = Condition.Health;
 
+    /// <summary>Which of the story's two states it shows now, if any.</summary>
     public Lesson? Lesson { get; init; } = Diagnosis.Lesson;
 
     /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
@@ -31,7 +42,7 @@ internal sealed record ClusterView(
     /// <summary>What to do next. It is empty while the cause is hidden.</summary>
     public NextStep Next { get; init; } = NextStep.None;
 
-    /// <summary>The same as <see cref="NotAllowed"/>, as data.</summary>
+    /// <summary>The same as notAllowed, as data.</summary>
     public ImmutableArray<MissingRight> MissingRights { get; init; } = [];
 
     /// <summary>What of it this program may not see, a sentence each.</summary>
@@ -44,11 +55,20 @@ internal sealed record ClusterView(
     public ImmutableArray<FaultKindView> FaultKinds { get; init; } = [];
 }
 
+/// <param name="Name">The pod's name.</param>
+/// <param name="Ready">Its ready containers and all its containers, such as 1/2.</param>
+/// <param name="Status">The status that kubectl prints, such as Running or Terminating.</param>
+/// <param name="Restarts">How often its containers have restarted.</param>
+/// <param name="Age">Its age as kubectl prints it.</param>
+/// <param name="CreatedAt">When it was created.</param>
 internal sealed record PodView(string Name, string Ready, string Status, int Restarts, string Age, DateTimeOffset? CreatedAt);
 
+/// <param name="Name">The database's name, such as testdb.</param>
 /// <param name="Since">When the status became what it is.</param>
 /// <param name="LatencyMs">The last answer's, in milliseconds; null without an answer.</param>
+/// <param name="Detail">Why it does not serve, for people. Null while it does.</param>
 /// <param name="Endpoints">Ready addresses behind the service, host:port.</param>
+/// <param name="ObservedAt">When it was last probed.</param>
 internal sealed record DatabaseView(
     string Name, TestdbStatus Status, DateTimeOffset Since, double? LatencyMs, string? Detail, ImmutableArray<string> Endpoints,
         DateTimeOffset ObservedAt)
@@ -59,11 +79,15 @@ internal sealed record DatabaseView(
     /// <summary>Whether DemoApp's port-forward is broken. The database itself may be healthy.</summary>
     public bool TunnelBroken { get; init; }
 
-    /// <inheritdoc cref="TestdbHealth.NeverAnswered"/>
+    /// <summary>Whether nothing has replied since DemoApp started. The address may then be wrong.</summary>
     public bool NeverAnswered { get; init; }
 }
 
 /// <summary>The service its page goes through, and how that answers: the database may be another cluster's.</summary>
+/// <param name="Service">It is testdb, testdb-federated or group.</param>
+/// <param name="Status">What the shop gets: Refused is a 500, and Silent is a 504.</param>
+/// <param name="Since">When that status began.</param>
+/// <param name="Detail">Why it does not serve, for people. Null while it does.</param>
 /// <param name="Refused">What the ConfigMap names when there is no such service, verbatim; else null.</param>
 internal sealed record RouteView(string Service, TestdbStatus Status, DateTimeOffset Since, string? Detail, string? Refused)
 {
@@ -73,6 +97,13 @@ internal sealed record RouteView(string Service, TestdbStatus Status, DateTimeOf
     public string? ServedBy { get; init; }
 }
 
+/// <param name="Kind">It is always snapshot.</param>
+/// <param name="Epoch">Names the series of sequence numbers. It changes with a restart, and when a drill starts or ends.</param>
+/// <param name="Sequence">The number of the last change that it includes.</param>
+/// <param name="At">The server's time.</param>
+/// <param name="Mode">It is lab or real.</param>
+/// <param name="Clusters">Every cluster, the home cluster first.</param>
+/// <param name="Operations">The latest 20 operations.</param>
 /// <param name="HiddenMode">Whether <c>Story:Hidden</c> is on, or a drill is running.</param>
 /// <param name="CauseHidden">Whether operations and faults are hidden from this caller.</param>
 internal sealed record SnapshotMessage(
@@ -84,16 +115,33 @@ internal sealed record SnapshotMessage(
     public ImmutableArray<CauseKind> Causes { get; } = Features.Drill.Causes.All;
 }
 
+/// <param name="Kind">It is always cluster.</param>
+/// <param name="Sequence">Grows by one with each change.</param>
+/// <param name="At">When the change was observed.</param>
 internal sealed record ClusterMessage(string Kind, long Sequence, DateTimeOffset At, ClusterView Cluster, OutageStatus Outage);
 
+/// <param name="Kind">It is always operation.</param>
+/// <param name="Sequence">Grows by one with each change.</param>
+/// <param name="At">When the change was observed.</param>
 internal sealed record OperationMessage(string Kind, long Sequence, DateTimeOffset At, OperationView Operation, OutageStatus Outage);
 
+/// <param name="Kind">It is always stop.</param>
+/// <param name="Sequence">Grows by one with each change.</param>
+/// <param name="At">When the change was observed.</param>
 /// <param name="Stop">Null: it is lifted.</param>
 internal sealed record StopMessage(string Kind, long Sequence, DateTimeOffset At, OperationStop? Stop);
 
 /// <summary>Every second, changes or not: that the link lives, and how old what was told is. Does not raise the sequence.</summary>
+/// <param name="Kind">It is always heartbeat.</param>
+/// <param name="Sequence">Repeats the number of the last change.</param>
+/// <param name="At">The server's time.</param>
+/// <param name="Clusters">How current each cluster's data is.</param>
+/// <param name="RefreshSeconds">How often shop pages refresh themselves. With 0, they do not.</param>
 internal sealed record HeartbeatMessage(
     string Kind, long Sequence, DateTimeOffset At, ImmutableArray<ClusterPulse> Clusters, int RefreshSeconds);
 
+/// <param name="Name">The cluster's name.</param>
+/// <param name="Connected">Whether its API server answers.</param>
+/// <param name="ObservedAt">When its objects were last known to be current.</param>
 /// <param name="LatencyMs">Of its database's last answer; null without one.</param>
 internal sealed record ClusterPulse(string Name, bool Connected, DateTimeOffset? ObservedAt, double? LatencyMs);

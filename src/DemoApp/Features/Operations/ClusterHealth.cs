@@ -15,6 +15,7 @@ internal enum Health
     /// <summary>The cluster would be healthy, but a database pod is not ready.</summary>
     Degraded,
 
+    /// <summary>The rec is not up or is in recovery, or the local database does not serve.</summary>
     Broken,
 }
 
@@ -22,10 +23,19 @@ internal enum Health
 [JsonConverter(typeof(EnumNameConverter<Symptom>))]
 internal enum Symptom
 {
+    /// <summary>The rec's spec.clusterRecovery is set.</summary>
     RecoveryFlag,
+
+    /// <summary>The rec is not running.</summary>
     RecState,
+
+    /// <summary>A database pod is not ready.</summary>
     UnreadyPod,
+
+    /// <summary>The database refuses connections.</summary>
     Refused,
+
+    /// <summary>The database does not answer.</summary>
     Silent,
 }
 

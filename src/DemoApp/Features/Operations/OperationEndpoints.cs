@@ -103,7 +103,7 @@ internal static class OperationEndpoints
         return TypedResults.Ok(new OperationStopAnswer(null));
     }
 
-    private static OperationCaller Caller(HttpContext http) => new(Who(http), http.User.Token());
+    public static OperationCaller Caller(HttpContext http) => new(Who(http), http.User.Token());
 
     private static string Who(HttpContext http) => http.User.Identity?.Name ?? Presenter.AnyName;
 
@@ -153,6 +153,12 @@ internal sealed record OperationStopRequest(string? Reason);
 internal sealed record OperationStopAnswer(OperationStop? Stop);
 
 /// <summary>A right as a rule of a Role would grant it.</summary>
+/// <param name="Verb">The verb, such as patch.</param>
+/// <param name="Group">The API group, which is empty for the core group.</param>
+/// <param name="Resource">The resource, such as pods/exec.</param>
+/// <param name="Name">The object's name. Null if the right is for all objects.</param>
+/// <param name="Namespace">The namespace that needs the Role.</param>
+/// <param name="Cluster">The cluster that refuses it.</param>
 internal sealed record MissingRight(string Verb, string Group, string Resource, string? Name, string Namespace, string Cluster)
 {
     public static MissingRight From(AccessAnswer answer) =>

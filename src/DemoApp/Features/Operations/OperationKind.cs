@@ -151,7 +151,10 @@ internal sealed record OperationVerbs(string Title, string Doing, string Done);
 [JsonConverter(typeof(JsonStringEnumConverter<OperationSubject>))]
 internal enum OperationSubject
 {
+    /// <summary>The operation changes a cluster's pods or database.</summary>
     Database,
+
+    /// <summary>The operation changes how a shop reaches a database.</summary>
     Route,
 
     /// <summary>Network faults can start and end while the database is being broken or repaired.</summary>

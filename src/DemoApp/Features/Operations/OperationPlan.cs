@@ -4,8 +4,11 @@ namespace DemoApp.Features.Operations;
 
 /// <summary>What an operation would do, and whether it may start. Making a plan changes nothing.</summary>
 /// <param name="Request">The planned request. For an undo, it is the one that would be sent.</param>
+/// <param name="Allowed">Whether the operation may start now.</param>
 /// <param name="Reasons">Why it may not start; empty if it may.</param>
 /// <param name="WillHappen">What the room will see, in order.</param>
+/// <param name="Kubectl">The commands that do the same.</param>
+/// <param name="Steps">The steps that it would take.</param>
 /// <param name="Confirm">The name to confirm with, if only that is missing.</param>
 /// <param name="Risk">Why the confirmation is needed.</param>
 /// <param name="Warnings">Those lines of <paramref name="WillHappen"/> that are warnings.</param>
@@ -36,4 +39,8 @@ internal sealed record OperationPlan(
 }
 
 /// <summary>A write as RBAC names it. A <c>create</c> has no name.</summary>
+/// <param name="Cluster">The cluster whose API server gets it.</param>
+/// <param name="Verb">The verb, such as patch.</param>
+/// <param name="Resource">The resource, such as configmaps.</param>
+/// <param name="Name">The object's name.</param>
 internal sealed record PlannedWrite(string Cluster, string Verb, string Resource, string? Name);

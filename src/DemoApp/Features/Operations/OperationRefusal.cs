@@ -34,7 +34,7 @@ internal sealed record OperationRefusal(int Status, string Title, string Detail,
     public static OperationRefusal Unreachable(string detail) => new(503, "Home cluster not reachable", detail);
 
     public static OperationRefusal Unknown(string id) =>
-        new(404, "No such operation", $"There is no operation {id}. It may have been deleted: only the latest ones are kept.");
+        new(404, "No such operation", $"There is no operation {id}. It may have been deleted: /api/v1/operations lists the latest.");
 }
 
 /// <summary>The border between the operations and their callers: a refusal with its status code.</summary>

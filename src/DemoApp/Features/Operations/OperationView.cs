@@ -7,7 +7,12 @@ using DemoApp.Features.Operations.Stories;
 namespace DemoApp.Features.Operations;
 
 /// <summary>An operation as the feed and <c>/api/v1/operations/{id}</c> show it.</summary>
+/// <param name="Id">Identifies it in paths.</param>
+/// <param name="Clusters">The clusters that it acts on.</param>
+/// <param name="StartedAt">When it was accepted.</param>
+/// <param name="FinishedAt">When it ended. Null while it runs.</param>
 /// <param name="By">Who requested it.</param>
+/// <param name="Steps">Its steps. Those of one cluster run in order.</param>
 /// <param name="Kubectl">The equivalent commands, one per line.</param>
 internal sealed record OperationView(
     string Id,
@@ -23,6 +28,7 @@ internal sealed record OperationView(
     /// <summary>Whether its current state is stored in the home cluster, so that it survives a restart.</summary>
     public bool Kept { get; init; }
 
+    /// <summary>What ends its failure without a person. Null without a limit.</summary>
     public TimeLimitView? TimeLimit { get; init; }
 
     /// <summary>The id of the operation that it undoes.</summary>
@@ -54,7 +60,7 @@ internal sealed record OperationView(
         init;
     }
 
-    /// <summary>Replaces <see cref="StartedAt"/> in the order of operations if the clock was set back; otherwise it is null.</summary>
+    /// <summary>Replaces startedAt in the order of operations, if the clock was set back.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? OrderedAt { get; init; }
 
@@ -71,9 +77,10 @@ internal sealed record OperationView(
     /// <summary>Whether it takes the database of its clusters down.</summary>
     public bool StopsTestdb { get; init; }
 
+    /// <summary>Its name for people, before, while and after it runs.</summary>
     public OperationVerbs Verbs => Kind.Verbs(Clusters.IsEmpty ? "all clusters" : Wording.List(Clusters));
 
-    /// <inheritdoc cref="OperationKind.Act"/>
+    /// <summary>The act of the story that it belongs to.</summary>
     public string Act => Kind.Act;
 
     public OperationSubject Subject => Kind.Subject;
@@ -82,7 +89,7 @@ internal sealed record OperationView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Fault { get; init; }
 
-    /// <inheritdoc cref="FaultKind.PacketsDropped"/>
+    /// <summary>Only for the fault dead-connections. It is false if TCP-level timeouts could not take effect.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? PacketsDropped => FaultKind.PacketsDropped.In(this).Select(dropped => (bool?)dropped).Min();
 
@@ -120,20 +127,23 @@ internal sealed record OperationView(
     };
 }
 
+/// <param name="Name">Its name for people, whose wording may change.</param>
+/// <param name="Status">How far it has got.</param>
+/// <param name="Detail">What it waits for or has found, for people.</param>
 /// <param name="Command">The equivalent kubectl line, if there is one.</param>
 /// <param name="Access">Only in a plan: "allowed", "not allowed: …" or "unknown: …". It is null if the step needs no right.</param>
 internal sealed record OperationStepView(
     string Name, StepStatus Status, string? Detail, string? Command,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Access = null)
 {
-    /// <summary>The lane and <see cref="OperationStep.Id"/>; null in the records of earlier releases.</summary>
+    /// <summary>Its stable name, such as demo-clustera/patch-recovery. Old stored operations may lack it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Id { get; init; }
 
-    /// <summary>Null only in the records of earlier releases, until <see cref="Storage.LegacyOperation"/> has upgraded them.</summary>
+    /// <summary>Whether it writes or waits. An old record lacks it only until it has been read.</summary>
     public StepRole? Role { get; init; }
 
-    /// <summary>What the step found out; see <see cref="StepFact{T}"/>.</summary>
+    /// <summary>What the step found out as data, such as a fault's effect.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableDictionary<string, JsonElement>? Facts { get; init; }
 
@@ -143,10 +153,11 @@ internal sealed record OperationStepView(
 
 /// <param name="At">When the time is up.</param>
 /// <param name="Then">The kind of operation that starts then.</param>
+/// <param name="Status">Whether the limit has acted.</param>
 /// <param name="Operations">The ids of the operations that it has started, including failed attempts.</param>
 internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, TimeLimitStatus Status, ImmutableArray<string> Operations)
 {
-    /// <inheritdoc cref="OperationKind.Remedy"/>
+    /// <summary>Names for people what happens when the time is up.</summary>
     public string? Action => Then?.Remedy;
 
     /// <summary>Whether it has started an operation that still runs, or the failure was not seen to end yet.</summary>
@@ -168,12 +179,16 @@ internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, Time
 }
 
 /// <summary>The emergency stop. Until it is lifted, only operations that heal can start.</summary>
+/// <param name="Since">When it was set.</param>
+/// <param name="By">Who set it.</param>
+/// <param name="Reason">What every page shows. Null if none was given.</param>
 /// <param name="Kept">Whether it is stored, so that every replica and a restart know of it.</param>
 internal sealed record OperationStop(DateTimeOffset Since, string By, string? Reason, bool Kept)
 {
     public Cancellation ToCancellation() => new(By, EmergencyStop: true);
 }
 
+/// <param name="By">Who cancelled the operation.</param>
 /// <param name="EmergencyStop">Whether the emergency stop cancelled the operation. It stays true after the stop is lifted.</param>
 internal sealed record Cancellation(string By, bool EmergencyStop = false)
 {

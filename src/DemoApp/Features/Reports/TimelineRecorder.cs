@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -119,7 +120,11 @@ internal sealed class TimelineRecorder(
         // The replay of a story is the fallback for a talk, so its run includes the last act.
         var isBusy = operations.Current.Any(operation =>
             operation is { Status: OperationStatus.Running } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
-        return new(at, [.. clusters.Select(cluster => cluster.Condition)], isBusy) { IsShopFailing = seconds.IsShopFailing };
+        return new(at, [.. clusters.Select(cluster => cluster.Condition)], isBusy)
+        {
+            IsShopFailing = seconds.IsShopFailing,
+            CutOff = clusters.FirstOrDefault(cluster => cluster.Diagnosis.Facts.Faults.Contains(FaultTypes.LinkCut))?.Name,
+        };
     }
 
     private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>

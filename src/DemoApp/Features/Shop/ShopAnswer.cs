@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Catalog;
 using DemoApp.Features.Shop.Orders;
@@ -61,4 +62,7 @@ internal sealed record WritesAnswer(
 internal sealed record SiteWritesAnswer(
     string Cluster, long Acknowledged, long Here, long NotHere, long Late, long Lost, DateTimeOffset? NotHereSince);
 
+/// <param name="Product">The id of the product.</param>
+/// <param name="Quantity">How many to add, from 1 to 99. The default is 1.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record CartRequest(string? Product, int? Quantity);

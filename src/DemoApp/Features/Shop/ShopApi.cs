@@ -11,12 +11,12 @@ namespace DemoApp.Features.Shop;
 /// <summary>The shop for programs.</summary>
 internal static class ShopApi
 {
-    public static async Task<Results<Ok<ShopAnswer>, NotFound>> ReadAsync(
+    public static async Task<Results<Ok<ShopAnswer>, ProblemHttpResult>> ReadAsync(
         string cluster, HttpContext context, TestdbSites sites, ShopStore store, AttendeeWrites writes)
     {
         if (sites.Find(cluster) is not { } site)
         {
-            return TypedResults.NotFound();
+            return TypedResults.Problem(sites.DescribeUnknown(cluster), statusCode: 404, title: "No such cluster");
         }
         var write = writes.Begin(context, site);
         var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
@@ -28,13 +28,13 @@ internal static class ShopApi
         return TypedResults.Ok(ShopAnswer.From(site, state));
     }
 
-    public static async Task<Results<Ok<CartAnswer>, NotFound>> ChangeAsync(
+    public static async Task<Results<Ok<CartAnswer>, ProblemHttpResult>> ChangeAsync(
         string cluster, CartRequest body, [FromHeader(Name = RequestId.Header)] string? request, HttpContext context, TestdbSites sites,
         ShopStore store, AttendeeWrites writes)
     {
         if (sites.Find(cluster) is not { } site)
         {
-            return TypedResults.NotFound();
+            return TypedResults.Problem(sites.DescribeUnknown(cluster), statusCode: 404, title: "No such cluster");
         }
         SameOrigin.Demand(context.Request);
         var change = CartChange.Demand("add", body.Product, body.Quantity?.ToString(CultureInfo.InvariantCulture));

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using DemoApp.Auth;
 using DemoApp.Features.Audience;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -15,7 +16,7 @@ internal static class RefreshEndpoints
             http.Response.Headers.CacheControl = "no-store";
             return TypedResults.Ok(new Refresh(rate.Seconds));
         }).WithSummary("Returns how often shop pages refresh themselves, in seconds; 0 means never.");
-        refresh.MapPut("/", Set).RequireAuthorization(Presenter.Policy).ProducesProblem(401)
+        refresh.MapPut("/", Set).RequireAuthorization(Presenter.Policy).ProducesProblem(400).ProducesProblem(422)
             .WithSummary("Sets how often shop pages refresh themselves. The rate survives a restart.");
     }
 
@@ -32,4 +33,4 @@ internal static class RefreshEndpoints
     }
 }
 
-internal sealed record Refresh(int Seconds);
+internal sealed record Refresh([property: JsonRequired] int Seconds);

@@ -34,5 +34,5 @@ internal static class StrategyEndpoints
         string site, StrategyLab lab, TestdbSites sites, CancellationToken ct) =>
         sites.Find(site) is { } found
             ? TypedResults.Ok(await lab.BeginAsync(found.Config, ct))
-            : TypedResults.Problem($"There is no site '{site}'.", statusCode: 404, title: "No such site");
+            : TypedResults.Problem(sites.DescribeUnknown(site), statusCode: 404, title: "No such site");
 }

@@ -99,11 +99,13 @@ internal static partial class ClusterDiscovery
     {
         Func<ClusterSettings, string>[] schemes =
         [
-            entry => ToName(entry.Rec), entry => ToName(entry.Context), entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
+            entry =>
+                ToName(entry.Rec), entry => ToName(entry.Context), entry => $"cluster-{ConfigurationPath.GetSectionKey(entry.Section)}",
         ];
         foreach (var scheme in schemes)
         {
-            var named = entries.Select(entry => entry is { Discover: true, Name: null } ? entry with { Name = scheme(entry) } : entry).ToList();
+            var named =
+                entries.Select(entry => entry is { Discover: true, Name: null } ? entry with { Name = scheme(entry) } : entry).ToList();
             if (named.All(entry => entry.Name != "") && named.DistinctBy(entry => entry.Name).Count() == named.Count)
             {
                 return [.. named];

@@ -15,8 +15,10 @@ internal sealed class CommonResponsesFilter : IOperationFilter
     {
         var metadata = context.ApiDescription.ActionDescriptor.EndpointMetadata;
         var requiresPresenter = metadata.OfType<IAuthorizeData>().Any();
-        operation.Security = requiresPresenter
-            ? [new() { [new OpenApiSecuritySchemeReference(SecurityScheme, context.Document)] = [] }] : [];
+        OpenApiSecurityRequirement passcode = new() { [new OpenApiSecuritySchemeReference(SecurityScheme, context.Document)] = [] };
+        // Many reads tell a presenter more, and clients send the passcode only where it is declared. The empty requirement makes it
+        // optional.
+        operation.Security = requiresPresenter ? [passcode] : [passcode, []];
         if (requiresPresenter)
         {
             AddProblem(operation, context, 401, "Not signed in as the presenter.");

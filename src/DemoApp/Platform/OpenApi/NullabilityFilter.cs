@@ -30,10 +30,11 @@ internal sealed class NullabilityFilter : ISchemaFilter
             {
                 (owner.Required ??= new HashSet<string>()).Add(property.Name);
             }
-            else if (property.IsGetNullable && described is OpenApiSchemaReference)
+            else if (property.IsGetNullable && described is OpenApiSchema { AllOf: [OpenApiSchemaReference target] } wrapper)
             {
-                // OpenAPI 3.0 ignores the siblings of a reference, so the reference is wrapped.
-                properties[property.Name] = new OpenApiSchema { AllOf = [described], Type = JsonSchemaType.Null };
+                // In OpenAPI 3.0, nullable needs a type beside it. Beside a type, NSwag would read allOf as inheritance.
+                var type = context.SchemaRepository.Schemas.GetValueOrDefault(target.Reference.Id!)?.Type ?? JsonSchemaType.Object;
+                (wrapper.OneOf, wrapper.AllOf, wrapper.Type) = (wrapper.AllOf, null, type | JsonSchemaType.Null);
             }
         }
     }

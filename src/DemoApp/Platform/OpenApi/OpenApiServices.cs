@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Microsoft.OpenApi;
 
 namespace DemoApp.Platform.OpenApi;
@@ -13,7 +14,13 @@ internal static class OpenApiServices
             {
                 Title = "DemoApp",
                 Version = "v1",
-                Description = "The database outage you can click: its live state, and the presenter's operations.",
+                Description = """
+                    The database outage you can click. To break a cluster:
+
+                    1. Press **Authorize**, and enter the passcode that DemoApp printed.
+                    2. Send `{"kind":"break","cluster":"demo-clustera"}` to **POST /api/v1/operations**.
+                    3. Watch `health` in **GET /api/v1/clusters**. Then send `{"kind":"reset"}`, and read **GET /api/v1/report**.
+                    """,
             });
             options.AddSecurityDefinition(CommonResponsesFilter.SecurityScheme, new OpenApiSecurityScheme
             {
@@ -23,12 +30,21 @@ internal static class OpenApiServices
             });
             options.CustomOperationIds(OperationIds.From);
             options.SupportNonNullableReferenceTypes();
+            // OpenAPI 3.0 ignores the siblings of a reference, such as its description.
+            options.UseAllOfToExtendReferenceSchemas();
+            var comments = XDocument.Load(Path.Combine(AppContext.BaseDirectory, "DemoApp.xml"));
+            options.IncludeXmlComments(() => new(comments.CreateReader()));
+            options.SchemaFilter<EnumDescriptionFilter>(comments);
+            options.SchemaFilter<ProblemSchemaFilter>();
             options.SchemaFilter<NullabilityFilter>();
             options.OperationFilter<CommonResponsesFilter>();
             options.OperationFilter<ValidateOnlyFilter>();
         });
 
     /// <summary>The UI gets a relative URL for the document, so that it also works under a path prefix.</summary>
-    public static void UseOpenApiDocument(this IApplicationBuilder app) =>
-        app.UseSwagger().UseSwaggerUI(options => options.SwaggerEndpoint("v1/swagger.json", "DemoApp v1"));
+    public static void UseOpenApiDocument(this IApplicationBuilder app) => app
+        // Linters want a server. Its URL is empty instead of "/", for which NSwag would drop the constructor's parameter baseUrl.
+        .UseSwagger(
+            options => options.PreSerializeFilters.Add((document, request) => document.Servers = [new() { Url = request.PathBase }]))
+        .UseSwaggerUI(options => options.SwaggerEndpoint("v1/swagger.json", "DemoApp v1"));
 }

@@ -40,7 +40,8 @@ internal sealed record Target(TargetKind Kind, ImmutableArray<ClusterSettings> C
     public static Target Bind(IConfiguration configuration)
     {
         List<string> errors = [];
-        var clusters = configuration.GetSection(Section).GetChildren().Select(entry => ClusterSettings.Bind(entry, errors)).ToImmutableArray();
+        var clusters =
+            configuration.GetSection(Section).GetChildren().Select(entry => ClusterSettings.Bind(entry, errors)).ToImmutableArray();
         errors.AddRange(clusters.Where(cluster => !cluster.Kubernetes).SelectMany(server => FindConflicts(server, clusters.Length)));
         return clusters switch
         {

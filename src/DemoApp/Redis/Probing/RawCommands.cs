@@ -2,7 +2,9 @@ using System.Text;
 
 namespace DemoApp.Redis.Probing;
 
-/// <summary>Sends a command over a raw stream. It sends AUTH first, because Redis does not report LOADING to unauthenticated clients.</summary>
+/// <summary>
+/// Sends a command over a raw stream. It sends AUTH first, because Redis does not report LOADING to unauthenticated clients.
+/// </summary>
 internal static class RawCommands
 {
     /// <summary>Returns its one-line reply, or whatever arrived instead. The result is empty if the connection was closed.</summary>

@@ -20,7 +20,8 @@ internal static class ServerComplaint
         ("BUSY ", TestdbStatus.Silent, "is busy with a script (BUSY)", "Wait for the script, or end it with SCRIPT KILL."),
         ("READONLY", TestdbStatus.Refused, "rejects writes: it is a read-only replica (READONLY)", UsePrimary),
         ("OOM", TestdbStatus.Refused, "rejects writes: its memory is full (OOM)", "Delete keys, or raise its memory limit."),
-        ("MISCONF", TestdbStatus.Refused, "rejects writes: it cannot save to its disk (MISCONF)", "Its log says what is wrong with the disk."),
+        ("MISCONF", TestdbStatus.Refused, "rejects writes: it cannot save to its disk (MISCONF)",
+            "Its log says what is wrong with the disk."),
         ("NOREPLICAS", TestdbStatus.Refused, "rejects writes: it has too few replicas (NOREPLICAS)",
             "Start its replicas, or lower min-replicas-to-write."),
         ("NOAUTH", TestdbStatus.Refused, "requires a password (NOAUTH)", null),
@@ -33,7 +34,8 @@ internal static class ServerComplaint
             "Close other clients, or raise maxclients."),
         ("ERR DB index", TestdbStatus.Refused, "has no database with that number", "Leave the database's number out of the address."),
         // The shop's commands never vary, so these two errors are about the server.
-        ("ERR syntax error", TestdbStatus.Refused, "does not understand the shop's commands", "The shop needs Redis 6.2 or later, for ZADD GT."),
+        ("ERR syntax error", TestdbStatus.Refused, "does not understand the shop's commands",
+            "The shop needs Redis 6.2 or later, for ZADD GT."),
         ("ERR unknown command", TestdbStatus.Refused, "lacks the commands for data, as a Sentinel does",
             "Use the address of the primary. SENTINEL MASTERS shows it."),
     ];

@@ -79,7 +79,8 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
             {
                 var (name, answers) = ($"{call.Name.ToUpperInvariant()} {path.Name}", call.Value.GetProperty("responses"));
                 var isForPresenters = AccessTable.Rows.Single(row => row.Key.TrimEnd('/') == name).Needs == Caller.Presenter;
-                Expect(isForPresenters == (call.Value.TryGetProperty("security", out var security) && security.GetArrayLength() > 0), "who may call");
+                Expect(isForPresenters == (call.Value.GetProperty("security").GetArrayLength() == 1), "who may call");
+                Expect(call.Value.GetProperty("security")[0].TryGetProperty("presenter", out _), "the passcode, at least as an option");
                 Expect(isForPresenters == answers.TryGetProperty("401", out _), "401");
                 Expect(answers.TryGetProperty("429", out _), "429");
                 Expect(answers.EnumerateObject().All(answer => answer.Value.TryGetProperty("content", out _)), "a schema for each answer");

@@ -7,6 +7,7 @@ namespace DemoApp.Features.Operations.Diagnosis;
 /// <summary>What is the matter with one cluster. Guards, stories, reports and all pages read it, and none has rules of its own.</summary>
 /// <param name="Shop">The status of the route that its shop uses.</param>
 /// <param name="InRecovery">Whether a cluster recovery was requested or is under way.</param>
+/// <param name="Repair">Whether the database waits for a person.</param>
 /// <param name="Incident">The incident that goes on, or else the last one. Null if there was none.</param>
 /// <param name="Failure">Names what goes on, such as break, killPods.minority or fault.slow. Null if no cause was seen.</param>
 internal sealed record ClusterDiagnosis(

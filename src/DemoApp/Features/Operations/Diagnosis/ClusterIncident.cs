@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 namespace DemoApp.Features.Operations.Diagnosis;
 
 /// <summary>What has happened to a cluster since it was last healthy. One observation alone does not show a cause.</summary>
+/// <param name="BeganAt">When its first sign was seen.</param>
 /// <param name="ReadyBefore">The ready pods before it began. Null if DemoApp has not seen the cluster healthy since it started.</param>
 /// <param name="RouteBefore">The shop's route when it began.</param>
 /// <param name="WasFederated">Whether testdb-federated existed when it began.</param>
@@ -14,6 +15,7 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
     /// <summary>The most pods that were missing at once.</summary>
     public int LostPods { get; init; }
 
+    /// <summary>Whether the quorum was lost at any time.</summary>
     public bool LostQuorum { get; init; }
 
     /// <summary>Whether the operator has rebuilt the cluster, which leaves its databases waiting for a repair.</summary>

@@ -128,7 +128,8 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
         if (diagnosis.Nodes.Quorum == false || diagnosis.Incident is { LostPods: > 0 })
         {
-            return Wait("Kubernetes replaces the lost pods. The database returns once most of them are ready.", ForThePods, FailOver(), Reset);
+            return Wait(
+                "Kubernetes replaces the lost pods. The database returns once most of them are ready.", ForThePods, FailOver(), Reset);
         }
 
         if (diagnosis is { Repair: RepairNeed.Unknown, Incident.ReadyBefore: null })

@@ -26,7 +26,7 @@ internal sealed record NextStep(string Advice)
 /// <param name="Request">The body for POST /api/v1/operations. A break may also need a confirmation.</param>
 internal sealed record NextAction(string Name, string Label, OperationRequest Request)
 {
-    /// <summary>Has the same effect, for a caller who lacks the rights for <see cref="Request"/>.</summary>
+    /// <summary>Has the same effect, for a caller who lacks the rights for the request.</summary>
     public OperationRequest? Fallback { get; init; }
 }
 

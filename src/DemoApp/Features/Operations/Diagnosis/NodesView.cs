@@ -6,6 +6,9 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Operations.Diagnosis;
 
 /// <summary>The size of a cluster, its ready pods and its quorum.</summary>
+/// <param name="Total">How many database pods it should have.</param>
+/// <param name="Ready">How many of them are ready.</param>
+/// <param name="Needed">How many a quorum needs.</param>
 /// <param name="Quorum">Null while the pods cannot be seen.</param>
 /// <param name="Pods">One entry for each pod that the cluster should have, including those that are missing.</param>
 internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum, ImmutableArray<NodePod> Pods)
@@ -36,13 +39,22 @@ internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum,
     }
 }
 
+/// <param name="Name">The pod's name.</param>
+/// <param name="State">Whether it counts towards the quorum.</param>
 internal sealed record NodePod(string Name, NodePodState State);
 
 [JsonConverter(typeof(EnumNameConverter<NodePodState>))]
 internal enum NodePodState
 {
+    /// <summary>The pods cannot be seen.</summary>
     [JsonStringEnumMemberName("unknown")] Unknown,
+
+    /// <summary>It is missing, or is being deleted.</summary>
     [JsonStringEnumMemberName("gone")] Gone,
+
+    /// <summary>It exists, but is not ready.</summary>
     [JsonStringEnumMemberName("starting")] Starting,
+
+    /// <summary>It is ready.</summary>
     [JsonStringEnumMemberName("ready")] Ready,
 }

@@ -46,7 +46,8 @@ internal static class StoryScript
 
     private static StoryContext Watch(string cluster, ObservedState world) => world.Health(cluster)?.Status switch
     {
-        TestdbStatus.Serving when world.Diagnose(cluster).InRecovery => StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
+        TestdbStatus.Serving when world.Diagnose(cluster).InRecovery =>
+            StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
         TestdbStatus.Serving => StoryContext.Needless($"The database in {cluster} is back."),
         TestdbStatus.Silent when world.Diagnose(cluster).Repair != RepairNeed.None =>
             StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),

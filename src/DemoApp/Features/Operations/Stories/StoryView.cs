@@ -8,6 +8,8 @@ namespace DemoApp.Features.Operations.Stories;
 /// <param name="Next">The upcoming or running act; null once the story has ended.</param>
 /// <param name="Round">Starts at 1 and increases each time the story repeats.</param>
 /// <param name="Pause">The seconds between acts; null if each act waits for the presenter.</param>
+/// <param name="Repeat">Whether it starts again after its reset.</param>
+/// <param name="Rehearsal">Whether it plays once without pauses, and gives a verdict.</param>
 internal sealed record StoryView(string Act, string? Next, int Round, double? Pause, bool Repeat, bool Rehearsal)
 {
     /// <summary>The act that the room sees. Screens take their heading and lines from it. Null until the first observation.</summary>
@@ -73,14 +75,20 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
     public string? Asked { get; init; }
 }
 
+/// <param name="Act">The act's name in the API.</param>
 /// <param name="Seconds">The time from the act's start until its outcome was observed.</param>
 internal sealed record StoryTime(string Act, double Seconds);
 
+/// <param name="Name">What was checked.</param>
 /// <param name="Ok">Null if the check could not be made.</param>
+/// <param name="Detail">The result, for people.</param>
 internal sealed record StoryCheck(string Name, bool? Ok, string Detail);
 
 /// <summary>The status that an open stage page reports.</summary>
+/// <param name="At">When the page last reported.</param>
 /// <param name="Phones">Whether phones can open the address that the page shows.</param>
+/// <param name="Width">The page's width in pixels.</param>
+/// <param name="Height">The page's height in pixels.</param>
 internal sealed record StageSight(DateTimeOffset At, bool Phones, int Width, int Height)
 {
     /// <summary>A report expires after this time. An open page sends one every few seconds.</summary>

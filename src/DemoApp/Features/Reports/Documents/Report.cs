@@ -11,12 +11,18 @@ using DemoApp.Features.Reports.Seconds;
 namespace DemoApp.Features.Reports.Documents;
 
 /// <summary>The record of one run: its figures, and everything on one time axis. What is null was not seen.</summary>
+/// <param name="Id">The time at which the run began, and its cluster.</param>
 /// <param name="Mode">lab or real.</param>
 /// <param name="Status">running, ended or stopped (the application ended before it).</param>
+/// <param name="BeganAt">When the failure was started, or first seen.</param>
+/// <param name="EndedAt">When the run ended. Null while it goes on.</param>
 /// <param name="Ended">Why it is over, for people; null while it runs.</param>
 /// <param name="Cause">What began it.</param>
 /// <param name="By">Who; null: observed, as a break by kubectl is.</param>
+/// <param name="Sites">The times and request counts of each cluster.</param>
+/// <param name="Operations">The operations during the run.</param>
 /// <param name="Start">The clusters at its begin.</param>
+/// <param name="Events">What happened, in order.</param>
 /// <param name="Cut">What was left out to fit, for people; null: nothing.</param>
 internal sealed record Report(
     string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
@@ -34,15 +40,19 @@ internal sealed record Report(
     /// <summary>Those that met the outage, with their connections and commands as they were at its end. Older records have none.</summary>
     public ImmutableArray<ApplicationView> Applications { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The cause as pages show it. <see cref="Cause"/> keeps its form, because programs may read it.</summary>
+    /// <summary>The cause as pages show it. The field cause keeps its form, because programs may read it.</summary>
     public string CauseLabel { get => field ?? Cause; init; }
 
-    /// <summary>The same as <see cref="Ended"/>, as data.</summary>
+    /// <summary>The same as the field ended, as data.</summary>
     public EndReason? EndReason { get; init; }
 
     /// <summary>Where the outage stood before the first event. It is derived when a report is read.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OutageStatus? OutageAtStart { get; init; }
+
+    /// <summary>The figures that the page leads with. It is absent if no cluster failed, as with a cut replication link.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HeadlineFigures? Headline { get; init; }
 
     public ReportSummary Summarize() =>
         new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], CauseLabel, EndReason);
@@ -56,7 +66,10 @@ internal sealed record ReportSummary(
     string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
     ImmutableArray<string> Clusters, string CauseLabel, EndReason? EndReason);
 
-/// <param name="P50Ms">Of all requests of the run; null without a request.</param>
+/// <param name="Site">The cluster's name.</param>
+/// <param name="Seconds">Durations as attendees' requests measured them. The page's figures are in the report's headline.</param>
+/// <param name="P50Ms">The median response time in milliseconds. Null without a request.</param>
+/// <param name="P99Ms">The 99th percentile of the response times in milliseconds.</param>
 internal sealed record SiteReport(string Site, SiteMarks Times, SiteDurations Seconds, RequestsReport Requests, double? P50Ms,
     double? P99Ms)
 {
@@ -86,6 +99,12 @@ internal sealed record SiteDurations(double? ToFirstFailure, double? ToNotice, d
 }
 
 /// <summary>Requests by what they got, counted by whole seconds.</summary>
+/// <param name="Total">The number of all requests.</param>
+/// <param name="Ok">How many succeeded.</param>
+/// <param name="Refused500">How many got 500.</param>
+/// <param name="Silent504">How many got 504.</param>
+/// <param name="Busy429">How many got 429.</param>
+/// <param name="Other">How many got another error.</param>
 internal sealed record RequestsReport(int Total, int Ok, int Refused500, int Silent504, int Busy429, int Other)
 {
     public static RequestsReport Of(RequestCounts counts) =>
@@ -93,12 +112,21 @@ internal sealed record RequestsReport(int Total, int Ok, int Refused500, int Sil
 }
 
 /// <summary>What became of attendees' writes that were acknowledged in the run.</summary>
+/// <param name="Acknowledged">How many writes the database confirmed.</param>
 /// <param name="NotHere">Missing at the last look, and not given up.</param>
+/// <param name="Late">How many were missing, and then arrived.</param>
+/// <param name="Lost">How many stayed missing from their own cluster's database.</param>
 internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, long Lost);
 
+/// <param name="Id">The operation's id.</param>
+/// <param name="Clusters">The clusters that it acted on.</param>
+/// <param name="By">Who started it.</param>
+/// <param name="StartedAt">When it was accepted.</param>
+/// <param name="FinishedAt">When it ended. Null if it was still running.</param>
 internal sealed record OperationReport(
     string Id, OperationKind Kind, OperationStatus Status, ImmutableArray<string> Clusters, string By, DateTimeOffset StartedAt,
     DateTimeOffset? FinishedAt)
 {
+    /// <summary>What it changed.</summary>
     public OperationSubject? Subject => Kind?.Subject;
 }

@@ -20,6 +20,11 @@ internal static class ReportEndpoints
         api.MapGet("/reports/{id}",
             (HttpContext http, ReportShelf shelf, RunBook runs, string id, string? format) => AnswerAsync(http, shelf, runs, id, format))
             .WithSummary("Returns one run.").Produces<Report>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(406);
+        // A generated method has one return type, so the other formats also have a call of their own.
+        api.MapGet("/reports/{id}/download",
+            (HttpContext http, ReportShelf shelf, RunBook runs, string id, string format) => AnswerAsync(http, shelf, runs, id, format))
+            .WithSummary($"Returns one run as a file. The format is one of {ReportFormat.Names}.")
+            .Produces<Stream>(200, "application/octet-stream").ProducesProblem(400).ProducesProblem(404);
         api.MapGet("/reports", async (HttpContext http, ReportShelf shelf) =>
         {
             http.Response.Headers.CacheControl = "no-store";
@@ -90,7 +95,7 @@ internal static class ReportEndpoints
     {
         try
         {
-            return (await shelf.FindAsync(id, cancellationToken), $"There is no report {id}. Only the newest are kept.");
+            return (await shelf.FindAsync(id, cancellationToken), $"There is no report {id}. /api/v1/reports lists those that are kept.");
         }
         catch (NewerFormatException e)
         {

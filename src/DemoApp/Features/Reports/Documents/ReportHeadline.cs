@@ -21,41 +21,49 @@ internal static class ReportHeadline
         ? $"{Impact(report)}; {Writes(report)}. DemoApp also lost every API server, so its own network may have failed."
         : $"{Impact(report)}; {Writes(report)}.";
 
-    /// <summary>Returns the durations that the bands show, and the lost writes. One that was not measured says why.</summary>
-    public static IEnumerable<Figure> Figures(Report report)
+    /// <summary>Returns the durations that the bands show, and the lost writes. Null if no cluster failed.</summary>
+    public static HeadlineFigures? Measure(Report report)
     {
         if ((ShopsDown(report).FirstOrDefault() ?? report.FirstBroken()) is not { } site)
         {
-            yield break;
+            return null;
         }
-        if (site.Visitor is not null)
-        {
-            var meaning = site.Visitor.ToFailOver is null ? "errors of the built-in visitor" : "errors, until a failover ended them";
-            yield return Figure.Duration("Shop downtime", Downtime(site) ?? 0, meaning);
-        }
-        else
-        {
-            // Only an attendee's requests measured the shop in earlier releases.
-            var unserved = site.Seconds.Unserved;
-            yield return new("Shop downtime", ReportWords.Duration(unserved), ReportWords.DowntimeSpan, unserved is not null);
-        }
-
-        yield return Figure.Duration("Database downtime", DatabaseDowntime(report, site), "down or silent");
         // A network partition also silences a database beside ready pods, but those pods never left.
         var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
-        if (Total(period => period.ReadyPods == 0) is > 0 and var noPods)
+        return new(
+            site.Site, Downtime(site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
+            Total(period => period.ReadyPods == period.Nodes && period.IsDatabaseDown), report.Writes?.Lost);
+
+        double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
+    }
+
+    /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>
+    public static IEnumerable<Figure> Figures(Report report)
+    {
+        if (Measure(report) is not { } figures)
         {
-            yield return Figure.Duration("No pod ready", noPods, "no pod, no quorum, no database");
+            yield break;
         }
-        if (Total(period => period.ReadyPods == period.Nodes && period.IsDatabaseDown) is > 0 and var podsBack)
+        var shop = figures.ShopDowntimeSeconds;
+        yield return report.Sites.First(site => site.Site == figures.Cluster).Visitor switch
         {
-            yield return Figure.Duration("Pods back, database not", podsBack, "all pods ready, database still out");
+            // Only an attendee's requests measured the shop in earlier releases.
+            null => new("Shop downtime", ReportWords.Duration(shop), ReportWords.DowntimeSpan, shop is not null),
+            { ToFailOver: null } => Figure.Duration("Shop downtime", shop ?? 0, "errors of the built-in visitor"),
+            _ => Figure.Duration("Shop downtime", shop ?? 0, "errors, until a failover ended them"),
+        };
+        yield return Figure.Duration("Database downtime", figures.DatabaseDowntimeSeconds, "down or silent");
+        if (figures.NoPodReadySeconds > 0)
+        {
+            yield return Figure.Duration("No pod ready", figures.NoPodReadySeconds, "no pod, no quorum, no database");
+        }
+        if (figures.PodsBackSeconds > 0)
+        {
+            yield return Figure.Duration("Pods back, database not", figures.PodsBackSeconds, "all pods ready, database still out");
         }
         yield return new(
-            "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
-            IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", report.Writes is not null);
-
-        double Total(Func<ClusterPeriod, bool> counts) => ClusterPeriod.Total(report, sincePodsLost.Where(counts));
+            "Acknowledged writes lost", figures.WritesLost?.ToString(CultureInfo.InvariantCulture) ?? "no writes",
+            IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", figures.WritesLost is not null);
     }
 
     private static bool HasLostContact(Report report) => !report.Sites.IsEmpty && report.Sites.All(site => site.Times.StoppedAt is not null
@@ -135,6 +143,17 @@ internal static class ReportHeadline
 
     private static string Names(SiteReport[] sites) => ReportWords.List(sites.Select(site => site.Site));
 }
+
+/// <summary>The figures at the top of the report's page.</summary>
+/// <param name="Cluster">The cluster that they are about: the first whose shop failed, or else the first that broke.</param>
+/// <param name="ShopDowntimeSeconds">How long its shop answered with errors. Null if an old report did not measure that.</param>
+/// <param name="DatabaseDowntimeSeconds">How long its own database refused connections or was silent.</param>
+/// <param name="NoPodReadySeconds">How long none of its database pods was ready.</param>
+/// <param name="PodsBackSeconds">How long all pods were ready again while the database was still down.</param>
+/// <param name="WritesLost">How many acknowledged writes of attendees were lost. Null if they made none.</param>
+internal sealed record HeadlineFigures(
+    string Cluster, double? ShopDowntimeSeconds, double DatabaseDowntimeSeconds, double NoPodReadySeconds, double PodsBackSeconds,
+    long? WritesLost);
 
 /// <param name="Meaning">What was measured.</param>
 internal sealed record Figure(string Name, string Value, string Meaning, bool IsMeasured)

@@ -35,6 +35,14 @@ internal static class ReportTable
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }
+        if (ReportHeadline.Measure(report) is { Cluster: var cluster } figures)
+        {
+            yield return new("headline", cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds);
+            yield return new("headline", cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds);
+            yield return new("headline", cluster, "noPodReadySeconds", figures.NoPodReadySeconds);
+            yield return new("headline", cluster, "podsBackSeconds", figures.PodsBackSeconds);
+            yield return new("headline", cluster, "writesLost", figures.WritesLost);
+        }
         foreach (var one in report.Applications)
         {
             yield return new("application", one.Site, $"{one.Name}: back after testdb, in s", one.BackAfterSeconds)

@@ -43,7 +43,8 @@ internal static class ClusterValues
             .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null) { IsNode = OrdinalOf(row[0]) is not null });
 
     public static int? OrdinalOf(string pod) =>
-        pod.Split('-')[^1] is { Length: <= 2 } suffix && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal) ? ordinal : null;
+        pod.Split('-')[^1] is { Length: <= 2 } suffix && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal)
+            ? ordinal : null;
 
     public static RecSnapshot? RecOf(string name, IReadOnlyDictionary<EventKind, string>? values)
     {
@@ -58,9 +59,11 @@ internal static class ClusterValues
     public static TestdbStatus DatabaseOf(IReadOnlyDictionary<EventKind, string>? values) =>
         ParseStatus(values?.GetValueOrDefault(EventKind.Database));
 
-    public static TestdbStatus ParseStatus(string? text) => Enum.TryParse<TestdbStatus>(text, out var status) ? status : TestdbStatus.Unknown;
+    public static TestdbStatus ParseStatus(string? text) =>
+        Enum.TryParse<TestdbStatus>(text, out var status) ? status : TestdbStatus.Unknown;
 
-    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values) => values?.GetValueOrDefault(EventKind.Reach) switch
+    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values) =>
+        values?.GetValueOrDefault(EventKind.Reach) switch
     {
         None => ClusterHealth.FromPlainRedis("", DatabaseOf(values)),
         var reach => ClusterHealth.From("", reach != "no", RecOf("", values), PodsOf(values), DatabaseOf(values)),

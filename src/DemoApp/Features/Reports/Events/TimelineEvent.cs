@@ -20,15 +20,23 @@ internal enum EventKind
 
     /// <summary>status.state of the rec.</summary>
     Rec,
+
+    /// <summary>The cluster's pods have changed.</summary>
     Pods,
 
     /// <summary>The cluster's own testdb.</summary>
     Database,
+
+    /// <summary>The addresses behind the database's Service have changed.</summary>
     Endpoints,
 
     /// <summary>What is behind testdb-federated.</summary>
     Federated,
+
+    /// <summary>The shop uses another service.</summary>
     Route,
+
+    /// <summary>An operation has started or ended.</summary>
     Operation,
 
     /// <summary>What a request of an attendee got: the first failure, the first success after it.</summary>
@@ -37,12 +45,13 @@ internal enum EventKind
     /// <summary>A participant's diagnosis of a hidden outage.</summary>
     Finding,
 
-    /// <summary>The cluster's active network faults; see <see cref="FaultEvents"/>.</summary>
+    /// <summary>The cluster's active network faults have changed.</summary>
     Faults,
 }
 
 /// <summary>One thing that happened.</summary>
 /// <param name="Sequence">Its place on the axis; grows by one.</param>
+/// <param name="At">When it was observed.</param>
 /// <param name="Cluster">Null when it is about no single one.</param>
 /// <param name="Text">For people, without time and cluster.</param>
 /// <param name="Value">What the cluster's <paramref name="Kind"/> is from now on, for a replay; null where nothing is replaced.</param>
@@ -60,7 +69,7 @@ internal sealed record TimelineEvent(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OperationStatus? Status { get; init; }
 
-    /// <summary>A finding's text, without the prefix that <see cref="Text"/> has.</summary>
+    /// <summary>A finding's own words, without the prefix of its text.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Diagnosis { get; init; }
 
@@ -68,11 +77,11 @@ internal sealed record TimelineEvent(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Cause>? Causes { get; init; }
 
-    /// <summary>The text to display, if that is not <see cref="Text"/>.</summary>
+    /// <summary>What to display instead of its text, if anything.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Label { get; init; }
 
-    /// <summary>The moments of an outage that this event is; see <see cref="Documents.ReportMarks"/>.</summary>
+    /// <summary>The moments of an outage that this event is, as a replay marks them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Marks { get; init; }
 
@@ -80,7 +89,7 @@ internal sealed record TimelineEvent(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Health? Health { get; init; }
 
-    /// <summary>The lesson that the cluster shows from now on. It is set along with <see cref="Health"/>.</summary>
+    /// <summary>The lesson that the cluster shows from now on. It is set along with health.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Lesson? Lesson { get; init; }
 

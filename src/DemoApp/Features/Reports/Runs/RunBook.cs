@@ -122,10 +122,14 @@ internal sealed record RunPage(Run Run, ImmutableArray<ClusterStart> Start, Writ
     ImmutableArray<LatencyHistogram> Latencies, Report? BeforeRestart = null);
 
 /// <summary>A cluster at the begin of a run: what a replay starts from.</summary>
+/// <param name="Name">The cluster's name.</param>
+/// <param name="Values">Its value for each kind of event, before the first event.</param>
 internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<EventKind, string> Values)
 {
+    /// <summary>Its health at that time.</summary>
     public Health Health => ClusterValues.HealthOf(Values).Health;
 
+    /// <summary>Which of the story's two states it showed at that time, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Lesson? Lesson { get; init; }
 

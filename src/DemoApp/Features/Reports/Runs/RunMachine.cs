@@ -84,6 +84,11 @@ internal static class RunMachine
                 state = Begin(state, world.At, broken.Name, cause, null, looked.LastEvent);
             }
         }
+        if (state is { Run: null, Interrupted: null } && world.FirstBroken is null && world.CutOff is { } cutOff)
+        {
+            state = Begin(state, world.At, cutOff, ($"{cutOff}: replication link cut", null), null, looked.LastEvent);
+        }
+
         var wellSince = world.IsWell ? state.WellSince ?? world.At : (DateTimeOffset?)null;
         state = state with
         {
@@ -126,7 +131,7 @@ internal static class RunMachine
         Run = world.Clusters.Aggregate(state.Run!, (run, cluster) =>
             cluster.IsImpaired || run.Sites.ContainsKey(cluster.Name)
                 ? run.With(cluster.Name, marks => marks.See(cluster, world.At)) : run)
-            with { Hurt = state.Run!.Hurt || world.FirstBroken is not null },
+            with { Hurt = state.Run!.Hurt || world.FirstBroken is not null || world.CutOff is not null },
     };
 
     private static (RunState, RunEnd?) Running(RunState state, WorldHealth world, RunEnd? end)

@@ -15,19 +15,23 @@ internal sealed record SiteMarks
     /// <summary>The first observation that is not a healthy one.</summary>
     public DateTimeOffset? NoticedAt { get; init; }
 
+    /// <summary>What that observation was, for people.</summary>
     public string? NoticedAs { get; init; }
 
-    /// <summary>The same as <see cref="NoticedAs"/>, as data.</summary>
+    /// <summary>The same as noticedAs, as data.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Symptom? Symptom { get; init; }
 
+    /// <summary>When a request first failed.</summary>
     public DateTimeOffset? FirstFailureAt { get; init; }
 
+    /// <summary>The HTTP status of that request.</summary>
     public int? FirstFailure { get; init; }
 
     /// <summary>The first page after the first failure that came another way than by the site's own testdb.</summary>
     public DateTimeOffset? FailedOverAt { get; init; }
 
+    /// <summary>The service that the first page after a failover came by.</summary>
     public string? FailedOverBy { get; init; }
 
     /// <summary>The first page after the first failure, whichever way.</summary>

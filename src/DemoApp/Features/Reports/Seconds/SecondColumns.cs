@@ -5,10 +5,11 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Reports.Seconds;
 
 /// <summary>Seconds as charts want them and as they take little room: a column a figure, aligned with <paramref name="At"/>.</summary>
-/// <param name="At">Begin of each second, seconds since 1970; a second that is left out was not observed.</param>
 /// <param name="Step">
 /// Every so many seconds one is given; more than 1 only where a record was cut. Requests of those left out are added up.
 /// </param>
+/// <param name="At">Begin of each second, seconds since 1970; a second that is left out was not observed.</param>
+/// <param name="Sites">The columns of each cluster.</param>
 internal sealed record SecondColumns(int Step, ImmutableArray<long> At, ImmutableArray<SiteColumns> Sites)
 {
     public static SecondColumns Of(ImmutableArray<string> names, ImmutableArray<Second> seconds) => new(
@@ -19,6 +20,16 @@ internal sealed record SecondColumns(int Step, ImmutableArray<long> At, Immutabl
     public SecondColumns Halved() => new(Step * 2, [.. At.Where((_, i) => i % 2 == 0)], [.. Sites.Select(site => site.Halved())]);
 }
 
+/// <param name="Site">The cluster's name.</param>
+/// <param name="Ok">The requests that succeeded in each second.</param>
+/// <param name="Refused">The requests that got 500.</param>
+/// <param name="Silent">The requests that got 504.</param>
+/// <param name="Busy">The requests that got 429.</param>
+/// <param name="Other">The requests that got another error.</param>
+/// <param name="P50">The median response time in milliseconds.</param>
+/// <param name="P99">The 99th percentile of the response times in milliseconds.</param>
+/// <param name="LagMs">The replication lag in milliseconds. Only the lab reports it.</param>
+/// <param name="Backlog">How many changes wait for replication. Only the lab reports it.</param>
 internal sealed record SiteColumns(
     string Site, ImmutableArray<int> Ok, ImmutableArray<int> Refused, ImmutableArray<int> Silent, ImmutableArray<int> Busy,
     ImmutableArray<int> Other,
@@ -28,6 +39,7 @@ internal sealed record SiteColumns(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<int?>? Visitor { get; init; }
 
+    /// <summary>The built-in visitor's response time in milliseconds.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<float?>? VisitorMs { get; init; }
 

@@ -81,7 +81,7 @@ internal sealed partial class ReportShelf(
         }
 
         var shown = isHiding && !IsOver(report.Status, report.EndReason) ? HiddenReport.Of(report) : FindingComparison.Of(report);
-        return EventAnnotations.Add(shown);
+        return EventAnnotations.Add(shown) with { Headline = ReportHeadline.Measure(shown) };
     }
 
     /// <summary>The record of a run may end while its outage goes on: when the program is stopped, or after the longest time.</summary>

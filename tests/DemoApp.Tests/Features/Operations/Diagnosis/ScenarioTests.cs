@@ -99,13 +99,15 @@ public sealed class ScenarioTests
             if (times is [var start, var end])
             {
                 var kind = OperationKinds.Named(words[2]);
-                var started = new TimelineEvent(0, start, EventKind.Operation, words[1], "") { Operation = kind, Status = OperationStatus.Running };
+                var started =
+                    new TimelineEvent(0, start, EventKind.Operation, words[1], "") { Operation = kind, Status = OperationStatus.Running };
                 events.AddRange(started, started with { At = end, Status = OperationStatus.Succeeded });
                 operations.Add(new(kind.Name, kind, OperationStatus.Succeeded, [words[1]], "presenter", start, end));
                 continue;
             }
 
-            events.AddRange(Values(words[1], words[2..]).Select(value => new TimelineEvent(0, times[0], value.Key, words[1], "", value.Value)));
+            events.AddRange(
+                Values(words[1], words[2..]).Select(value => new TimelineEvent(0, times[0], value.Key, words[1], "", value.Value)));
         }
 
         return EventAnnotations.Add(new Report(
@@ -114,7 +116,8 @@ public sealed class ScenarioTests
     }
 
     private static ClusterStart Start(string name, string[] differences) => new(
-        name, Values(name, ["Rec=Running", "Database=Serving", "Pods=222"]).ToImmutableSortedDictionary().SetItems(Values(name, differences)));
+        name, Values(
+            name, ["Rec=Running", "Database=Serving", "Pods=222"]).ToImmutableSortedDictionary().SetItems(Values(name, differences)));
 
     private static IEnumerable<KeyValuePair<EventKind, string>> Values(string cluster, string[] words) =>
         from word in words
@@ -132,6 +135,7 @@ public sealed class ScenarioTests
     private static string Fault(string cluster, string[] parts)
     {
         double? latency = parts is [_, var ms] ? double.Parse(ms, CultureInfo.InvariantCulture) : null;
-        return FaultEvents.ToValue([new FaultView("test", parts[0], latency, parts[0] == "linkCut" ? ["b"] : [], "to", null).WithCaption(cluster)]);
+        return FaultEvents.ToValue(
+            [new FaultView("test", parts[0], latency, parts[0] == "linkCut" ? ["b"] : [], "to", null).WithCaption(cluster)]);
     }
 }

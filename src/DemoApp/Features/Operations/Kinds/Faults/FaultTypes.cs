@@ -7,6 +7,8 @@ namespace DemoApp.Features.Operations.Kinds.Faults;
 /// <summary>The table of fault kinds. To add one, add a row here and its manifest to k8s/chaos.</summary>
 internal static class FaultTypes
 {
+    public const string LinkCut = "linkCut";
+
     /// <summary>The kind of an observed fault that matches no row.</summary>
     public const string Other = "other";
 
@@ -50,7 +52,7 @@ internal static class FaultTypes
             },
             Verify = FaultEffects.Delay,
         },
-        new("linkCut", "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
+        new(LinkCut, "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
         {
             Spec = """{"action":"partition","direction":"to"}""",
             Matches = chaos => chaos is { IsAtDatabase: true, ExternalTargets: not [], DropsAll: true },
