@@ -6,6 +6,7 @@ using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Console;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Lessons;
 using DemoApp.Features.Live;
 using DemoApp.Features.Mcp;
 using DemoApp.Features.Operations;
@@ -60,6 +61,7 @@ internal partial class Program
         builder.Services.AddShop(builder.Configuration);
         builder.Services.AddOperations(builder.Configuration);
         builder.Services.AddDrill(builder.Configuration);
+        builder.Services.AddLessons();
         builder.Services.AddStrategies();
         builder.Services.AddStage(builder.Configuration);
         builder.Services.AddLive();
@@ -86,6 +88,7 @@ internal partial class Program
         app.MapOperations();
         app.MapSetupCheck();
         app.MapDrill();
+        app.MapLessons();
         app.MapStrategies();
         app.MapTimeline();
         app.MapMcpTools();

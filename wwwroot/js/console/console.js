@@ -4,6 +4,8 @@ import { subscribe } from "../shared/live.js";
 import { whoAmI } from "../shared/api.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
+import { createLessonResult } from "../shared/lesson-result.js";
+import { followLessons } from "../shared/lessons.js";
 import { followCaption } from "../shared/room-caption.js";
 import { createClusterActions } from "./cluster-actions.js";
 import { createConnection } from "./connection.js";
@@ -27,6 +29,7 @@ const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices"
 const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
 const actions = createClusterActions(byId("cluster-actions"), (action) => presenter?.startAction?.(action));
 const follow = followCaption(), head = createGuideHead(byId("caption"));
+const lessons = followLessons(tick), showLessonResult = createLessonResult(byId("lesson"));
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));
 
 /** @type {ReturnType<typeof import("./presenter.js").createPresenter> | null} */
@@ -38,6 +41,7 @@ let signedIn = false, lost = false;
 document.body.prepend(connection.element);
 byId("stop-button").append(stop.button);
 byId("stop").append(stop.element);
+byId("act").after(lessons.offers);
 forgetOn(byId("sign-out"));
 
 live = subscribe({
@@ -75,14 +79,16 @@ function tick() {
   byId("diagram").removeAttribute("aria-busy");
   const { story, caption, closing } = follow(feed, live.now());
   byId("caption").classList.toggle("stale", lost);
-  const ended = head.show(feed, caption, closing ? story : null);
-  diagram.update(feed, live.now(), { stale: lost });
+  const lesson = lessons.show(feed, closing || feed.outage.ended, signedIn && !lost);
+  const ended = lesson ? head.showLesson(lesson) : head.show(feed, caption, closing ? story : null);
+  showLessonResult(lesson);
+  diagram.update(feed, live.now(), { stale: lost, visits: lesson?.visits });
   if (ended) bands.showRun(ended.report, ended.cluster);
   else bands.update(feed, live.now(), { stale: lost });
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
-  presenter?.show(feed, { story, closing, now: live.now() });
+  presenter?.show(feed, { story, closing, lesson, now: live.now() });
 }
 
 async function checkSession() {

@@ -13,10 +13,19 @@ const ACTS = ["break", "watch", "federate", "repair"];
 export function createGuideHead(host) {
   const acts = ACTS.map((act) => el("li", {}, TITLES[act])), title = el("h2", {}, "Connecting"), text = el("p"), ending = createEnding();
   const replay = el("a.button-quiet", { target: "_blank" }, "Replay"), open = el("a.button-quiet", { target: "_blank" }, "Report");
-  const links = el("p.guide-links", {}, replay, open), end = el("div.guide-ending", { hidden: true }, ending.lessons, ending.figures, links);
-  host.append(el("ol.guide-acts", { "aria-label": "Steps" }, ...acts), title, text, end);
+  const links = el(
+    "p.guide-links", {}, replay, open), end = el("div.guide-ending", { hidden: true }, ending.lessons, ending.figures, links);
+  const steps = el("ol.guide-acts", { "aria-label": "Steps" }, ...acts);
+  host.append(steps, title, text, end);
 
   return {
+    /** @param {import("../shared/lessons.js").Lesson} lesson */
+    showLesson(lesson) {
+      steps.hidden = end.hidden = true;
+      setText(title, lesson.headline);
+      setSentence(text, lesson.text);
+      return null;
+    },
     /**
      * Returns the outage that has ended with its report, or null.
      * @param {Feed} feed
@@ -32,6 +41,7 @@ export function createGuideHead(host) {
       if (ended === null) setText(title, caption.lesson ?? caption.title);
       else setText(title, isOutage ? "The outage is over." : "The failure is over.");
       setSentence(text, caption.text);
+      steps.hidden = false;
       end.hidden = ended === null;
       // A lost pod or a network fault teaches something else, which its caption says.
       ending.lessons.hidden = closedStory === null && !incident?.recovery;

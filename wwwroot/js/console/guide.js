@@ -19,10 +19,12 @@ import { createTalkView } from "./talk-view.js";
  * @typedef {object} Room
  * @property {import("../shared/story.js").Story | null} story the running story, or else the last one
  * @property {boolean} closing whether the stage shows the closing screen
+ * @property {import("../shared/lessons.js").Lesson | null} lesson
  * @property {number} now the server's time in milliseconds
  */
 
 const MAX_STEPS = 2;
+const AGAIN = { name: "Again", label: "Again", request: { kind: "reset" }, fallback: null };
 
 /**
  * @param {{ onSignedOut: () => void, onAction: (action: Action) => void, notes: import("./cues.js").Notes,
@@ -35,7 +37,7 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
   const next = controls("div.guide-next", advice, button);
   const result = createResultLine({ onSignedOut }), steps = el("ol.steps"), limit = el("p.small"), kubectl = el("div.copy-lines");
   /** @type {Room} */
-  let room = { story: null, closing: false, now: 0 };
+  let room = { story: null, closing: false, lesson: null, now: 0 };
 
   document.addEventListener("keydown", (event) => {
     const command = next.isConnected && isForClicker(event) ? clickerWord(event, room.story, true, room.now) : null;
@@ -54,10 +56,12 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
 
   /** @param {Cluster} cluster */
   function showNext({ name, next: { action, waiting, advice: text } }) {
-    const { story, closing } = room;
+    const { story, closing, lesson } = room;
     next.ariaLabel = name;
-    setSentence(advice, closing ? "" : text);
-    if (closing && story !== null) showButton("Again", () => dismissClosing(story));
+    setSentence(advice, closing || lesson ? "" : text);
+    if (lesson?.finishedAt === null) showButton(`${lesson.title} …`, null);
+    else if (lesson?.figures.length) showButton(AGAIN.label, () => onAction(AGAIN));
+    else if (closing && story !== null) showButton("Again", () => dismissClosing(story));
     else if (action !== null) showButton(action.label, () => onAction(action));
     else showButton(waiting === null ? "" : `${waiting} …`, null);
   }
@@ -80,7 +84,8 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
       room = nextRoom;
       const { story, closing, now } = room, cluster = feed.clusters.find(({ name }) => name === feed.outage.cluster);
       if (cluster === undefined) return;
-      const hasEnded = closing || feed.outage.ended;
+      const isInLesson = room.lesson?.finishedAt === null || Boolean(room.lesson?.figures.length);
+      const hasEnded = closing || feed.outage.ended || isInLesson;
       const isCalm = cluster.diagnosis.incident?.endedAt !== null && cluster.next.waiting === null;
 
       next.hidden = isTold(story);

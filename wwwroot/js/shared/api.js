@@ -64,9 +64,17 @@ export function revealAnswer() {
   return call("/api/v1/findings/reveal", { method: "POST" });
 }
 
-/** Returns the report of the current run, or else of the last one. */
-export function getReport() {
-  return call("/api/v1/report", {});
+/** Without an id, it returns the report of the current run, or else of the last one. */
+export function getReport(id = "") {
+  return call(id ? `/api/v1/reports/${id}` : "/api/v1/report", {});
+}
+
+export function getLessons() {
+  return call("/api/v1/lessons", { signal: AbortSignal.timeout(5000) });
+}
+
+export function startLesson(id) {
+  return call(`/api/v1/lessons/${id}`, { method: "POST" });
 }
 
 export function getDrill() {

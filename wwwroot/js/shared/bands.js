@@ -6,6 +6,7 @@ import { duration } from "./format.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas, label, shape, textWidth } from "./svg.js";
 
+const MAX_STEPS = 5;
 const ROWS = /** @type {const} */ ([
   { key: "shop", title: "Shop", words: { Serving: "200", Down: "500", Silent: "504" } },
   { key: "database", title: "Database", words: { Serving: "serving", Down: "down", Silent: "silent" } },
@@ -13,9 +14,9 @@ const ROWS = /** @type {const} */ ([
 
 /**
  * @param {HTMLElement} host The bands fill it, and use its font size.
- * @param {{ marksSteps?: boolean }} options Whether a row above the bands names what somebody did.
+ * @param {{ marksSteps?: boolean, title?: string }} options With marksSteps, a row above the bands names what somebody did.
  */
-export function createBands(host, { marksSteps = false } = {}) {
+export function createBands(host, { marksSteps = false, title: runTitle = "" } = {}) {
   const paint = createCanvas(host, "bands", draw);
   /** @type {ReturnType<typeof bandsOf> | null} */
   let bands = null;
@@ -49,7 +50,7 @@ export function createBands(host, { marksSteps = false } = {}) {
     }));
 
     // A label may move aside for its neighbour, but its line always ends at the step's time.
-    const steps = marksSteps ? bands.steps.slice(-Math.floor(width / (5 * size))) : [];
+    const steps = marksSteps ? bands.steps.slice(-Math.min(MAX_STEPS, Math.floor(width / (5 * size)))) : [];
     const widths = steps.map(({ name }) => textWidth(name, size, "bold"));
     const starts = placed(steps.map(({ at }, i) => xOf(at) - widths[i] / 2), widths, width, size / 2);
     const marks = steps.map(({ name, at }, i) => shape("g.step", {},
@@ -59,7 +60,9 @@ export function createBands(host, { marksSteps = false } = {}) {
       const parts = spans[key].map((span) => `${words[span.state] ?? span.state} for ${duration(span.to - span.from)}`);
       return `${title} in ${cluster}, over ${duration(to - from)}: ${parts.join(", then ") || "not observed yet"}.`;
     });
-    const heading = label(cluster, { x: 0, y: top - stepsHeight - 0.75 * size, size, width, style: "code bold" });
+    const heading = label(runTitle ? `${runTitle}: ${cluster}` : cluster, {
+      x: 0, y: top - stepsHeight - 0.75 * size, size, width, style: runTitle ? "bold" : "code bold",
+    });
     paint(`0 0 ${width} ${height}`, [heading, ...rows, shape("g", {}, ...axis), shape("g", {}, ...marks)], sentences);
   }
 
@@ -76,8 +79,9 @@ export function createBands(host, { marksSteps = false } = {}) {
       draw();
     },
     /** Shows a whole run instead of the last minutes. @param {any} report @param {string} cluster */
-    showRun(report, cluster) {
+    showRun(report, cluster, minMs = 0) {
       bands = bandsOfRun(report, cluster);
+      bands.to = Math.max(bands.to, bands.from + minMs);
       draw();
     },
   };

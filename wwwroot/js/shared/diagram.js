@@ -43,11 +43,12 @@ export function createDiagram(host) {
     /**
      * @param {any} feed
      * @param {number | null} now Milliseconds by the server's clock.
-     * @param {{ stale?: boolean, concealed?: boolean, history?: import("./history.js").History }} options A replay passes its own history.
-     *   A concealed diagram shows symptoms only.
+     * @param {{ stale?: boolean, concealed?: boolean, history?: import("./history.js").History, visits?: Record<string, number> }} options
+     *   A replay passes its own history. A concealed diagram shows symptoms only. A lesson passes each database's count of visits.
      */
-    update(feed, now, { stale = false, concealed = false, history = liveHistory(feed) } = {}) {
+    update(feed, now, { stale = false, concealed = false, history = liveHistory(feed), visits = {} } = {}) {
       sites = sitesOf(concealed ? withoutCause(feed) : feed, now ?? Date.now(), history)
+        .map((site) => (site.name in visits ? { ...site, database: { ...site.database, status: [`${visits[site.name]} visits`] } } : site))
         .map((site) => (stale ? staleSite(site) : concealed ? withoutDiagnosis(site) : site));
       draw();
     },

@@ -4,7 +4,7 @@ import { TITLES } from "../shared/acts.js";
 import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
 import { followCaption } from "../shared/room-caption.js";
-import { clickerWord, forwardCommand, waitLine } from "../shared/story.js";
+import { clickerWord, forwardCommand, isTold, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
 
 /** What each act is about, for a presenter who pages ahead. These claim nothing about the clusters. */
@@ -64,7 +64,7 @@ export function createStageActs(head) {
 
   // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
   document.addEventListener("keydown", (event) => {
-    if (!hasActs || told === null || !isForClicker(event)) return;
+    if (!hasActs || (urgent && !isTold(story)) || told === null || !isForClicker(event)) return;
     const command = clickerWord(event, story, false, shownAt), step = clickerStep(event, true);
     if (command === null && step === 0) return;
     event.preventDefault();

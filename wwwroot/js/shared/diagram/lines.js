@@ -95,10 +95,12 @@ export function drawReplication(sites, { kind, places }, arrowId) {
     const centered = { x, size: TEXT, width: to.card.x - from.card.x - from.card.width - 12, anchor: "middle" };
     const [first, second] = isStack
       ? [{ x: x + 36, y, size: TEXT }, { x: x + 52 + textWidth("replication", TEXT), y, size: TEXT }]
-      : [{ ...centered, y: y + 42 }, { ...centered, y: y + 76 }];
+      : [{ ...centered, y: y + 108 }, { ...centered, y: y + 142 }];
     return shape("g.replication", { "data-link": link.state },
       shape("path", { d: pathOf(points), "marker-end": isResynced ? `url(#${arrowId}-local)` : "none" }),
       link.state === "cut" ? drawBolt(x, y) : null,
+      isStack ? null : label("Active-", { ...centered, y: y + 42, style: "soft" }),
+      isStack ? null : label("Active", { ...centered, y: y + 75, style: "soft" }),
       label("replication", { ...first, style: "soft" }),
       label(link.text, { ...second, style: "bold" }));
   }));
