@@ -16,7 +16,7 @@ test("A story told by kubectl alone is captioned from observations", () => {
     "Healthy: Every page view reads and writes the Redis database in the shop's own cluster.",
     "Break: Cluster recovery has started in a: the operator deletes all its Redis pods.",
     "Break: a lost all 3 Redis pods. The shop fails with 500.",
-    "Watch: Now that the pods in a are back, only a manual repair is missing. The shop times out with 504.",
+    "Watch: Now that the pods in a are back, the database waits for a repair. The shop times out with 504.",
     "Fail over: testdb-federated now reaches the other clusters, but the shop in a does not use it yet.",
     "Fail over: The database in a is out, but its shop works: testdb-federated sends the requests to b.",
     "Repair: The database in a was repaired and is serving again.",
@@ -90,7 +90,7 @@ test("Caption_InTheSecondRound_TellsBothLessons", () => {
   const history = record("second-round");
   assert.deepEqual([15, 35].map((second) => caption(history, second)), [
     "Break: a lost all 3 Redis pods. The shop works via b.",
-    "Watch: Now that the pods in a are back, only a manual repair is missing. The shop works via b.",
+    "Watch: Now that the pods in a are back, the database waits for a repair. The shop works via b.",
   ]);
 });
 

@@ -9,7 +9,7 @@ internal static class ShopWarmUp
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15), PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Never throws. A shop that is down is not waited for.</summary>
+    /// <summary>Never throws. Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
     public static async Task RunAsync(IServiceProvider services)
     {
         var (time, clusters) = (services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ClusterWatchers>());

@@ -102,7 +102,7 @@ function outage(cluster, clusters, incident, operations) {
     if (cluster.lesson !== "PodsBack" && ready < total) {
       return { lesson: LESSONS.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.${effect}` };
     }
-    return { lesson: LESSONS.podsBack, text: `Now that the pods in ${name} are back, only a manual repair is missing.${effect}` };
+    return { lesson: LESSONS.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.${effect}` };
   }
   if (quorum === false && incident.recovery && incident.lostPods === total && ready > 0) {
     return { lesson: LESSONS.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.${effect}` };
