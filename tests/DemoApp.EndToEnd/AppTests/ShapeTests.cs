@@ -18,7 +18,6 @@ public sealed class ShapeTests(SideBySide runs)
     [InlineData("manual-csharp", 0, "PASS  dead-connections")]
     [InlineData("manual-node", 0, "PASS  dead-connections")]
     [InlineData("manual-python", 0, "PASS  dead-connections")]
-    [InlineData("manual-orders", 0, "PASS  dead-connections")]
     [InlineData("shape-seed", 0, "Restarting the application on an empty Redis")]
     [InlineData("shape-reader", 0, "^(?!.*Writes are missing)")]
     [InlineData("shape-worker", 1, "It has stopped fetching")]
@@ -30,6 +29,20 @@ public sealed class ShapeTests(SideBySide runs)
 
         Assert.True(run.Answer.ExitCode == exitCode, run.Text);
         Assert.Matches($"(?s){output}", run.Text);
+    }
+
+    [Fact]
+    public async Task Worker_ThatAShellLoopRestarts_Passes()
+    {
+        // The start of Python counts against --back-within here, so no other run may slow it down.
+        await runs.WhenAllEndedAsync();
+        var test = new AppTestCommand();
+
+        var answer = await test.RunAsync(
+            "-X", "POST", "--url", $"http://{new Uri(test.Url).Authority}/orders/{{id}}", "--", "sh", "-c",
+            $"cd '{Repository.Root}/examples/python'; {Python} orders.py & while :; do {Python} packer.py; sleep 1; done");
+
+        Assert.Contains("3 passed", answer.Succeeded().Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,15 +80,10 @@ public sealed class ShapeTests(SideBySide runs)
 
     internal static string[] GetArguments(string row, AppTestCommand test, string folder) => row.Split('-') switch
     {
-        ["manual", "orders"] =>
-        [
-            "-X", "POST", "--url", $"http://{new Uri(test.Url).Authority}/orders/{{id}}", "--", "sh", "-c",
-            $"cd '{Repository.Root}/examples/python'; {Python} orders.py & while :; do {Python} packer.py; sleep 1; done",
-        ],
         ["manual", var language] => ["--url", test.Url, "--", .. ExampleTests.GetCommand(language), "--resilient"],
         [_, "seed"] => ["--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, "seed"],
         [_, "worker"] => ["--scenario", "demotion", "--worker", $"{Python} '{Script}' worker"],
         [_, "reader"] => ["--url", test.Url, "--url", $"{test.Url}/products", "--scenario", "out-of-memory", "--", Python, Script, "plain"],
-        _ => ["--url", test.Url, "--scenario", "slow", "--", Python, Script, "breaker"],
+        _ => ["--url", test.Url, "--scenario", "out-of-memory", "--", Python, Script, "breaker"],
     };
 }

@@ -45,9 +45,12 @@ public sealed class SideBySide : IAsyncDisposable
     /// <summary>Waits for the runs that a failed test has not read. A run's error belongs to its test.</summary>
     public async ValueTask DisposeAsync()
     {
-        await Task.WhenAll(runs.Values.ToArray<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await WhenAllEndedAsync();
         slots.Dispose();
     }
+
+    internal async Task WhenAllEndedAsync() =>
+        await Task.WhenAll(runs.Values.ToArray<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private void Start<TTests>(string folder, Func<string, AppTestCommand, string, string[]> getArguments)
     {

@@ -40,9 +40,9 @@ public sealed class LessonTests
         await Expect(stage.Locator("#diagram")).ToContainTextAsync("visits");
         var cut = await EndAsync();
         var third = (int)cut["ownVisits"]! / 3;
-        await ExpectFiguresAsync(cut, (2 * third) + 7, third, 0);
         var stored = (await lab.RedisAsync(1, "ZRANGE", "shop:visits:by-writer", "0", "-1", "WITHSCORES")).Output.Split('\n');
         Assert.Equal(stored.Sum(line => int.TryParse(line, out var count) ? count : 0), (int)cut["visits"]!["demo-clustera"]!);
+        await ExpectFiguresAsync(cut, (2 * third) + 7, third, 0);
         Assert.Contains("replication link cut", (await lab.PageAsync("/report")).Body, StringComparison.Ordinal);
 
         async Task StartAsync(string title, string headline)

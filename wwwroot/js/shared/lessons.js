@@ -15,7 +15,7 @@ const CLICKER_PAUSE_MS = 2000, POLL_MS = 400;
 /** @param {() => void} onChange */
 export function followLessons(onChange) {
   const list = el("div"), error = el("p", { role: "status" });
-  const offers = el("div.lesson-offers", { hidden: true }, el("h3", {}, "Next: what survives"), list, error);
+  const offers = el("section.lesson-offers", { hidden: true, "aria-label": "Lessons" }, el("h2", {}, "Next: what survives"), list, error);
   /** @type {{ offers: { id: string, title: string, unavailable: string | null }[], next: string | null, current: Lesson | null }} */
   let state = { offers: [], next: null, current: null };
   let nextPoll = 0, offeredAt = Infinity, polledOperation = "", hasClicker = false;

@@ -39,8 +39,8 @@ public sealed class FirstAnswerTests
             var dice = new Random((seed * 1000) + number);
             var ending = endings[dice.Next(endings.Length)];
             await Task.Delay(ending == "silence" ? timeout : TimeSpan.FromMilliseconds(dice.Next(maxDelayMs)), clock, ct);
-            return new(
-                ending == "silence" ? TestdbStatus.Silent : TestdbStatus.Refused, null, ending) { Cut = ending is "reset" or "close" };
+            var status = ending == "silence" ? TestdbStatus.Silent : TestdbStatus.Refused;
+            return new(status, null, ending) { Cut = ending is "reset" or "close" };
         }
     }
 }

@@ -64,14 +64,16 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             {
                 FederateKind => "Failing over",
                 ResetKind => "Resetting everything",
-                BreakKind when diagnosis.TimesOut => ForThePods,
+                BreakKind when diagnosis.TimesOut => step.Waiting,
                 _ => running.Kind.Verbs(name).Doing,
             },
             Kubectl = [.. running.Steps.Where(view => view.Role != StepRole.Idle).Select(view => view.Command).OfType<string>()],
         };
     }
 
-    private NextStep DuringRecovery() => Wait("First watch how the operator brings the pods back.", ForThePods, FailOver());
+    private NextStep DuringRecovery() => diagnosis.TimesOut && diagnosis.Nodes.Ready == diagnosis.Nodes.Total
+        ? Wait("The operator is about to finish.", "Waiting for the operator", FailOver())
+        : Wait("First watch how the operator brings the pods back.", ForThePods, FailOver());
 
     private NextStep DuringFault()
     {

@@ -64,10 +64,10 @@ internal static class ClusterValues
 
     public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values) =>
         values?.GetValueOrDefault(EventKind.Reach) switch
-    {
-        None => ClusterHealth.FromPlainRedis("", DatabaseOf(values)),
-        var reach => ClusterHealth.From("", reach != "no", RecOf("", values), PodsOf(values), DatabaseOf(values)),
-    };
+        {
+            None => ClusterHealth.FromPlainRedis("", DatabaseOf(values)),
+            var reach => ClusterHealth.From("", reach != "no", RecOf("", values), PodsOf(values), DatabaseOf(values)),
+        };
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) is { Length: > 0 } text ? text : None;
 }
