@@ -97,5 +97,5 @@ test("Caption_InTheSecondRound_TellsBothLessons", () => {
 test("Caption_FederatedBeforeTheBreakButNotRouted_TellsBothLessons", () => {
   const history = record("federated-only");
   assert.match(caption(history, 15), /lost all 3 Redis pods\. The shop fails with 500\.$/);
-  assert.match(caption(history, 35), /manual repair is missing\. The shop times out with 504\.$/);
+  assert.match(caption(history, 35), /waits for a repair\. The shop times out with 504\.$/);
 });
