@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Reports.Documents;
@@ -30,6 +31,10 @@ internal static class FindingComparison
 
     public static ImmutableArray<Cause> FindCauses(Report report) => [.. Breaks(report).Concat(Faults(report)).Distinct()];
 
+    /// <summary>Either end of a cut link is right.</summary>
+    public static IEnumerable<Cause> FindCauses(string cluster, FaultView fault) => fault.Peers.IsDefaultOrEmpty
+        ? [new(Causes.Network, cluster)] : fault.Peers.Prepend(cluster).Select(end => new Cause(Causes.LinkCut, end));
+
     /// <summary>Every screen shows the cluster, so a finding that names no kind is never right.</summary>
     /// <param name="firstBroken">The cluster of the first symptom, which counts if no cause is known.</param>
     public static Judgement Judge(string? cluster, string? kind, IReadOnlyList<Cause> causes, string? firstBroken)
@@ -56,13 +61,16 @@ internal static class FindingComparison
             .Select(seen => new Cause(BreakKind.Id, seen.Cluster!)));
     }
 
-    /// <summary>Returns the faults that can cause an outage. One made with kubectl is usually there before the run begins.</summary>
+    /// <summary>
+    /// Returns the faults that can cause an outage, or all of them if nothing broke. One made with kubectl may be older than the run.
+    /// </summary>
     private static IEnumerable<Cause> Faults(Report report) =>
         from state in report.Start.Select(cluster => (Cluster: cluster.Name, Value: cluster.Values.GetValueOrDefault(EventKind.Faults)))
             .Concat(report.Events.Where(e => e.Kind == EventKind.Faults).Select(e => (Cluster: e.Cluster ?? "", e.Value)))
         from fault in FaultEvents.Parse(state.Value)
-        where fault.CanCauseOutage
-        select new Cause(Causes.Network, state.Cluster);
+        where fault.CanCauseOutage || report.FirstBroken() is null
+        from cause in FindCauses(state.Cluster, fault)
+        select cause;
 
     private static TimelineEvent Annotate(TimelineEvent finding, IReadOnlyList<Cause> causes, Report report)
     {

@@ -79,12 +79,8 @@ internal sealed class FindingRounds(
     {
         Causes = runs.Current is { Run.Hurt: true } page
             ? FindingComparison.FindCauses(reports.Build(page, null))
-            : [.. ActiveFaults().SelectMany(active => FindCauses(active.Cluster, active.Fault)).Distinct()],
+            : [.. ActiveFaults().SelectMany(active => FindingComparison.FindCauses(active.Cluster, active.Fault)).Distinct()],
     };
-
-    /// <summary>Either end of a cut link is right.</summary>
-    private static IEnumerable<Cause> FindCauses(string cluster, FaultView fault) => fault.Peers.IsDefaultOrEmpty
-        ? [new(Causes.Network, cluster)] : fault.Peers.Prepend(cluster).Select(end => new Cause(Causes.LinkCut, end));
 
     private FindingRound SaveLocked(FindingRound round)
     {
