@@ -29,7 +29,7 @@ builder.Services.AddFailures();
 builder.Services.AddAudience(builder.Configuration);
 builder.Services.AddShop(builder.Configuration);
 builder.Services.AddOperations(builder.Configuration);
-builder.Services.AddDrill(builder.Configuration, "real");
+builder.Services.AddDrill(builder.Configuration);
 builder.Services.AddStrategies();
 builder.Services.AddLive();
 builder.Services.AddHiddenStory(builder.Configuration);

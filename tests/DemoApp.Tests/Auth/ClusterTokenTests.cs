@@ -1,4 +1,5 @@
 using System.Net;
+using DemoApp.Platform.Targets;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -44,7 +45,7 @@ public sealed class ClusterTokenTests : IAsyncLifetime
     /// <summary>As it stands in the kubeconfig that the lab writes.</summary>
     private async Task<string> TokenAsync(string user)
     {
-        var kubeconfig = program.Services.GetRequiredService<Microsoft.Extensions.Configuration.IConfiguration>()["Clusters:0:Kubeconfig"]!;
+        var kubeconfig = program.Services.GetRequiredService<Target>().Clusters[0].Kubeconfig!;
         var lines = await File.ReadAllLinesAsync(kubeconfig, TestContext.Current.CancellationToken);
         var at = Array.FindIndex(lines, line => line.Contains($"name: {user}", StringComparison.Ordinal));
         return lines[at..].First(line => line.Contains("token:", StringComparison.Ordinal)).Split(':')[1].Trim(' ', '"');

@@ -7,9 +7,16 @@ using Xunit;
 namespace DemoApp.Tests.Documents;
 
 /// <summary>Holds every call and schema of the OpenAPI document to the same rules.</summary>
-public sealed class ApiContractTests(RunningApplication program) : IClassFixture<RunningApplication>
+public sealed class ApiContractTests : IAsyncLifetime
 {
+    /// <summary>Each test has its own, because wrong passcodes lock the address out.</summary>
+    private readonly RunningApplication program = new();
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public ValueTask InitializeAsync() => program.InitializeAsync();
+
+    public ValueTask DisposeAsync() => program.DisposeAsync();
 
     [Fact]
     public async Task Schemas_ThatCallersRead_DescribeEachPropertyAndEnumValue()

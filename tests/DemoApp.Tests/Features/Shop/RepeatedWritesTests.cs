@@ -54,7 +54,8 @@ public sealed partial class RepeatedWritesTests
         var first = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "bell"));
         var again = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
-        Assert.Equal((first.StatusCode, first.Headers.Location), (again.StatusCode, again.Headers.Location));
+        Assert.Equal(first.StatusCode, again.StatusCode);
+        Assert.EndsWith("&repeat#cart", $"{again.Headers.Location}", StringComparison.Ordinal);
         var shop = await host.ShopAsync();
         Assert.Equal(28, Assert.Single(shop.GetProperty("orders").EnumerateArray()).GetProperty("total").GetInt32());
         Assert.Equal(18, shop.GetProperty("cart").GetProperty("total").GetInt32());
