@@ -18,7 +18,7 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
     private DemoProgram Lab => shared.Program;
 
     [Fact]
-    public async Task Check_OfASoundSetup_PrintsWhatTheManualShows_AndChangesOneKey()
+    public async Task Check_OfASoundSetup_PrintsWhatTheManualShows_AndWritesOnlyExpiringKeys()
     {
         string[] listObjects = ["-n", "redis", "get", "configmaps,leases,services", "-o", "name"];
         var (objects, keys) = (await Lab.KubectlAsync(listObjects), await ListKeysAsync());
@@ -29,8 +29,10 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
         Assert.True(report.Ok, CheckHost.Format(report));
         Assert.Contains(CheckHost.Format(report), string.Join('\n', manual), StringComparison.Ordinal);
         Assert.Equal(objects.Output, (await Lab.KubectlAsync(listObjects)).Output);
-        var key = Assert.Single((await ListKeysAsync()).Except(keys));
-        Assert.Matches("^[1-6][0-9]\n$", (await Lab.RedisAsync(1, "TTL", key)).Output);
+        var written = (await ListKeysAsync()).Except(keys).ToArray();
+        Assert.NotEmpty(written);
+        await Assert.AllAsync(written, async key =>
+            Assert.Matches(@"^shop:check:\w+ [1-6][0-9]\n$", $"{key} {(await Lab.RedisAsync(1, "TTL", key)).Output}"));
 
         async Task<string[]> ListKeysAsync() => (await Lab.RedisAsync(0, "--scan")).Output.Split('\n');
     }
