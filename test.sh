@@ -217,7 +217,7 @@ windows() { # filters of xunit. Wine enforces Windows' rules for open files.
   dotnet publish "tests/$project" --configuration "$configuration" --runtime win-x64 --self-contained --output "$folder" --verbosity quiet \
     -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false || { fail "the Windows build failed"; return; }
   # The runtime crashes under Wine 8 unless it runs one test at a time, with these two switches.
-  # Wine closes a socket gracefully when it is asked for a reset, which ListeningPortTests needs.
+  # ListeningPortTests needs a reset, and under Wine the client sees an ordinary close instead.
   WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 \
     timeout "$max_seconds" wine "$folder/$project.exe" -noLogo -noColor -parallel none -trait- Tier=Full -class- '*.ListeningPortTests' \
     -result-trx "Z:$results/Windows.trx" "$@" 2>&1 </dev/null | cat >"$results/Windows.log"
