@@ -46,7 +46,7 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
         }
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);
-        Process = lab.Options.Command is [] ? null : lab.Start(lab.Options.Command);
+        Process = lab.Options.Command is [] ? null : lab.Start(StartInfo.ForProgram(lab.Options.Command));
         workers = [.. Enumerable.Range(1, lab.Options.Workers.Count).Select(number => new WorkerSupervisor(lab, number))];
     }
 

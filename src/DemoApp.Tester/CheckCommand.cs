@@ -1,3 +1,5 @@
+using DemoApp.Tester.Processes;
+
 namespace DemoApp.Tester;
 
 /// <param name="Failures">Empty if the check has passed.</param>
@@ -16,7 +18,7 @@ internal sealed record CheckCommand(string? Command, string Option, string Subje
         {
             return new([], []);
         }
-        await using var process = lab.Start(TestLab.InShell(Command), scenario);
+        await using var process = lab.Start(StartInfo.ForShell(Command), scenario);
         await lab.WaitAsync(() => process.ExitCode is not null, lab.Options.StartTimeout, ct);
         if (process.ExitCode is 0)
         {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using DemoApp.Tester.Processes;
 using DemoApp.Tester.Proxy;
@@ -31,12 +32,10 @@ internal sealed record TestLab(
     /// <summary>Where a program on this machine reaches the proxies.</summary>
     public string Host => $"{(Options.Listen.Equals(IPAddress.Any) ? IPAddress.Loopback : Options.Listen)}";
 
-    public static string[] InShell(string command) => OperatingSystem.IsWindows() ? [command] : ["/bin/sh", "-c", command];
-
     /// <summary>Starts a command with the lab's addresses in its environment.</summary>
     /// <param name="scenario">The scenario of a check; null for the application.</param>
     /// <param name="worker">The number of a <c>--worker</c>, which gets its own port if the proxy has one for it.</param>
-    public ChildProcess Start(IReadOnlyList<string> command, Scenario? scenario = null, int worker = 0)
+    public ChildProcess Start(ProcessStartInfo command, Scenario? scenario = null, int worker = 0)
     {
         var port = worker > 0 && Proxies[0].WorkerPorts is not [] ? Proxies[0].WorkerPorts[worker - 1] : Port;
         var ports = Proxies.Skip(1).Select(proxy => proxy.Port).Prepend(port);

@@ -51,7 +51,7 @@ internal sealed class WorkerSupervisor : IAsyncDisposable
 
     private async Task RunOnceAsync(CancellationToken ct)
     {
-        await using var process = lab.Start(TestLab.InShell(lab.Options.Workers[number - 1]), worker: number);
+        await using var process = lab.Start(StartInfo.ForShell(lab.Options.Workers[number - 1]), worker: number);
         current = process;
         await lab.WaitAsync(() => process.ExitCode is not null, TimeSpan.FromDays(1), ct);
         exits.Enqueue(new(number, lab.Log.Now, process.ExitCode!.Value, await process.ReadOutputAsync()));

@@ -19,11 +19,10 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     /// <param name="adoptsOrphans">Whether the processes whose parent has exited are stopped with this one.</param>
     /// <exception cref="AppTestException">The program cannot be started.</exception>
-    public ChildProcess(IReadOnlyList<string> command, Dictionary<string, string?> environment, bool adoptsOrphans, TimeProvider time)
+    public ChildProcess(ProcessStartInfo start, Dictionary<string, string?> environment, bool adoptsOrphans, TimeProvider time)
     {
         (this.time, this.adoptsOrphans) = (time, adoptsOrphans);
-        // On Windows, commands such as npm are scripts that only cmd finds.
-        var start = process.StartInfo = OperatingSystem.IsWindows() ? new("cmd", ["/c", .. command]) : new(command[0], command.Skip(1));
+        process.StartInfo = start;
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
         foreach (var (name, value) in environment.Where(variable => variable.Value is not null))
@@ -38,7 +37,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         {
             process.Dispose();
             var reason = new Win32Exception(e.NativeErrorCode).Message;
-            throw new AppTestException($"Cannot start '{command[0]}': {reason}.{Advise(command[0])}");
+            throw new AppTestException($"Cannot start '{start.FileName}': {reason}.{Advise(start.FileName)}");
         }
         reading = Task.WhenAll(output.ReadAsync(process.StandardOutput), output.ReadAsync(process.StandardError));
     }
@@ -96,6 +95,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static string Advise(string program) => program switch
     {
         "redis-server" => " Install it, for example with apt-get install redis-server or brew install redis, or give its path in --server.",
+        _ when OperatingSystem.IsWindows() => " The command does not run in a shell. For cd, && or set, write: -- cmd /c \"COMMAND\"",
         _ when program is "cd" || program.IndexOfAny([' ', '=']) >= 0 =>
             " The command does not run in a shell. For cd, && or NAME=VALUE, write: -- sh -c 'COMMAND'",
         _ => "",

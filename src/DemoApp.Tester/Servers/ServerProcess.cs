@@ -30,7 +30,7 @@ internal sealed class ServerProcess(string program, int port, string directory, 
             await File.WriteAllLinesAsync(command[^1], Configuration, ct);
         }
         command.AddRange(["--port", $"{port}", "--bind", "127.0.0.1", "--dir", directory, "--appendonly", "yes", "--save", "", .. Options]);
-        process = new(command, [], adoptsOrphans: false, time);
+        process = new(StartInfo.ForProgram(command), [], adoptsOrphans: false, time);
         for (var began = time.GetTimestamp(); !await ServerProbe.AnswersAsync(this, time, ct); await Task.Delay(PollInterval, time, ct))
         {
             if (process.ExitCode is not null || time.GetElapsedTime(began) > StartTimeout)

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using DemoApp.Tester.Processes;
 using k8s.KubeConfigModels;
 
 namespace DemoApp.Kubernetes.Kubeconfigs;
@@ -60,15 +61,6 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         }
     }
 
-    /// <summary>Finds a command as kubectl does on Windows. <see cref="Process"/> tries only <c>.exe</c>.</summary>
-    /// <param name="command">A name, or a full path.</param>
-    /// <param name="path">The value of PATH.</param>
-    /// <param name="extensions">The value of PATHEXT.</param>
-    internal static string FindOnWindows(string command, string? path, string? extensions) => (
-        from directory in Path.IsPathRooted(command) ? [""] : (path ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries)
-        from extension in (extensions ?? ".com;.exe;.bat;.cmd").Split(';', StringSplitOptions.RemoveEmptyEntries)
-        select Path.Combine(directory.Trim('"'), command + extension)).FirstOrDefault(File.Exists) ?? command;
-
     private async Task<string> ReadErrorsAsync(Process process, Action<string> onPrompt, CancellationToken ct)
     {
         List<string> lines = [];
@@ -93,7 +85,8 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         var command = Path.GetFileName(plugin.Command) == plugin.Command ? plugin.Command : Path.Combine(folder, plugin.Command);
         if (OperatingSystem.IsWindows())
         {
-            command = FindOnWindows(command, Environment.GetEnvironmentVariable("PATH"), Environment.GetEnvironmentVariable("PATHEXT"));
+            var path = Environment.GetEnvironmentVariable("PATH");
+            command = StartInfo.FindOnWindows(command, path, Environment.GetEnvironmentVariable("PATHEXT"));
         }
         var start = new ProcessStartInfo(command, plugin.Arguments ?? [])
         {

@@ -63,16 +63,6 @@ public sealed class CredentialPluginTests : IDisposable
     }
 
     [Fact]
-    public void Command_OnWindows_IsFoundWithTheExtensionsOfPathext()
-    {
-        File.WriteAllText(PathOf("az.cmd"), "");
-        var path = $"{PathOf("missing")};{folder.FullName}";
-        Assert.Equal(PathOf("az.cmd"), PluginProcess.FindOnWindows("az", path, ".exe;.cmd"));
-        Assert.Equal(PathOf("az.cmd"), PluginProcess.FindOnWindows(PathOf("az"), "", null));
-        Assert.Equal("az", PluginProcess.FindOnWindows("az", path, ".exe"));
-    }
-
-    [Fact]
     [FullTier]
     public async Task Plugin_ThatWaitsForASignIn_ShowsItsPromptWhileItRuns()
     {
