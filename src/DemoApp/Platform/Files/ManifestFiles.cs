@@ -14,7 +14,8 @@ internal static class ManifestFiles
     /// <returns>The files that differ and prevented the write.</returns>
     public static IReadOnlyList<string> Write(string folder, bool force)
     {
-        var files = Read().Select(file => (Path: Path.Combine(folder, file.Path), file.Content)).ToList();
+        var files = Read()
+            .Select(file => (Path: Path.Combine(folder, file.Path.Replace('/', Path.DirectorySeparatorChar)), file.Content)).ToList();
         var changed = files.Where(file => File.Exists(file.Path) && !File.ReadAllBytes(file.Path).AsSpan().SequenceEqual(file.Content))
             .Select(file => file.Path).ToList();
         if (changed.Count > 0 && !force)

@@ -66,7 +66,7 @@ public sealed class LabDirectoryTests : IDisposable
     [InlineData("clusters/demo-clusterb/kubernetes.jsonl", "{\"v\":0,\"t\":\"\",\"k\":\"\",\"format\":3}\nwhatever")]
     public void Directory_OfANewerRelease_IsLeftAsItIs(string file, string content)
     {
-        var path = Path.Combine(Root, file);
+        var path = Path.GetFullPath(file, Root);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllText(path, content);
         var format = content.First(char.IsDigit) is '0' ? 3 : 2;

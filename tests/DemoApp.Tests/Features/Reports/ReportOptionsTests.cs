@@ -15,7 +15,7 @@ public sealed class ReportOptionsTests
     [InlineData("real", null, null, "/root/reports")]
     [InlineData("real", "kept", null, "/root/kept")]
     public void Directory_IsWhereItIsExpected(string mode, string? directory, string? lab, string expected) =>
-        Assert.Equal(expected, Read(mode, ("Report:Directory", directory), ("Lab:DataDirectory", lab)).Directory);
+        Assert.Equal(Path.GetFullPath(expected), Read(mode, ("Report:Directory", directory), ("Lab:DataDirectory", lab)).Directory);
 
     [Fact]
     public void Mistakes_AreToldAllAtOnce()
@@ -30,6 +30,6 @@ public sealed class ReportOptionsTests
     private static ReportOptions Read(string mode, params (string Key, string? Value)[] settings) =>
         TestOptions.Create<ReportOptions>(
             (services, configuration) => services.AddSingleton(new Target(mode == "lab" ? TargetKind.Lab : TargetKind.Clusters, []))
-                .AddTimeline(configuration, "/root"),
+                .AddTimeline(configuration, Path.GetFullPath("/root")),
             settings);
 }

@@ -66,7 +66,7 @@ public sealed class AppFoldersTests : IDisposable
 
         Assert.Equal(Path.Combine(Root, "old"), settings["Lab:DataDirectory"]);
         Assert.Equal(Path.GetFullPath("two.kubeconfig"), settings["Lab:Kubeconfig"]);
-        Assert.Equal("/own.key", settings["Kestrel:Endpoints:Web:Certificate:KeyPath"]);
+        Assert.Equal(Path.GetFullPath("/own.key"), settings["Kestrel:Endpoints:Web:Certificate:KeyPath"]);
     }
 
     [Fact]
