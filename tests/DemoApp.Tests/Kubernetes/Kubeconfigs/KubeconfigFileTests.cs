@@ -28,8 +28,8 @@ public sealed class KubeconfigFileTests : IDisposable
 
         var merged = first.With(second);
 
-        Assert.Equal(("a", "/second/ca.pem"), (merged.CurrentContext, merged.Clusters["one"].AuthorityFile));
-        Assert.Equal(("/second/token", "first"), (merged.Users["anna"].TokenFile, merged.Users["bert"].Token));
+        Assert.Equal(("a", Path.Combine("/second", "ca.pem")), (merged.CurrentContext, merged.Clusters["one"].AuthorityFile));
+        Assert.Equal((Path.Combine("/second", "token"), "first"), (merged.Users["anna"].TokenFile, merged.Users["bert"].Token));
         Assert.Equal("b", Text("contexts: []", "/").With(second).CurrentContext);
     }
 

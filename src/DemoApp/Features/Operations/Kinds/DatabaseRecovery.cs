@@ -8,6 +8,9 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     /// <summary>The clusters from which the database got its data; empty if it was restored from disk.</summary>
     public static readonly StepFact<string[]> ResyncedFrom = new("resyncedFrom");
 
+    /// <summary>A command whose reply was lost may start after the second attempt has looked, and so make that one fail too.</summary>
+    private const int MaxAttempts = 3;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly string[] FromDisk = ["recover", "all"];
 
@@ -22,14 +25,17 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
 
     public async Task<StepProgress> RunAsync(CancellationToken ct)
     {
-        try
+        for (var attempt = 1; ; attempt++)
         {
-            return await RecoverAsync(ct);
-        }
-        catch (ApiAnswerException)
-        {
-            // A command whose reply was lost may have run, or that of a replica that died. So the second attempt looks again.
-            return await RecoverAsync(ct) with { UnderWay = true };
+            try
+            {
+                var progress = await RecoverAsync(ct);
+                return attempt == 1 ? progress : progress with { UnderWay = true };
+            }
+            catch (ApiAnswerException) when (attempt < MaxAttempts)
+            {
+                // A command whose reply was lost may have run, or that of a replica that died. So the next attempt looks again.
+            }
         }
     }
 

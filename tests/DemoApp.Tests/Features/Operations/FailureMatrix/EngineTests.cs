@@ -64,6 +64,34 @@ public sealed class EngineTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Repair_WhoseLostCommandStartsLate_AndRefusesTheRetry_Succeeds()
+    {
+        await lab.RunAsync(new FaultRequest([A], "linkCut"));
+        await lab.RunAsync(new BreakRequest([A]));
+        await lab.UntilAsync("the outage", () => !lab.Replica.State.Serves(A));
+        var commands = 0;
+        lab.Replica.Intercept = async (cluster, request, body, send) =>
+        {
+            if (ApiCall.From(cluster, request, body, Phase.Running).Purpose != "rladmin recover all")
+            {
+                return await send();
+            }
+            if (++commands == 1)
+            {
+                throw new HttpRequestException(HttpRequestError.ResponseEnded, "the connection was reset");
+            }
+            // The recovery starts only now, after the retry has listed the databases.
+            using var recovery = await send();
+            await lab.Replica.StallAsync(Poll.UntilAsync("the recovery", () => lab.Replica.State.Serves(A)));
+            return await Respond(HttpStatusCode.InternalServerError);
+        };
+
+        await lab.RunAsync(new RepairRequest(A));
+
+        Assert.Equal(2, commands);
+    }
+
+    [Fact]
     public async Task Stop_OverAConfigMapWithoutTheLabel_HoldsAfterARestart()
     {
         var unlabelled = new V1ConfigMap { Metadata = new() { Name = "demoapp-stop" } };
