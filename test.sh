@@ -3,7 +3,7 @@
 #   ./test.sh                 the quick tier: needs only the .NET SDK
 #   ./test.sh --all           both tiers and the linters; as root on Debian it installs the tools they need,
 #                             and with micromamba it installs kubectl, Kubernetes, etcd and Redis 8 into .tools/
-#   ./test.sh --windows       the database's quick tests as a Windows program, under Wine
+#   ./test.sh --windows       the quick tier as Windows programs under Wine, without tests/wine-exclusions.txt
 #   ./test.sh --coverage      the coverage of src/DemoApp by both tiers of tests/DemoApp.Tests
 #   ./test.sh Operations      both tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
@@ -209,20 +209,22 @@ report() { # project
   [ "$code" != 0 ] || [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"
 }
 
-windows() { # filters of xunit. Wine enforces Windows' rules for open files.
-  local project=DemoApp.Lab.Database.Tests
-  local folder=tests/$project/bin/windows
-  command -v wine >/dev/null || { skip 1 "wine is missing, so no Windows build ran"; return; }
+windows() { # project, filters of xunit. Wine enforces Windows' rules for open files.
+  local project=$1 test
+  shift
+  local name=$project.Windows filters=(-trait- Tier=Full "$@")
+  command -v wine >/dev/null || { skip 1 "wine is missing, so $project did not run as a Windows program"; return; }
   # A restore for one runtime adds it to the lock files, so these go to obj/.
-  dotnet publish "tests/$project" --configuration "$configuration" --runtime win-x64 --self-contained --output "$folder" --verbosity quiet \
-    -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false || { fail "the Windows build failed"; return; }
-  # The runtime crashes under Wine 8 unless it runs one test at a time, with these two switches.
-  # ListeningPortTests needs a reset, and under Wine the client sees an ordinary close instead.
-  WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 \
-    timeout "$max_seconds" wine "$folder/$project.exe" -noLogo -noColor -parallel none -trait- Tier=Full -class- '*.ListeningPortTests' \
-    -result-trx "Z:$results/Windows.trx" "$@" 2>&1 </dev/null | cat >"$results/Windows.log"
-  echo $? >"$results/Windows.exit"
-  report Windows
+  dotnet build "tests/$project" --configuration "$configuration" --runtime win-x64 --self-contained --verbosity quiet \
+    -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false >"$results/$name.log" \
+    || { cat "$results/$name.log"; fail "the Windows build of $project failed"; return; }
+  while read -r test; do filters+=(-method- "*.$test*"); done < <(grep '^[A-Z]' tests/wine-exclusions.txt)
+  # Under Wine 8 the runtime needs these switches and one test at a time, and it may still hang once a test has failed.
+  WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 DOTNET_gcConcurrent=0 \
+    timeout --foreground --signal KILL "$max_seconds" wine "tests/$project/bin/$configuration/net10.0/win-x64/$project.exe" \
+    -noLogo -noColor -parallelMode none -result-trx "Z:$results/$name.trx" "${filters[@]}" 2>&1 </dev/null | cat >"$results/$name.log"
+  echo $? >"$results/$name.exit"
+  report "$name"
 }
 
 area() { # name -> runs its tests and ends
@@ -282,7 +284,8 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   run "$stories"
   report "$stories"
   checks "$linters"
-  windows -class '*.FailoverTests' -class '*.Files.*'
+  windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*'
+  windows DemoApp.Tester.Tests -class '*.StartInfoTests'
   finish
 }
 
@@ -305,7 +308,7 @@ coverage() { # Coverlet's collector needs "dotnet test"
 case "${1:-}" in
   "") quick ;;
   --all) all ;;
-  --windows) need wine wine; windows; finish ;;
+  --windows) need wine wine; for project in "${units[@]}"; do windows "$project"; done; finish ;;
   --coverage) coverage ;;
   *) area "$1" ;;
 esac

@@ -36,7 +36,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         catch (Win32Exception e)
         {
             process.Dispose();
-            var reason = new Win32Exception(e.NativeErrorCode).Message;
+            var reason = new Win32Exception(e.NativeErrorCode).Message.TrimEnd('.');
             throw new AppTestException($"Cannot start '{start.FileName}': {reason}.{Advise(start.FileName)}");
         }
         reading = Task.WhenAll(output.ReadAsync(process.StandardOutput), output.ReadAsync(process.StandardError));
