@@ -10,7 +10,7 @@ internal static class PageThroughput
 {
     private const int Connections = 64;
     private static readonly int WarmUpSeconds = Runs.Size(12, quick: 1), TurnSeconds = Runs.Size(3, quick: 1);
-    private static readonly int Rounds = Runs.Size(3, quick: 1);
+    private static readonly int Rounds = Runs.Size(7, quick: 1);
 
     public static async Task<Figure[]> MeasureAsync(CancellationToken ct) =>
         [.. await MeasureRoomAsync(ct), .. await MeasureLocalAsync(ct)];
@@ -22,6 +22,8 @@ internal static class PageThroughput
         await using var ours = await Servers.DemoAppAsync([distant.Port], ct);
         await using var naive = await Servers.NaiveAsync(distant.Port, ct);
         await WarmUpAsync([ours, naive], ["returning", "room"], ct);
+        // The delay lowers the rates, so the shops take longer to reach a steady rate.
+        await WarmUpAsync([ours, naive], ["room"], ct);
         var rates = await MeasureRatesAsync([ours, naive], "room", ct);
         return [Compare("a room's refreshes", naive.Name, rates[ours], rates[naive], limit: 1.5)];
     }
