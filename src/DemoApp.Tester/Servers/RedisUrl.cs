@@ -19,8 +19,14 @@ internal sealed partial record RedisUrl(
     public string ClientOptions { get; private init; } = "";
 
     /// <summary>The database and the protocol as such options.</summary>
-    public string SessionOptions =>
-        (Database == 0 ? "" : $",defaultDatabase={Database}") + (Protocol is null ? "" : $",protocol=resp{Protocol}");
+    public string SessionOptions
+    {
+        get
+        {
+            var database = Database == 0 ? "" : $",defaultDatabase={Database}";
+            return Protocol is null ? database : $"{database},protocol=resp{Protocol}";
+        }
+    }
 
     public static bool HasScheme(string text) => Scheme().IsMatch(text.Trim());
 
@@ -76,7 +82,8 @@ internal sealed partial record RedisUrl(
     {
         var credentials = Password is null ? "" : $"{Uri.EscapeDataString(User ?? "")}:{Uri.EscapeDataString(Password)}@";
         var query = Protocol is null ? "" : $"?protocol={Protocol}";
-        return $"{(hasTls ? "rediss" : "redis")}://{credentials}{host}:{port}{(Database == 0 ? "" : $"/{Database}")}{query}";
+        var path = Database == 0 ? "" : $"/{Database}";
+        return $"{(hasTls ? "rediss" : "redis")}://{credentials}{host}:{port}{path}{query}";
     }
 
     /// <summary>Returns the same in the format of StackExchange.Redis. A temporary authority has no list of revocations.</summary>

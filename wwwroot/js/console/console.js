@@ -80,7 +80,8 @@ function tick() {
   const { story, caption, closing } = follow(feed, live.now());
   byId("caption").classList.toggle("stale", lost);
   const lesson = lessons.show(feed, closing || feed.outage.ended, signedIn && !lost);
-  const ended = lesson ? head.showLesson(lesson) : head.show(feed, caption, closing ? story : null);
+  const closingStory = closing ? story : null;
+  const ended = lesson ? head.showLesson(lesson) : head.show(feed, caption, closingStory);
   showLessonResult(lesson);
   diagram.update(feed, live.now(), { stale: lost, visits: lesson?.visits });
   if (ended) bands.showRun(ended.report, ended.cluster);

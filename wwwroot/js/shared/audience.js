@@ -14,7 +14,8 @@ export function audienceWords({ attendees, outcomes, fresh = outcomes, stale = 0
     return parts[0].count === 1 ? `1 attendee sees ${parts[0].what}` : `All ${parts[0].count} attendees see ${parts[0].what}`;
   }
   const seen = parts.map(({ count, what }) => `${count} ${count === 1 ? "sees" : "see"} ${what}`);
-  return [...seen, ...(stale > 0 ? [`${stale} ${stale === 1 ? "has" : "have"} not refreshed`] : [])].join(" · ");
+  if (stale > 0) seen.push(`${stale} ${stale === 1 ? "has" : "have"} not refreshed`);
+  return seen.join(" · ");
 }
 
 /** Whether to ask the room to refresh: their phones do not do it by themselves, and many still show an earlier state. */

@@ -30,8 +30,8 @@ internal sealed class LessonPlayer(
     /// <exception cref="OperationRefusedException">There is no such lesson, or it cannot start.</exception>
     public async Task StartAsync(string id, OperationCaller caller, CancellationToken ct)
     {
-        var ids = string.Join(", ", LessonScript.All.Select(one => one.Id));
-        var script = Array.Find(LessonScript.All, one => one.Id == id) ?? throw new OperationRefusedException(
+        var ids = string.Join(", ", LessonScript.All.Select(lesson => lesson.Id));
+        var script = Array.Find(LessonScript.All, lesson => lesson.Id == id) ?? throw new OperationRefusedException(
             new(404, "No such lesson", $"There is no lesson '{id}'. Use one of {ids}."));
         var cluster = OutageStatus.Find(World).Cluster!;
         // The plan also checks the caller's rights, before the lesson changes a route.

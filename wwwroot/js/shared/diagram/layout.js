@@ -59,7 +59,8 @@ export function wayOf({ kind, places }, from, to) {
   const isBackwards = (to ?? from) < from, bottom = service.y + service.height;
   const x = isOwn ? stop[0] : database.x + (isBackwards && kind === "columns" ? 0.84 : 0.16) * database.width;
   const end = to === null ? stop[1] - STOP_RADIUS : database.y;
-  const lane = Math.min(isOwn ? end : Infinity, stop[1] - (isBackwards ? 24 : 8));
+  const aboveStop = stop[1] - (isBackwards ? 24 : 8);
+  const lane = isOwn ? Math.min(end, aboveStop) : aboveStop;
   if (kind === "columns") return [[stop[0], bottom], [stop[0], lane], [x, lane], [x, end]];
   const gutter = isOwn ? x : STACK.gutter / 2 - 4, targetLane = isOwn ? lane : target.stop[1] - 8;
   return [[stop[0], bottom], [stop[0], lane], [gutter, lane], [gutter, targetLane], [x, targetLane], [x, end]];

@@ -57,7 +57,8 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
     /// <summary>A break runs until the pods are back, and the shop can fail over meanwhile.</summary>
     private NextStep WhileRunning(OperationView running)
     {
-        var step = running.Kind is BreakKind ? DuringRecovery() : Wait("", "", running.Act == StoryActs.Break ? FailOver() : null);
+        var failOver = running.Act == StoryActs.Break ? FailOver() : null;
+        var step = running.Kind is BreakKind ? DuringRecovery() : Wait("", "", failOver);
         return step with
         {
             Waiting = running.Kind switch
