@@ -219,10 +219,11 @@ windows() { # project, filters of xunit. Wine enforces Windows' rules for open f
     -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false >"$results/$name.log" \
     || { cat "$results/$name.log"; fail "the Windows build of $project failed"; return; }
   while read -r test; do filters+=(-method- "*.$test*"); done < <(grep '^[A-Z]' tests/wine-exclusions.txt)
-  # Under Wine 8 the runtime needs these switches and one test at a time, and it may still hang once a test has failed.
+  # Under Wine 8 the runtime needs these switches and one test at a time. tests/Directory.Build.props has one more switch.
   WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 DOTNET_gcConcurrent=0 \
     timeout --foreground --signal KILL "$max_seconds" wine "tests/$project/bin/$configuration/net10.0/win-x64/$project.exe" \
-    -noLogo -noColor -parallelMode none -result-trx "Z:$results/$name.trx" "${filters[@]}" 2>&1 </dev/null | cat >"$results/$name.log"
+    -noLogo -noColor -parallelMode none -longRunning 120 -result-trx "Z:$results/$name.trx" "${filters[@]}" 2>&1 </dev/null \
+    | cat >"$results/$name.log"
   echo $? >"$results/$name.exit"
   report "$name"
 }
