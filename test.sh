@@ -285,7 +285,8 @@ all() { # Release, so that the analyzers run and the tested program is the one t
   run "$stories"
   report "$stories"
   checks "$linters"
-  windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*'
+  # One test stays out of the sample, because Wine 8 makes it hang now and then (CONTRIBUTING.md).
+  windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*' -method- '*.Primary_KilledWhileClientsWrite*'
   windows DemoApp.Tester.Tests -class '*.StartInfoTests'
   finish
 }
