@@ -25,7 +25,7 @@ internal sealed class ReportBuilder(
         var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
         var rows = seconds.Between(began - Before - 1, isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds());
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
-        var during = rows.Where(row => row.At >= began).ToArray();
+        var during = rows.Where(row => row.At >= began || row.ClosedAt > run.BeganAt).ToArray();
         var report = new Report(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
             run.BeganAt, end?.At, end?.How, run.Cause, run.By,
@@ -80,9 +80,10 @@ internal sealed class ReportBuilder(
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
         var requests = RequestsReport.Of(rows.Aggregate(default(RequestCounts), (sum, row) => sum + row.Second.Requests));
+        var visits = rows.Where(row => row.At >= run.BeganAt.ToUnixTimeSeconds()).Select(row => (row.At, row.Second.Visit));
         return new(name, marks, SiteDurations.Of(marks), requests, latencies.Percentile(0.5), latencies.Percentile(0.99))
         {
-            Visitor = VisitorReport.From(rows.Select(row => (row.At, row.Second.Visit)), run.BeganAt, end?.At),
+            Visitor = VisitorReport.From(visits, run.BeganAt, end?.At),
         };
     }
 

@@ -18,7 +18,7 @@ internal sealed class SecondCloser(RequestTallies tallies, ReplicationWatch repl
     {
         last = Next(last, now);
         Second second = new(last, [.. tallies.All.Select((tally, n) => SecondOf(n, tally, latencies, visitor.Next(n, cancellationToken)))]);
-        log.Add(second);
+        log.Add(second with { ClosedAt = now });
         isShopFailing = second.IsShopFailing;
     }
 

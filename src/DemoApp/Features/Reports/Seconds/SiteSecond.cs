@@ -18,7 +18,8 @@ internal readonly record struct SiteSecond(
 internal readonly record struct Visit(int? Status, float? Ms, TestdbStatus Database);
 
 /// <param name="At">Its begin, in seconds since 1970.</param>
-internal readonly record struct Second(long At, ImmutableArray<SiteSecond> Sites)
+/// <param name="ClosedAt">Its true end, because the timer does not tick on whole seconds. It is null in a restored second.</param>
+internal readonly record struct Second(long At, ImmutableArray<SiteSecond> Sites, DateTimeOffset? ClosedAt = null)
 {
     /// <summary>Whether the built-in visitor got an error in any site.</summary>
     public bool IsShopFailing => Sites.Any(site => site.Visit.Status >= 500);

@@ -65,6 +65,20 @@ public sealed class RunEndTests : IDisposable
         Assert.Equal(new VisitorReport(5, null, isFailing), report.Sites[0].Visitor);
     }
 
+    [Theory]
+    [InlineData(99, 100.7, 10)]
+    [InlineData(98, 100.2, 10)]
+    [InlineData(98, 99.7, 0)]
+    public void Requests_OfASecondThatClosedAfterTheBreak_AreCounted(long at, double closedAt, int failed)
+    {
+        seconds.Add(new(at, [new(new(0, Refused: 10, 0, 0, 0), null, null, null, null)], At(0).AddSeconds(closedAt)));
+        var page = runs.Current!;
+
+        var report = builder.Build(page, new(page.Run, At(105), EndReason.Healthy));
+
+        Assert.Equal(failed, report.Sites[0].Requests.Refused500);
+    }
+
     public void Dispose() => sites.Dispose();
 
     private static DateTimeOffset At(int second) => DateTimeOffset.FromUnixTimeSeconds(second);
