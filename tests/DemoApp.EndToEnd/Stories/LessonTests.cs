@@ -35,6 +35,8 @@ public sealed class LessonTests
             await Expect(stage.Locator("#lesson svg")).ToHaveCountAsync(2);
         }
 
+        var visitsOfFrame = 0;
+        console.Response += (_, response) => visitsOfFrame += new Uri(response.Url).AbsolutePath == "/sites/demo-clustera" ? 1 : 0;
         await StartAsync("Cut the link", "counts alone");
         Assert.Equal(0, await CountFailuresAsync(lab, 7));
         await Expect(stage.Locator("#diagram")).ToContainTextAsync("visits");
@@ -42,7 +44,10 @@ public sealed class LessonTests
         var third = (int)cut["ownVisits"]! / 3;
         var stored = (await lab.RedisAsync(1, "ZRANGE", "shop:visits:by-writer", "0", "-1", "WITHSCORES")).Output.Split('\n');
         Assert.Equal(stored.Sum(line => int.TryParse(line, out var count) ? count : 0), (int)cut["visits"]!["demo-clustera"]!);
-        await ExpectFiguresAsync(cut, (2 * third) + 7, third, 0);
+        // The console's frame also visits the shop, and may do so before, during or after the cut.
+        var writes = (int)cut["figures"]![0]!["value"]!;
+        Assert.InRange(writes - (2 * third) - 7, 0, visitsOfFrame);
+        await ExpectFiguresAsync(cut, writes, third, 0);
         Assert.Contains("replication link cut", (await lab.PageAsync("/report")).Body, StringComparison.Ordinal);
 
         async Task StartAsync(string title, string headline)
