@@ -22,7 +22,7 @@ internal static class PageThroughput
         await using var ours = await Servers.DemoAppAsync([distant.Port], ct);
         await using var naive = await Servers.NaiveAsync(distant.Port, ct);
         await WarmUpAsync([ours, naive], ["returning", "room"], ct);
-        // The delay lowers the rates, so the shops take longer to reach a steady rate.
+        // Under this load, DemoApp's rate still rises after one warm-up.
         await WarmUpAsync([ours, naive], ["room"], ct);
         var rates = await MeasureRatesAsync([ours, naive], "room", ct);
         return [Compare("a room's refreshes", naive.Name, rates[ours], rates[naive], limit: 1.5)];

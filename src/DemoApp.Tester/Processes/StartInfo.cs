@@ -5,7 +5,7 @@ namespace DemoApp.Tester.Processes;
 /// <summary>Describes how a program or a shell command is started on this system.</summary>
 internal static class StartInfo
 {
-    /// <summary>No shell reads the arguments, so the program gets them unchanged.</summary>
+    /// <summary>No shell reads the arguments, except that Windows itself runs a batch file in cmd.</summary>
     public static ProcessStartInfo ForProgram(IReadOnlyList<string> command)
     {
         var program = command[0];

@@ -25,6 +25,7 @@ internal sealed class ReportBuilder(
         var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
         var rows = seconds.Between(began - Before - 1, isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds());
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
+        // The run's first requests may be in the row of an earlier second, which was still open.
         var during = rows.Where(row => row.At >= began || row.ClosedAt > run.BeganAt).ToArray();
         var report = new Report(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
@@ -80,6 +81,7 @@ internal sealed class ReportBuilder(
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
         var requests = RequestsReport.Of(rows.Aggregate(default(RequestCounts), (sum, row) => sum + row.Second.Requests));
+        // The visit of an earlier second may have failed before the run began.
         var visits = rows.Where(row => row.At >= run.BeganAt.ToUnixTimeSeconds()).Select(row => (row.At, row.Second.Visit));
         return new(name, marks, SiteDurations.Of(marks), requests, latencies.Percentile(0.5), latencies.Percentile(0.99))
         {
