@@ -233,4 +233,17 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-d92e77fa");
     }
+
+    public sealed class Release06d4b7d5(Release06d4b7d5.Data stored)
+        : StoredDataTests(stored, "06d4b7d5", "20261231-085752-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release06d4b7d5.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=8895a1ec45518ae60dab411a86121cc8; "
+                + "writes=8895a1ec.2.demo-clustera:24.demo-clustera!1-1798707495865.demo-clusterb:1.demo-clusterb!1-1798707497660",
+            order: "1F97452F");
+
+        public sealed class Data() : StoredData("release-06d4b7d5");
+    }
 }
