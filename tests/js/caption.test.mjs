@@ -86,7 +86,7 @@ test("A second outage is named too", () => {
   assert.match(caption(record("both"), 15), /^Break: a lost .* Also failing: b\.$/);
 });
 
-test("Caption_InTheSecondRound_TellsBothLessons", () => {
+test("Caption_InTheSecondRound_TellsBothTakeaways", () => {
   const history = record("second-round");
   assert.deepEqual([15, 35].map((second) => caption(history, second)), [
     "Break: a lost all 3 Redis pods. The shop works via b.",
@@ -94,7 +94,7 @@ test("Caption_InTheSecondRound_TellsBothLessons", () => {
   ]);
 });
 
-test("Caption_FederatedBeforeTheBreakButNotRouted_TellsBothLessons", () => {
+test("Caption_FederatedBeforeTheBreakButNotRouted_TellsBothTakeaways", () => {
   const history = record("federated-only");
   assert.match(caption(history, 15), /lost all 3 Redis pods\. The shop fails with 500\.$/);
   assert.match(caption(history, 35), /waits for a repair\. The shop times out with 504\.$/);

@@ -43,16 +43,16 @@ function stopsOfBreak(scenario = "by-kubectl") {
   return stopsOf(run, past).map((offset) => ({ offset, text: captionAt(run, past, offset).text }));
 }
 
-test("Replay_Stops_AreInsideBothLessons_AndNotAtAnErrorBesideReadyPods", () => {
+test("Replay_Stops_AreInsideBothTakeaways_AndNotAtAnErrorBesideReadyPods", () => {
   const stops = stopsOfBreak();
-  assert.deepEqual(stops.map(({ offset }) => offset), [-15, 8, 16, 30.49, 60]);
+  assert.deepEqual(stops.map(({ offset }) => offset), [-15, 8, 16, 30.25, 60]);
   assert.match(stops[1].text, /lost all 3 Redis pods/);
   assert.match(stops[3].text, /pods in a are back/);
 });
 
-test("Replay_StopAtTheSecondLesson_IsBeforeAQuickRepair", () => {
+test("Replay_StopAtTheSecondTakeaway_IsBeforeAQuickRepair", () => {
   const stop = stopsOfBreak("quick-repair")[3];
-  assert.equal(stop.offset, 31.99);
+  assert.equal(stop.offset, 31);
   assert.match(stop.text, /pods in a are back/);
 });
 
@@ -78,7 +78,7 @@ test("Replay_HoweverShortTheActsWere_StopsAtTheOutcomeOfEach", () => {
   }
 });
 
-test("Sample_HasTheWholeStory_AndStopsAtBothLessons", () => {
+test("Sample_HasTheWholeStory_AndStopsAtBothTakeaways", () => {
   const sample = JSON.parse(readFileSync(new URL("../../wwwroot/recordings/story.json", import.meta.url), "utf8"));
   const stops = stopsWithCaptions(sample);
   assert.deepEqual([...new Set(stops.map(({ title }) => title))], ["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"]);

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cueOf, linesOf, upcomingCue } from "../../wwwroot/js/console/cues.js";
 import { bandsOf } from "../../wwwroot/js/shared/band-data.js";
-import { closingFigures } from "../../wwwroot/js/shared/closing.js";
 import { lettersOf } from "../../wwwroot/js/shared/diagram/cluster.js";
 import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
 import { actLine, clickerWord, followStory, nextLine } from "../../wwwroot/js/shared/story.js";
@@ -28,7 +27,7 @@ test("Story_SaysWhereItIsAndWhatComesNext", () => {
   assert.equal(nextLine(told({ holdUntil: AT }), NOW), "Press nothing. Let the room see this first.");
 });
 
-test("Clicker_BeforeTheActHasShownItsLesson_WaitsUnlessThePausesAreTimed", () => {
+test("Clicker_BeforeTheActHasShownItsOutcome_WaitsUnlessThePausesAreTimed", () => {
   const forward = (change, status) => clickerWord({ key: "PageDown" }, told(change, status), false, NOW);
   assert.deepEqual([{ nextAt: AT }, { begunAt: AT }, { act: "break", next: "watch", nextAt: AT }].map((change) => forward(change)),
     ["wait", "wait", "wait"]);
@@ -57,35 +56,13 @@ test("Lines_FitThePhonesAndTheNumberOfClusters", () => {
   assert.deepEqual(linesOf(cue, { hasPhones: false, clusters: 1 }), ["look", "alone", "always"]);
 });
 
-test("Headline_IsTheLessonOfWhatWasObserved", () => {
+test("Headline_IsTheTakeawayOfWhatWasObserved", () => {
   const history = record("story");
-  const lessonAt = (second) => followCaption()(feedOf(history, second), at(second)).caption.lesson;
-  assert.deepEqual([5, 12, 35, 55].map(lessonAt), [
+  const headlineAt = (second) => followCaption()(feedOf(history, second), at(second)).caption.headline;
+  assert.deepEqual([5, 12, 35, 55].map(headlineAt), [
     "The shop depends on its database.", "No pod, no quorum, no database.", "The pods are back. The database is not.",
     "A replica brings the shop back.",
   ]);
-});
-
-test("ClosingScreen_StaysUntilSomethingElseHappens", () => {
-  const ended = (change, status = "succeeded") => ({ ...told({ act: "reset", next: null, ...change }, status), finishedAt: iso(5) });
-  const closesAt = (second, operations, history = record("healthy")) =>
-    followCaption()(feedOf(history, second, operations), at(second)).closing;
-  assert.equal(closesAt(500, [ended()]), true);
-  assert.equal(closesAt(500, [ended({ pause: 10 })]), false);
-  assert.equal(closesAt(6, [ended({ rehearsal: true })]), false);
-  assert.equal(closesAt(6, [ended({}, "cancelled")]), false);
-  assert.equal(closesAt(9, [{ kind: "route", startedAt: iso(8) }, ended()]), false);
-  assert.deepEqual([9, 12, 100].map((second) => closesAt(second, [ended()], record("story"))), [true, false, false]);
-});
-
-test("ClosingFigures_ComeFromThisRunsReport_AndNameMissingWrites", () => {
-  const site = { site: "a", visitor: { downtime: 48 }, requests: { total: 2000, refused500: 200, silent504: 1000 } };
-  const report = { endedAt: iso(90), sites: [{ site: "b" }, site], writes: { acknowledged: 800, lost: 2, notHere: 1 } };
-  const figures = (change) =>
-    closingFigures({ ...report, ...change }, { cluster: "a", brokenAt: iso(10) })?.map(({ value, label }) => `${value} ${label}`);
-  assert.deepEqual(figures(), ["48 s shop downtime", "1,200 of 2,000 requests failed", "2 of 800 writes lost, 1 still missing"]);
-  assert.equal(figures({ writes: null, endedAt: null })[2], "– no writes were made");
-  assert.equal(figures({ endedAt: iso(9) }), undefined);
 });
 
 test("Clusters_WhoseNamesDifferInOneLetter_ShowThatLetter", () => {

@@ -58,14 +58,14 @@ public sealed class TalkTests
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator(".guide-ending")).ToBeVisibleAsync();
-        await console.Keyboard.PressAsync("PageDown");
         await Expect(console.GetByText("Questions that audiences ask")).ToBeVisibleAsync();
         await Expect(stage.Locator("#closing .step")).ToHaveTextAsync(["Break", "Fail over", "Repair", "Reset"]);
-        await Expect(stage.Locator("#closing")).ToContainTextAsync("requests failed");
-        await stage.Keyboard.PressAsync("PageDown");
-        await Expect(stage.Locator("#act-words")).ToBeEmptyAsync();
+        await Expect(stage.Locator("#closing")).ToContainTextAsync("shop downtime");
+        // Forward would now start a lesson. A stage that is not signed in says so again, and sends nothing that would get a 401.
+        await Until.SeenAsync("the notice", PressOnStageAsync, text => text.Contains("Sign in at /admin", StringComparison.Ordinal));
+        Assert.DoesNotContain(await program.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
         var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
-        await Expect(stage.Locator(".closing-lessons li")).ToHaveTextAsync(notes.Skip(1));
+        await Expect(stage.Locator(".takeaways li")).ToHaveTextAsync(notes.Skip(1));
         await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 
@@ -112,7 +112,7 @@ public sealed class TalkTests
         await RunsHaveEndedAsync(program, 1);
 
         await projector.GotoAsync($"{program.Address}stage");
-        await Browsers.PressAsync(console, "Again");
+        await Browsers.PressAsync(console, "Start over");
         await console.GetByText("Rehearsal and choices").ClickAsync();
         await Browsers.PressAsync(console, "Rehearse");
         var checks = console.Locator(".verdict li");

@@ -73,13 +73,66 @@ public sealed class ApiContractTests : IAsyncLifetime
         Assert.Matches("(?i)wrong passcode", (await SendAsync(call, passcode: "not-the-passcode")).Body);
     });
 
+    /// <summary>Each call gets a request that would work. It must answer with a plan or refuse, unless it only reads.</summary>
+    [Theory]
+    [InlineData("?validateOnly=true", "", "")]
+    [InlineData("?dryRun=All", "", "")]
+    [InlineData("", "X-Dry-Run", "")]
+    [InlineData("", "", "dryRun")]
+    public async Task DryRun_OnAnyCall_ChangesNothing(string query, string header, string field)
+    {
+        var before = await ReadStateAsync();
+
+        await ForEachCallAsync(IsAsked, async call =>
+        {
+            var path = call.Path.Replace("lessons/{id}", "lessons/lose-one-pod", StringComparison.Ordinal)
+                .Replace("{site}", "{cluster}", StringComparison.Ordinal);
+            var body = call.Path.Split('/')[^1] switch
+            {
+                "operations" or "plan" => new JsonObject { ["kind"] = "break", ["cluster"] = "demo-clustera" },
+                "cart" => new JsonObject { ["product"] = "mug" },
+                "refresh" => new JsonObject { ["seconds"] = 5 },
+                _ => new JsonObject(),
+            };
+            if (field != "")
+            {
+                body[field] = true;
+            }
+
+            var (status, answer) = await SendAsync(
+                call with { Path = path + query }, call.Method == "get" ? null : body.ToJsonString(), "application/json", header: header);
+            var isPlan = answer.Contains("\"willHappen\"", StringComparison.Ordinal);
+            var isRefused = status == 400 && answer.Contains("dry", StringComparison.OrdinalIgnoreCase);
+            var hasNothingToUndo = status == 404 && call.Path.Contains("/undo", StringComparison.Ordinal);
+            Assert.True(call.Method == "get" || isPlan || isRefused || hasNothingToUndo, $"{call}: {status} {answer}");
+        });
+
+        Assert.Equal(before, await ReadStateAsync());
+
+        // The stream never ends, and a GET has no body that could ask.
+        bool IsAsked(Call call) => call.Method != "get" || (field == "" && !call.Path.EndsWith("/stream", StringComparison.Ordinal));
+
+        async Task<string> ReadStateAsync()
+        {
+            using var client = program.Client();
+            var shop = await client.GetFromJsonAsync<JsonNode>("/api/v1/sites/demo-clustera/shop?dryRun", Ct);
+            var visits = shop!["visits"]!["demo-clustera"]!;
+            string[] paths = ["/api/v1/operations", "/api/v1/operations/stop", "/api/v1/audience/refresh"];
+            return $"{visits} {string.Concat(await Task.WhenAll(paths.Select(path => client.GetStringAsync(path, Ct))))}";
+        }
+    }
+
     private async Task<(int Status, string Body)> SendAsync(
-        Call call, string? body = null, string? type = null, string? passcode = RunningApplication.Passcode)
+        Call call, string? body = null, string? type = null, string? passcode = RunningApplication.Passcode, string header = "")
     {
         using var client = program.Client();
         using var request = new HttpRequestMessage(
             new(call.Method), call.Path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal));
         request.Headers.Authorization = passcode is null ? null : new("Bearer", passcode);
+        if (header != "")
+        {
+            request.Headers.Add(header, "true");
+        }
         request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, type);
         using var response = await client.SendAsync(request, Ct);
         return ((int)response.StatusCode, await response.Content.ReadAsStringAsync(Ct));

@@ -5,7 +5,6 @@ import { whoAmI } from "../shared/api.js";
 import { createBands } from "../shared/bands.js";
 import { createDiagram } from "../shared/diagram.js";
 import { createLessonResult } from "../shared/lesson-result.js";
-import { followLessons } from "../shared/lessons.js";
 import { followCaption } from "../shared/room-caption.js";
 import { createClusterActions } from "./cluster-actions.js";
 import { createConnection } from "./connection.js";
@@ -29,7 +28,7 @@ const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices"
 const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
 const actions = createClusterActions(byId("cluster-actions"), (action) => presenter?.startAction?.(action));
 const follow = followCaption(), head = createGuideHead(byId("caption"));
-const lessons = followLessons(tick), showLessonResult = createLessonResult(byId("lesson"));
+const showLessonResult = createLessonResult(byId("lesson"));
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));
 
 /** @type {ReturnType<typeof import("./presenter.js").createPresenter> | null} */
@@ -41,7 +40,6 @@ let signedIn = false, lost = false;
 document.body.prepend(connection.element);
 byId("stop-button").append(stop.button);
 byId("stop").append(stop.element);
-byId("act").after(lessons.offers);
 forgetOn(byId("sign-out"));
 
 live = subscribe({
@@ -77,14 +75,12 @@ function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
   byId("diagram").removeAttribute("aria-busy");
-  const { story, caption, closing } = follow(feed, live.now());
+  const { story, caption, closing, lesson } = follow(feed, live.now());
   byId("caption").classList.toggle("stale", lost);
-  const lesson = lessons.show(feed, closing || feed.outage.ended, signedIn && !lost);
-  const closingStory = closing ? story : null;
-  const ended = lesson ? head.showLesson(lesson) : head.show(feed, caption, closingStory);
+  const endedRun = head.show(feed, caption, lesson);
   showLessonResult(lesson);
   diagram.update(feed, live.now(), { stale: lost, visits: lesson?.visits });
-  if (ended) bands.showRun(ended.report, ended.cluster);
+  if (endedRun !== null) bands.showRun(endedRun, feed.outage.ending?.cluster ?? "");
   else bands.update(feed, live.now(), { stale: lost });
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);

@@ -3,7 +3,8 @@
 
 /** @import { Story } from "../shared/story.js" */
 /** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
-/** @typedef {{ cues: Cue[], questions: { question: string, answer: string }[] }} Notes */
+/** @typedef {{ id: string, playing: string, result: string }} LessonCue */
+/** @typedef {{ cues: Cue[], lessons: LessonCue[], questions: { question: string, answer: string }[] }} Notes */
 
 /**
  * Returns what to say in an act. Its last cue claims the outcome, so that waits until the story has observed it.

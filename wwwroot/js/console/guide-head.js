@@ -1,5 +1,5 @@
 // @ts-check
-// The part of the guide that everyone sees: where the outage stands, its caption, and at its end the lessons and figures.
+// The part of the guide that everyone sees: where the outage stands, its caption, and at its end the takeaways and figures.
 import { TITLES } from "../shared/acts.js";
 import { el, setSentence, setText } from "../shared/dom.js";
 import { createEnding } from "../shared/ending.js";
@@ -11,45 +11,48 @@ const ACTS = ["break", "watch", "federate", "repair"];
 
 /** @param {HTMLElement} host */
 export function createGuideHead(host) {
-  const acts = ACTS.map((act) => el("li", {}, TITLES[act])), title = el("h2", {}, "Connecting"), text = el("p"), ending = createEnding();
+  const acts = ACTS.map((act) => el("li", {}, TITLES[act])), title = el("h2", {}, "Connecting"), text = el("p"), summary = createEnding();
   const replay = el("a.button-quiet", { target: "_blank" }, "Replay"), open = el("a.button-quiet", { target: "_blank" }, "Report");
-  const links = el(
-    "p.guide-links", {}, replay, open), end = el("div.guide-ending", { hidden: true }, ending.lessons, ending.figures, links);
+  const subject = el("span.small", {}, "The outage:"), links = el("p.guide-links", { hidden: true }, subject, replay, open);
+  const end = el("div.guide-ending", { hidden: true }, summary.takeaways, summary.figures);
   const steps = el("ol.guide-acts", { "aria-label": "Steps" }, ...acts);
-  host.append(steps, title, text, end);
+  host.append(steps, title, text, end, links);
+
+  /** @param {Feed} feed @param {import("../shared/ending.js").Ending} ending @param {string} caption */
+  function showEnding({ clusters }, ending, caption) {
+    setText(title, ending.downtime ? "The outage is over." : "The failure is over.");
+    // After a story, a lesson or a restart, the caption is about something later than this outage.
+    const isLatest = clusters.some(({ diagnosis: { incident } }) => incident?.beganAt === ending.beganAt);
+    setSentence(text, isLatest ? caption : "");
+    // A lost pod or a network fault teaches something else, which its caption says.
+    summary.takeaways.hidden = !ending.recovery;
+  }
 
   return {
-    /** @param {import("../shared/lessons.js").Lesson} lesson */
-    showLesson(lesson) {
-      steps.hidden = end.hidden = true;
-      setText(title, lesson.headline);
-      setSentence(text, lesson.text);
-      return null;
-    },
     /**
-     * Returns the outage that has ended with its report, or null.
+     * Returns the report of the outage whose ending it shows, or null.
      * @param {Feed} feed
      * @param {import("../shared/caption.js").Caption} caption
-     * @param {import("../shared/story.js").Story | null} closedStory
+     * @param {import("../shared/lessons.js").Lesson | null} lesson
      */
-    show({ clusters, outage }, caption, closedStory) {
-      const incident = clusters.find(({ name }) => name === outage.cluster)?.diagnosis.incident;
-      const ended = closedStory?.story ?? (outage.ended && incident ? { cluster: outage.cluster, brokenAt: incident.beganAt } : null);
-      const report = ending.show(ended), isOutage = closedStory !== null || incident?.downtime;
+    show(feed, caption, lesson) {
+      const { act, ending = null } = feed.outage, report = summary.show(ending);
+      acts.forEach((item, i) => { item.ariaCurrent = ACTS[i] === act ? "step" : null; });
+      steps.hidden = ending !== null || lesson !== null;
+      end.hidden = ending === null || lesson !== null;
+      if (lesson === null && ending !== null) {
+        showEnding(feed, ending, caption.text);
+      } else {
+        setText(title, lesson?.headline ?? caption.headline ?? caption.title);
+        setSentence(text, (lesson ?? caption).text);
+      }
 
-      acts.forEach((item, i) => { item.ariaCurrent = ended === null && ACTS[i] === outage.act ? "step" : null; });
-      if (ended === null) setText(title, caption.lesson ?? caption.title);
-      else setText(title, isOutage ? "The outage is over." : "The failure is over.");
-      setSentence(text, caption.text);
-      steps.hidden = false;
-      end.hidden = ended === null;
-      // A lost pod or a network fault teaches something else, which its caption says.
-      ending.lessons.hidden = closedStory === null && !incident?.recovery;
-      links.hidden = report === null;
+      links.hidden = report === null || lesson?.finishedAt === null;
       if (report === null) return null;
+      subject.hidden = lesson === null;
       replay.href = rooted(`/replay/${report.id}`);
       open.href = rooted(`/report/${report.id}`);
-      return { report, cluster: ended?.cluster ?? "" };
+      return end.hidden ? null : report;
     },
   };
 }

@@ -1,12 +1,13 @@
 // @ts-check
 // The presenter's part of the guide: the one filled button, the running steps and their kubectl line. The server chooses the next step.
-import { dismissClosing } from "../shared/closing.js";
 import { el, setSentence } from "../shared/dom.js";
 import { isForClicker } from "../shared/keys.js";
+import { nextLesson } from "../shared/lessons.js";
 import { clickerWord, isTold } from "../shared/story.js";
 import { onSingleClick } from "./cluster-actions.js";
 import { controls } from "./connection.js";
 import { showCopyLines } from "./copy-line.js";
+import { createLessonGuide } from "./lesson-guide.js";
 import { limitNote, showSteps } from "./operations.js";
 import { createOtherActions } from "./other-actions.js";
 import { createResultLine } from "./result-line.js";
@@ -24,7 +25,6 @@ import { createTalkView } from "./talk-view.js";
  */
 
 const MAX_STEPS = 2;
-const AGAIN = { name: "Again", label: "Again", request: { kind: "reset" }, fallback: null };
 
 /**
  * @param {{ onSignedOut: () => void, onAction: (action: Action) => void, notes: import("./cues.js").Notes,
@@ -33,6 +33,7 @@ const AGAIN = { name: "Again", label: "Again", request: { kind: "reset" }, fallb
 export function createGuide({ onSignedOut, onAction, explanations, notes }) {
   const talk = createTalkView({ notes, onSignedOut }), start = createStartPanel({ onSignedOut });
   const storyBar = createStoryBar({ onSignedOut }), other = createOtherActions({ onSignedOut, explanations });
+  const lessons = createLessonGuide({ notes, onAction, onSignedOut });
   const advice = el("p"), label = el("span"), button = el("button.button.guide-button", { type: "button" }, label);
   const next = controls("div.guide-next", advice, button);
   const result = createResultLine({ onSignedOut }), steps = el("ol.steps"), limit = el("p.small"), kubectl = el("div.copy-lines");
@@ -40,7 +41,9 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
   let room = { story: null, closing: false, lesson: null, now: 0 };
 
   document.addEventListener("keydown", (event) => {
-    const command = next.isConnected && isForClicker(event) ? clickerWord(event, room.story, true, room.now) : null;
+    if (!next.isConnected || !isForClicker(event)) return;
+    if (!isTold(room.story)) return lessons.onKey(event);
+    const command = clickerWord(event, room.story, true, room.now);
     if (command === null) return;
     event.preventDefault();
     if (!event.repeat) void talk.press(command);
@@ -54,42 +57,49 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
     button.onclick = onPress && onSingleClick(onPress);
   }
 
-  /** @param {Cluster} cluster */
-  function showNext({ name, next: { action, waiting, advice: text } }) {
-    const { story, closing, lesson } = room;
+  /** @param {Cluster} cluster @param {Feed} feed */
+  function showNext({ name, next: step }, feed) {
+    const menu = feed.outage.lessons, offer = nextLesson(feed), action = menu ? offer?.action ?? menu.startOver : step.action;
     next.ariaLabel = name;
-    setSentence(advice, closing || lesson ? "" : text);
-    if (lesson?.finishedAt === null) showButton(`${lesson.title} …`, null);
-    else if (lesson?.figures.length) showButton(AGAIN.label, () => onAction(AGAIN));
-    else if (closing && story !== null) showButton("Again", () => dismissClosing(story));
-    else if (action !== null) showButton(action.label, () => onAction(action));
-    else showButton(waiting === null ? "" : `${waiting} …`, null);
+    if (room.lesson?.finishedAt === null) {
+      setSentence(advice, "");
+      return showButton(`${room.lesson.title} …`, null);
+    }
+    setSentence(advice, (menu ?? step).advice);
+    if (action !== null) showButton(offer === null ? action.label : `Next: ${action.label}`, () => onAction(action));
+    else showButton(step.waiting === null ? "" : `${step.waiting} …`, null);
   }
 
-  /** Shows the cluster's latest operation while it runs, and after it has failed. @param {Cluster} cluster @param {Feed} feed */
-  function showOperation({ name }, { operations }) {
-    const here = operations.filter(({ story, clusters }) => !story && clusters.includes(name));
+  /**
+   * Shows the cluster's latest operation while it runs, and after it has failed. A lesson stands for the operations that it starts, so
+   * Cancel ends the lesson.
+   * @param {Cluster} cluster
+   * @param {Feed} feed
+   */
+  function showOperation({ name }, { operations, outage }) {
+    const here = operations.filter(({ story, lesson, clusters }) => !story && !lesson && clusters.includes(name));
+    const lesson = operations.find(({ id, status }) => id === outage.lesson && (status === "running" || status === "failed"));
     const running = here.find(({ status }) => status === "running");
     const failed = here[0]?.status === "failed" && !here[0].outdated ? here[0] : null;
-    result.show(isTold(room.story) ? null : running ?? failed, operations, false);
+    result.show(isTold(room.story) ? null : lesson ?? running ?? failed, operations, false);
     showSteps(steps, (running?.steps ?? []).filter(({ status }) => status === "running").slice(0, MAX_STEPS));
     setSentence(limit, limitNote(here.find(({ timeLimit }) => timeLimit?.status === "waiting" || timeLimit?.retrying)?.timeLimit));
   }
 
   return {
-    main: [talk.lines, next, el("div.guide-progress", {}, steps, result.element), limit],
+    main: [talk.lines, lessons.lines, next, lessons.ways, lessons.error, el("div.guide-progress", {}, steps, result.element), limit],
     more: [kubectl, storyBar.element, start.element, talk.notes, other.element, talk.controls],
     /** @param {Feed} feed @param {Room} nextRoom */
     show(feed, nextRoom) {
       room = nextRoom;
       const { story, closing, now } = room, cluster = feed.clusters.find(({ name }) => name === feed.outage.cluster);
       if (cluster === undefined) return;
-      const isInLesson = room.lesson?.finishedAt === null || Boolean(room.lesson?.figures.length);
-      const hasEnded = closing || feed.outage.ended || isInLesson;
+      const hasEnded = feed.outage.ending !== undefined || room.lesson !== null;
       const isCalm = cluster.diagnosis.incident?.endedAt !== null && cluster.next.waiting === null;
 
       next.hidden = isTold(story);
-      showNext(cluster);
+      showNext(cluster, feed);
+      lessons.show(feed, room.lesson);
       showOperation(cluster, feed);
       showCopyLines(kubectl, hasEnded ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
       void talk.checkPhones(feed.epoch);

@@ -15,8 +15,8 @@ export function createOtherActions({ onSignedOut, explanations }) {
   const tabs = Object.entries(TABS).map(([act, title]) =>
     el("button.act-tab", { type: "button", role: "tab", id: `act-${act}`, onclick: () => select(act) }, title));
   const summary = el("summary", {}, CLOSED), body = el("div"), explanation = el("p.small");
-  const lesson = el("details.fold", {}, el("summary", {}, "What this teaches"), explanation);
-  const panel = el("div.act-body", { role: "tabpanel", onchange: render }, body, lesson);
+  const teaches = el("details.fold", {}, el("summary", {}, "What this teaches"), explanation);
+  const panel = el("div.act-body", { role: "tabpanel", onchange: render }, body, teaches);
   const element = el("details.fold.other-actions", { ontoggle }, summary, el("div.acts", { role: "tablist" }, ...tabs), panel);
   /** @type {ReturnType<typeof createActPanel> | null} */
   let form = null;
@@ -47,7 +47,7 @@ export function createOtherActions({ onSignedOut, explanations }) {
     // Break explains its own button. The remedies explain what is going on.
     const failure = selected === "break" ? requestedFailure(form.request(), feed.clusters) : observedFailure(feed);
     setSentence(explanation, explain(selected, failure, feed.clusters, explanations));
-    lesson.hidden = explanation.textContent === "";
+    teaches.hidden = explanation.textContent === "";
   }
 
   return {

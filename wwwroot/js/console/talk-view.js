@@ -103,6 +103,6 @@ function createQuestions({ questions }) {
 }
 
 /** Shows a paragraph for each line. Its bold parts are between pairs of asterisks. @param {HTMLElement} parent @param {string[]} lines */
-function showLines(parent, lines) {
+export function showLines(parent, lines) {
   keyed(parent, lines, (line) => el("p", {}, ...line.split("**").map((part, i) => (i % 2 === 1 ? el("strong", {}, part) : part))));
 }

@@ -43,6 +43,17 @@
  * @property {string | null} [finishedAt]
  * @property {string | null} [undo] the kind of operation that would undo this one now
  * @property {{ next: string, verdict: object[] }} [story]
+ * @property {import("../shared/lessons.js").Lesson} [lesson]
+ */
+
+/**
+ * @typedef {object} Outage
+ * @property {string} act
+ * @property {string | null} cluster
+ * @property {boolean} ended
+ * @property {import("../shared/ending.js").Ending} [ending] the ending that the screens show, or return to after a lesson
+ * @property {string} [lesson] the id of the lesson's operation
+ * @property {import("../shared/lessons.js").Menu} [lessons] the ways on from an ending
  */
 
 /**
@@ -51,7 +62,7 @@
  * @property {"lab" | "real" | null} mode
  * @property {Cluster[]} clusters
  * @property {Operation[]} operations newest first
- * @property {{ act: string, cluster: string | null, ended: boolean }} outage
+ * @property {Outage} outage
  * @property {object | null} stop the emergency stop
  * @property {{ kind: string, title: string }[]} causes the kinds that a finding can name
  * @property {boolean} [hiddenMode]

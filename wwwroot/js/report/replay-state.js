@@ -4,10 +4,12 @@ import { frameAt, historyOf } from "../shared/history.js";
 import { clusterState, pageState } from "../shared/words.js";
 
 const ANSWERS = [["ok", "Ok"], ["refused", "Refused"], ["silent", "Silent"], ["busy", "Other"], ["other", "Other"]];
-/** A clicker does not stop at a moment that lasts fewer seconds than this, unless it is a lesson or ends an act. */
+/** A clicker does not stop at a moment that lasts fewer seconds than this, unless it has a takeaway or ends an act. */
 const SHORTEST = 1;
 /** A stop is at least this many seconds before the next moment. */
 const MARGIN = 0.01;
+/** A stop inside a moment keeps this far from its end, if the moment is long enough. */
+const CLEARANCE_S = 2;
 /** The requests of this many seconds stand for the room. */
 export const SEEN_S = 5;
 
@@ -29,14 +31,14 @@ export function feedAt(report, history, at) {
   return { clusters, outage, operations: operationsAt(report, at) };
 }
 
-/** Returns [{ offset, act, states, lessons }], one for each change of the act, of a shop's state or of a cluster's lesson. */
+/** Returns [{ offset, act, states, takeaways }], one for each change of the act, of a shop's state or of a cluster's takeaway. */
 export function momentsOf(report, history) {
   const moments = [];
   for (const { at, clusters, outage: { act } } of history.frames) {
     const last = moments.at(-1);
-    const states = clusters.map(pageState), lessons = clusters.map(({ lesson }) => lesson).filter(Boolean);
-    if (last?.act !== act || last.states.join() !== states.join() || last.lessons.join() !== lessons.join()) {
-      moments.push({ offset: offsetOf(report, at), act, states, lessons });
+    const states = clusters.map(pageState), takeaways = clusters.map(({ lesson }) => lesson).filter(Boolean);
+    if (last?.act !== act || last.states.join() !== states.join() || last.takeaways.join() !== takeaways.join()) {
+      moments.push({ offset: offsetOf(report, at), act, states, takeaways });
     }
   }
   return moments;
@@ -49,23 +51,24 @@ export function captionAt(report, history, offset) {
 }
 
 /**
- * Returns the offsets at which a clicker stops: the start, both lessons, every act, the other moments that last, and the end. What leads
+ * Returns the offsets at which a clicker stops: the start, both takeaways, every act, the other moments that last, and the end. What leads
  * up to the loss of the pods is no stop, because it would show the effect without its cause.
  */
 export function stopsOf(report, history) {
   const span = spanOf(report), moments = momentsOf(report, history);
   const endOf = (i) => moments[i + 1]?.offset ?? span.to;
-  const beginsLesson = (i) => moments[i].lessons.some((lesson) => !moments[i - 1]?.lessons.includes(lesson));
-  const leadsUp = (i) => moments[i].act === "break" && moments.slice(i + 1).some(({ lessons }) => lessons.includes("NoPods"));
-  const onlyEndsLesson = (i) => moments[i - 1].lessons.length > 0 && moments[i - 1].act === moments[i].act
+  const beginsTakeaway = (i) => moments[i].takeaways.some((takeaway) => !moments[i - 1]?.takeaways.includes(takeaway));
+  const leadsUp = (i) => moments[i].act === "break" && moments.slice(i + 1).some(({ takeaways }) => takeaways.includes("NoPods"));
+  const onlyEndsTakeaway = (i) => moments[i - 1].takeaways.length > 0 && moments[i - 1].act === moments[i].act
     && moments[i - 1].states.join() === moments[i].states.join();
-  const isStop = (i) => beginsLesson(i) || (endOf(i) - moments[i].offset >= SHORTEST && !leadsUp(i) && !onlyEndsLesson(i));
+  const isStop = (i) => beginsTakeaway(i) || (endOf(i) - moments[i].offset >= SHORTEST && !leadsUp(i) && !onlyEndsTakeaway(i));
   // A stop is some seconds into its moment, so that the bands and the requests show that moment and not the one before.
-  // It is before the next operation, whose caption would replace the lesson's.
+  // It is before the next operation, whose caption would replace the takeaway. It keeps away from the end of its moment, where the
+  // slider would seem to stand on the next mark.
   const operations = (report.operations ?? []).map(({ startedAt }) => offsetOf(report, Date.parse(startedAt)));
   const inner = moments.flatMap(({ offset }, i) => {
     const end = Math.min(endOf(i), ...operations.filter((start) => start > offset));
-    return i > 0 && isStop(i) ? [Math.max(offset, Math.min(offset + SEEN_S + 1, end - MARGIN))] : [];
+    return i > 0 && isStop(i) ? [Math.min(offset + SEEN_S + 1, Math.max((offset + end) / 2, end - CLEARANCE_S))] : [];
   });
 
   // An act gets a stop at its end, however short it was, unless the stop before already shows its outcome.

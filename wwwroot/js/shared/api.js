@@ -69,12 +69,9 @@ export function getReport(id = "") {
   return call(id ? `/api/v1/reports/${id}` : "/api/v1/report", {});
 }
 
-export function getLessons() {
-  return call("/api/v1/lessons", { signal: AbortSignal.timeout(5000) });
-}
-
-export function startLesson(id) {
-  return call(`/api/v1/lessons/${id}`, { method: "POST" });
+/** Ends the lesson that is playing, or closes its result. */
+export function closeLesson() {
+  return call("/api/v1/lessons", { method: "DELETE" });
 }
 
 export function getDrill() {

@@ -9,16 +9,16 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
 
 /** @typedef {import("./incidents.js").Incident} Incident */
 /**
- * `act` is null for what is no part of the story. `lesson` is the headline of a state that teaches something.
- * @typedef {{ title: string, lesson?: string, text: string, act: string | null }} Caption
+ * `act` is null for what is no part of the story. `headline` is the takeaway of a state that has one.
+ * @typedef {{ title: string, headline?: string, text: string, act: string | null }} Caption
  */
 /**
  * What one cluster has to tell. A `title` replaces that of the act.
- * @typedef {{ text: string, title?: string, lesson?: string }} News
+ * @typedef {{ text: string, title?: string, headline?: string }} News
  */
 
 const FAULT = "Network fault";
-const LESSONS = {
+const HEADLINES = {
   healthy: "The shop depends on its database.",
   breaking: "The database is losing its pods.",
   noPods: "No pod, no quorum, no database.",
@@ -41,19 +41,19 @@ export function captionOf(feed, now) {
   /** @type {News} */
   const news = connectionNews(feed.clusters) ?? newsOf(feed, now);
   const { act } = feed.outage;
-  return { title: news.title ?? TITLES[act], lesson: news.lesson, text: news.text, act: news.title ? null : act };
+  return { title: news.title ?? TITLES[act], headline: news.headline, text: news.text, act: news.title ? null : act };
 }
 
 /** @returns {News} */
 function newsOf({ clusters, operations, outage: { act, cluster: name, ended } }, now) {
   if (operations.some(({ kind, status }) => kind === "reset" && status === "running")) {
-    return { lesson: LESSONS.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
+    return { headline: HEADLINES.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
   }
 
   const cluster = clusters.find((candidate) => candidate.name === name), incident = cluster?.diagnosis.incident;
   if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
     const news = outage(cluster, clusters, incident, operations);
-    if (!news.title && isFailing(clusterState(cluster))) news.lesson ??= LESSONS.outage;
+    if (!news.title && isFailing(clusterState(cluster))) news.headline ??= HEADLINES.outage;
     const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
@@ -65,7 +65,7 @@ function newsOf({ clusters, operations, outage: { act, cluster: name, ended } },
   if (inactive) return { title: FAULT, text: inactive.caption };
   const ending = incident && (ended || act === "repair") ? aftermath(name, incident, operations, now, act) : null;
   // A restart loses the incident, but a story still knows that it was repaired.
-  return ending ?? (act === "repair" ? { ...routing(clusters, act), lesson: LESSONS.repair } : routing(clusters, act));
+  return ending ?? (act === "repair" ? { ...routing(clusters, act), headline: HEADLINES.repair } : routing(clusters, act));
 }
 
 /**
@@ -80,13 +80,13 @@ function outage(cluster, clusters, incident, operations) {
 
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
   if (operations.some((one) => one.kind === "repair" && one.status === "running" && one.clusters?.includes(name))) {
-    return { lesson: LESSONS.repair, text: `rladmin is recovering the database in ${name}.` };
+    return { headline: HEADLINES.repair, text: `rladmin is recovering the database in ${name}.` };
   }
-  // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the lessons instead.
+  // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the takeaways instead.
   if (isFailedOver && incident.failedOver) {
     const router = service === GROUP ? "the Redis client" : service;
     const text = `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.`;
-    return { lesson: LESSONS.failover, text };
+    return { headline: HEADLINES.failover, text };
   }
   if (fault) {
     const what = fault.latencyMs ? `delay of ${latency(fault.latencyMs)} holds up` : "partition cuts off";
@@ -100,17 +100,18 @@ function outage(cluster, clusters, incident, operations) {
   // The operator never recovers a database, so the room must not expect that while it is still rebuilding the cluster.
   if (cluster.diagnosis.repair === "Needed" || (cluster.diagnosis.inRecovery && quorum && incident.lostQuorum)) {
     if (cluster.lesson !== "PodsBack" && ready < total) {
-      return { lesson: LESSONS.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.${effect}` };
+      return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.${effect}` };
     }
-    return { lesson: LESSONS.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.${effect}` };
+    return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.${effect}` };
   }
   if (quorum === false && incident.recovery && incident.lostPods === total && ready > 0) {
-    return { lesson: LESSONS.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.${effect}` };
+    const text = `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.${effect}`;
+    return { headline: HEADLINES.podsReturning, text };
   }
   if (quorum === false) {
     const lost = incident.lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(incident.lostPods, total)}`;
-    const lesson = ready === 0 ? LESSONS.noPods : LESSONS.noQuorum;
-    return { lesson, text: `${name} ${lost}.${effect}` };
+    const headline = ready === 0 ? HEADLINES.noPods : HEADLINES.noQuorum;
+    return { headline, text: `${name} ${lost}.${effect}` };
   }
   if (cluster.diagnosis.inRecovery) {
     return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.${effect}` };
@@ -135,7 +136,7 @@ function degraded(cluster, incident) {
   const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes, [fault] = activeFaults(cluster);
   if (cluster.diagnosis.inRecovery) {
     const text = `Cluster recovery has started in ${name}: the operator deletes all its Redis pods.`;
-    return { lesson: LESSONS.breaking, text };
+    return { headline: HEADLINES.breaking, text };
   }
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
   if (fault) return { title: FAULT, text: fault.caption };
@@ -162,10 +163,10 @@ function aftermath(name, last, operations, now, act) {
   const repair = repairOf(name, last, operations);
   if (repair?.source) {
     const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
-    return { lesson: LESSONS.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
+    return { headline: HEADLINES.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
   }
   if (repair || (last.recovery && act === "repair")) {
-    return { lesson: LESSONS.repair, text: `The database in ${name} was repaired and is serving again.` };
+    return { headline: HEADLINES.repair, text: `The database in ${name} was repaired and is serving again.` };
   }
   if (last.recovery) return null;
   const title = "Recovered";
@@ -191,10 +192,10 @@ function routing(clusters, act) {
     return { text: "Every database is serving. testdb-federated reaches them all, but no shop uses it yet." };
   }
   if (act === "reset") {
-    return { lesson: LESSONS.reset, text: "Everything is back in its initial state: every shop uses the database in its own cluster." };
+    return { headline: HEADLINES.reset, text: "Everything is back in its initial state: every shop uses the database in its own cluster." };
   }
   const where = clusters.length > 1 ? " in the shop's own cluster" : "";
-  return { lesson: LESSONS.healthy, text: `Every page view reads and writes the Redis database${where}.` };
+  return { headline: HEADLINES.healthy, text: `Every page view reads and writes the Redis database${where}.` };
 }
 
 function podCount(lost, total) {

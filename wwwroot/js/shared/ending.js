@@ -1,44 +1,53 @@
 // @ts-check
-// The end of an outage, on the console and on the stage: the lessons, and the figures from its report.
+// The end of an outage, on the console and on the stage: the takeaways, and the figures from its report.
 import { getReport } from "./api.js";
-import { closingFigures } from "./closing.js";
 import { el } from "./dom.js";
+import { endingFigures } from "./ending-figures.js";
 
-/** @import { Outage } from "./closing.js" */
+/**
+ * `story` is the id of the story that it closes. `report` is null while the outage's report is the latest.
+ * @typedef {{ cluster: string, beganAt: string, downtime: boolean, recovery: boolean, story: string | null, report: string | null }} Ending
+ */
 
-const LESSONS = ["Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage."];
+const TAKEAWAYS = ["Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage."];
 const POLL_MS = 1000;
 
+/** @param {import("./ending-figures.js").Figure} figure */
+export function drawFigure({ text, label, isMain }) {
+  return el(isMain ? "li.main" : "li", {}, el("b", {}, text), " ", label);
+}
+
 export function createEnding() {
-  const lessons = el("ol.closing-lessons", {}, ...LESSONS.map((lesson) => el("li", {}, lesson))), figures = el("ul.closing-figures");
-  /** @type {Outage | null} */
-  let outage = null;
+  const takeaways = el("ol.takeaways", {}, ...TAKEAWAYS.map((takeaway) => el("li", {}, takeaway))), figures = el("ul.closing-figures");
+  /** @type {Ending | null} */
+  let ending = null;
   /** @type {any} */
   let report = null;
   let nextPoll = 0;
 
-  /** A run ends a few seconds after the repair, and its figures can change until then. @param {Outage} asked */
+  /** A run ends a few seconds after the repair, and its figures can change until then. @param {Ending} asked */
   async function poll(asked) {
     nextPoll = performance.now() + POLL_MS;
-    const { ok, body } = await getReport();
-    if (asked !== outage) return;
-    const measured = ok ? closingFigures(body, asked) : null;
+    const { ok, body } = await getReport(asked.report ?? "");
+    if (asked.beganAt !== ending?.beganAt) return;
+    const measured = ok ? endingFigures(body, asked) : null;
     if (measured === null) return figures.replaceChildren(el("li", {}, "No report of this outage is available."));
-    figures.replaceChildren(...measured.map(({ value, label }) => el("li", {}, el("b", {}, value), " ", label)));
+    figures.replaceChildren(...measured.map(drawFigure));
     report = body;
     if (report.status === "ended") nextPoll = Infinity;
   }
 
   return {
-    lessons,
+    takeaways,
     figures,
-    /** Returns the outage's report once it has loaded. @param {Outage | null} ended Null while there is no ending. */
-    show(ended) {
-      if (ended?.brokenAt !== outage?.brokenAt) {
-        [outage, report, nextPoll] = [ended, null, 0];
+    /** Returns the outage's report once it has loaded. @param {Ending | null} current */
+    show(current) {
+      if (current?.beganAt !== ending?.beganAt) {
+        [report, nextPoll] = [null, 0];
         figures.replaceChildren();
       }
-      if (outage !== null && performance.now() >= nextPoll) void poll(outage);
+      ending = current;
+      if (ending !== null && performance.now() >= nextPoll) void poll(ending);
       return report;
     },
   };

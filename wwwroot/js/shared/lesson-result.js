@@ -1,32 +1,39 @@
 // @ts-check
-// The end of a lesson: its figures, and its timeline below that of the outage, on the same scale.
+// The end of a lesson: its main figures, and a picture of the same. That is the counts over time, or else the timelines on one scale.
 import { getReport } from "./api.js";
 import { bandsOfRun } from "./band-data.js";
 import { createBands } from "./bands.js";
+import { drawCounts } from "./count-chart.js";
 import { el } from "./dom.js";
+import { drawFigure } from "./ending.js";
 
 /** @import { Lesson } from "./lessons.js" */
 
-/** @param {HTMLElement} host It is hidden unless a lesson has its figures. */
+/** @param {HTMLElement} host It is hidden unless a lesson has ended. */
 export function createLessonResult(host) {
-  let shownEnd = "";
+  let shown = "";
 
   /** @param {Lesson} lesson */
-  async function draw({ figures, timelines }) {
-    const items = figures.map(({ value, label }) => el("li", {}, el("b", {}, value.toLocaleString("en")), " ", label));
-    const hosts = timelines.map(() => el("div"));
-    host.replaceChildren(el("ul.closing-figures", {}, ...items), ...hosts);
-    const answers = await Promise.all(timelines.map(({ report }) => getReport(report)));
-    const runs = timelines.flatMap((timeline, i) => (answers[i].ok ? [{ ...timeline, report: answers[i].body, place: hosts[i] }] : []));
-    const longest = Math.max(...runs.map(({ report, cluster }) => bandsOfRun(report, cluster)).map(({ from, to }) => to - from));
-    for (const { title, report, cluster, place } of runs) createBands(place, { title }).showRun(report, cluster, longest);
+  function draw(lesson) {
+    const picture = el("div.lesson-picture");
+    host.replaceChildren(el("ul.closing-figures", {}, ...lesson.figures.filter(({ isMain }) => isMain).map(drawFigure)), picture);
+    if (lesson.counts.length > 0) drawCounts(picture.appendChild(el("div")), lesson);
+    else void drawTimelines(picture, lesson);
   }
 
   /** @param {Lesson | null} lesson */
   return (lesson) => {
-    host.hidden = !lesson?.finishedAt || lesson.figures.length === 0;
-    if (!lesson?.finishedAt || lesson.finishedAt === shownEnd) return;
-    shownEnd = lesson.finishedAt;
-    void draw(lesson);
+    host.hidden = !lesson?.finishedAt;
+    if (!lesson?.finishedAt || lesson.operation === shown) return;
+    shown = lesson.operation;
+    draw(lesson);
   };
+}
+
+/** A report that is not kept any more has no timeline, and its figure stands alone. @param {HTMLElement} host @param {Lesson} lesson */
+async function drawTimelines(host, { timelines }) {
+  const answers = await Promise.all(timelines.map(({ report }) => getReport(report)));
+  const runs = timelines.flatMap((timeline, i) => (answers[i].ok ? [{ ...timeline, report: answers[i].body }] : []));
+  const longest = Math.max(...runs.map(({ report, cluster }) => bandsOfRun(report, cluster)).map(({ from, to }) => to - from));
+  for (const { title, report, cluster } of runs) createBands(host.appendChild(el("div")), { title }).showRun(report, cluster, longest);
 }

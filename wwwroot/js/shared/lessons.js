@@ -1,70 +1,92 @@
 // @ts-check
-// Follows the lessons on the console and on the stage, and offers them at an ending. The server plays and judges them.
-import { getLessons, startLesson } from "./api.js";
-import { el, keyed, setText } from "./dom.js";
-import { clickerStep, isForClicker } from "./keys.js";
+// Finds the lesson in the feed, and maps a clicker's keys to the way through the lessons. The server plays, offers and judges them.
+import { closeLesson, startOperation } from "./api.js";
+import { clickerStep, isBlankKey } from "./keys.js";
+
+/** @import { Action, Feed } from "../console/types.js" */
+/**
+ * @typedef {object} Lesson
+ * @property {string} id
+ * @property {string} operation
+ * @property {string} title
+ * @property {string} headline
+ * @property {string} text
+ * @property {string | null} finishedAt
+ * @property {boolean | null} asAnnounced
+ * @property {Record<string, number>} visits
+ * @property {{ seconds: number, isCut: boolean, visits: Record<string, number> }[]} counts
+ * @property {(import("./ending-figures.js").Figure & { id: string })[]} figures
+ * @property {{ title: string, report: string, cluster: string }[]} timelines
+ */
+/** @typedef {{ id: string, title: string, played: boolean, action: Action | null }} Offer */
+/** @typedef {{ offers: Offer[], next: string | null, advice: string, startOver: Action }} Menu */
+/** @typedef {"start" | "close" | "wait" | "scroll"} Command Only "start" and "close" are sent. */
+
+/** A press that was meant for the screen before must not start a lesson, so forward counts only after this time. */
+const HOLD_MS = 2000;
 
 /**
- * @typedef {{ id: string, title: string, headline: string, text: string, finishedAt: string | null, visits: Record<string, number>,
- *   figures: { value: number, label: string }[], timelines: { title: string, report: string, cluster: string }[] }} Lesson
+ * Returns the lesson that is playing, or whose result the screens show. One that has stopped early has no result.
+ * @param {Pick<Feed, "outage" | "operations">} feed
+ * @returns {Lesson | null}
  */
+export function lessonOf({ outage, operations }) {
+  const operation = operations.find(({ id }) => id === outage.lesson);
+  return operation?.status === "running" || operation?.status === "succeeded" ? operation.lesson ?? null : null;
+}
 
-/** One press too many at the end of a talk must not replace its closing screen at once. */
-const CLICKER_PAUSE_MS = 2000, POLL_MS = 400;
+/** @param {Pick<Feed, "outage">} feed @returns {Offer | null} */
+export function nextLesson({ outage: { lessons } }) {
+  return lessons?.offers.find(({ id }) => id === lessons.next) ?? null;
+}
 
-/** @param {() => void} onChange */
-export function followLessons(onChange) {
-  const list = el("div"), error = el("p", { role: "status" });
-  const offers = el("section.lesson-offers", { hidden: true, "aria-label": "Lessons" }, el("h2", {}, "Next: what survives"), list, error);
-  /** @type {{ offers: { id: string, title: string, unavailable: string | null }[], next: string | null, current: Lesson | null }} */
-  let state = { offers: [], next: null, current: null };
-  let nextPoll = 0, offeredAt = Infinity, polledOperation = "", hasClicker = false;
+/**
+ * Returns what the forward key does on the closing screen or in a lesson. Only a click starts a lesson on real clusters, or outside a talk.
+ * @param {Feed} feed
+ * @returns {Command}
+ */
+export function forwardCommand(feed) {
+  const lesson = lessonOf(feed), isTalk = Boolean(feed.outage.ending?.story);
+  if (lesson?.finishedAt === null) return "wait";
+  if (isTalk && feed.mode === "lab" && nextLesson(feed) !== null) return "start";
+  return lesson !== null && (isTalk || nextLesson(feed) === null) ? "close" : "wait";
+}
 
-  /** @param {{ ok: boolean, body?: any }} answer */
-  function take({ ok, body }) {
-    nextPoll = performance.now() + POLL_MS;
-    if (!ok) return;
-    state = body;
-    onChange();
-  }
-
-  /** @param {string} id */
-  async function start(id) {
-    offeredAt = Infinity;
-    const answer = await startLesson(id);
-    setText(error, answer.status === 401 ? "Sign in at /admin to start a lesson." : answer.sentence ?? "");
-    take(answer);
-  }
-
-  /** @param {typeof state.offers[0] & { isNext: boolean }} offer */
-  function drawOffer({ id, title, unavailable, isNext }) {
-    if (unavailable !== null) return el("p.small.soft", {}, `${title}: ${unavailable}`);
-    return el("button.button-quiet", { type: "button", onclick: () => start(id) }, isNext ? `→ ${title}` : title);
-  }
-
-  document.addEventListener("keydown", (event) => {
-    if (!hasClicker || offers.hidden || state.next === null || !isForClicker(event) || clickerStep(event, true) <= 0) return;
-    event.preventDefault();
-    if (!event.repeat && performance.now() - offeredAt > CLICKER_PAUSE_MS) void start(state.next);
-  });
+/** Follows the screens of a talk's ending, and turns a clicker's keys into commands. */
+export function createLessonClicker() {
+  /** @type {Feed | null} */
+  let feed = null;
+  let screen = "", shownAt = 0;
 
   return {
-    offers,
-    /** Returns the current lesson, or null. @param {any} feed @param {boolean} hasEnding */
-    show(feed, hasEnding, mayStart = true) {
-      const { current } = state, newest = feed.operations[0]?.id ?? "";
-      if ((hasEnding || current !== null || newest !== polledOperation) && performance.now() >= nextPoll) {
-        [nextPoll, polledOperation] = [Infinity, newest];
-        void getLessons().then(take);
-      }
-      const isBusy = feed.operations.some(({ finishedAt }) => !finishedAt);
-      offers.hidden = !mayStart || isBusy || (current === null ? !hasEnding : current.finishedAt === null);
-      offeredAt = offers.hidden ? Infinity : Math.min(offeredAt, performance.now());
-      // Page Down also scrolls, which must never delete a real pod.
-      hasClicker = feed.mode === "lab";
-      const keys = state.offers.map((offer) => JSON.stringify({ ...offer, isNext: hasClicker && offer.id === state.next }));
-      keyed(list, keys, (key) => drawOffer(JSON.parse(key)));
-      return current;
+    /** Returns a name for the screen, which changes whenever the screen does. @param {Feed} next */
+    show(next) {
+      feed = next;
+      const lesson = lessonOf(feed), current = `${feed.outage.ending?.story} ${lesson?.operation} ${lesson?.finishedAt}`;
+      if (current !== screen) [screen, shownAt] = [current, performance.now()];
+      return screen;
+    },
+    /**
+     * Returns null for a key that is left to the page.
+     * @param {import("./keys.js").Key & { timeStamp: number }} event Its time is that of the press, also if a busy page handles it late.
+     * @param {boolean} scrolls Whether the page has something to scroll.
+     * @returns {Command | null}
+     */
+    commandOf(event, scrolls) {
+      if (feed === null) return null;
+      const lesson = lessonOf(feed), step = clickerStep(event, scrolls);
+      if (lesson === null && !feed.outage.ending?.story) return null;
+      if (step < 0) return lesson === null ? "wait" : "close";
+      if (step === 0) return lesson?.finishedAt === null && isBlankKey(event) ? "close" : null;
+      const command = forwardCommand(feed);
+      // Whoever scrolls does not mean to delete a pod.
+      if (command === "start" && scrolls && event.key === "PageDown") return "scroll";
+      return event.timeStamp - shownAt < HOLD_MS ? "wait" : command;
+    },
+    /** @param {Command} command */
+    send(command) {
+      const action = feed && nextLesson(feed)?.action;
+      return command === "start" && action ? startOperation(action.request) : closeLesson();
     },
   };
 }

@@ -65,7 +65,7 @@ export function actLine(act, { story: { round, repeat } }) {
 }
 
 /**
- * Returns what the forward key and the button Next act do. In a talk they wait until the phones have shown the act's lesson, because the
+ * Returns what the forward key and the button Next act do. In a talk they wait until the phones have shown the act's outcome, because the
  * server would queue the next act, and the room would hardly see this one.
  * @param {Story} operation
  * @param {number} now The server's time in milliseconds.

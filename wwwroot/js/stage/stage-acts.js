@@ -3,6 +3,7 @@ import { setSentence, setText } from "../shared/dom.js";
 import { TITLES } from "../shared/acts.js";
 import { tellStory, whoAmI } from "../shared/api.js";
 import { clickerStep, isForClicker } from "../shared/keys.js";
+import { createLessonClicker } from "../shared/lessons.js";
 import { followCaption } from "../shared/room-caption.js";
 import { clickerWord, forwardCommand, isTold, waitLine } from "../shared/story.js";
 import { createWitness } from "./stage-witness.js";
@@ -31,8 +32,8 @@ export function previewOf(act, current) {
 }
 
 /** head: { headline, title, text, steps }, the elements. */
-export function showCaption(head, { act, title, lesson, text }) {
-  setText(head.headline, lesson ?? title);
+export function showCaption(head, { act, title, headline, text }) {
+  setText(head.headline, headline ?? title);
   head.title.hidden = act === null;
   setText(head.title, title);
   setSentence(head.text, text);
@@ -43,17 +44,22 @@ export function showCaption(head, { act, title, lesson, text }) {
 }
 
 export function createStageActs(head) {
-  const follow = followCaption(), witness = createWitness();
+  const follow = followCaption(), witness = createWitness(), clicker = createLessonClicker();
   let now = null, told = null, urgent = false, story = null, caption = null, refusedAt = -Infinity, waitedAt = -Infinity;
   let hasActs = true;
-  let closing = false, shownAt = 0;
+  let closing = false, lesson = null, shownAt = 0, screen = "", dismissed = null;
 
   function show() {
     if (urgent) return;
-    if (performance.now() - refusedAt < SIGN_IN_MS) return showCaption(head, { ...caption, text: SIGN_IN });
-    if (closing) return showCaption(head, { ...caption, lesson: "Three things to take home", text: "" });
+    const shown = currentCaption();
+    showCaption(head, performance.now() - refusedAt < SIGN_IN_MS ? { ...shown, text: SIGN_IN } : shown);
+  }
+
+  function currentCaption() {
+    if (lesson !== null) return { act: "lesson", title: "Lesson", headline: lesson.headline, text: lesson.text };
+    if (closing) return { ...caption, headline: "Three things to take home", text: "" };
     const shown = told === now ? caption : previewOf(told, caption);
-    showCaption(head, { ...shown, text: `${shown.text} ${remark()}`.trim() });
+    return { ...shown, text: `${shown.text} ${remark()}`.trim() };
   }
 
   /** Tells a presenter who faces the room why the story does not move. */
@@ -62,26 +68,35 @@ export function createStageActs(head) {
     return performance.now() - waitedAt < WAIT_MS && story && forwardCommand(story, shownAt) === "wait" ? waitLine(story) : "";
   }
 
-  // A clicker controls a playing story. Without one, its keys only page through previews of the acts.
+  // A clicker controls a playing story, and then its lessons. Without those, its keys only page through previews of the acts.
   document.addEventListener("keydown", (event) => {
     if (!hasActs || (urgent && !isTold(story)) || told === null || !isForClicker(event)) return;
-    const command = clickerWord(event, story, false, shownAt), step = clickerStep(event, true);
-    if (command === null && step === 0) return;
+    if (event.key === "Escape" && (closing || lesson?.finishedAt)) dismissed = screen;
+    const command = commandOf(event), step = clickerStep(event, true);
+    if (command === "scroll" || (command === null && (step === 0 || closing || lesson !== null))) return;
     event.preventDefault();
     if (command === null) turn(step);
     else if (!event.repeat) void lead(command);
   });
 
+  function commandOf(event) {
+    if (isTold(story)) return clickerWord(event, story, false, shownAt);
+    const page = document.documentElement;
+    return closing || lesson !== null ? clicker.commandOf(event, page.scrollHeight > page.clientHeight + 1) : null;
+  }
+
   async function lead(command) {
     if (command === "wait") {
-      waitedAt = performance.now();
+      waitedAt = isTold(story) ? performance.now() : -Infinity;
       refusedAt = -Infinity;
       return show();
     }
-    const isSignedOut = (await whoAmI())?.presenter === false;
+    const pressedOn = screen, isSignedOut = (await whoAmI())?.presenter === false;
     refusedAt = isSignedOut ? performance.now() : -Infinity;
     show();
-    if (!isSignedOut) await tellStory(story.id, command);
+    // The press is dropped if the screen that it was meant for has gone meanwhile.
+    if (isSignedOut || pressedOn !== screen) return;
+    await (isTold(story) ? tellStory(story.id, command) : clicker.send(command));
   }
 
   function turn(step) {
@@ -91,18 +106,20 @@ export function createStageActs(head) {
 
   return {
     show(feed, nowMs) {
-      const statusBefore = story?.status;
+      const statusBefore = story?.status, screenBefore = screen;
       let act;
-      ({ story, act, caption, closing } = follow(feed, nowMs));
+      ({ story, act, caption, closing, lesson } = follow(feed, nowMs));
+      screen = clicker.show(feed);
+      if (screen === dismissed) [closing, lesson] = [false, null];
       shownAt = nowMs;
       witness.show(story);
       // The presenter has moved the story from the console, so the sign-in notice must not cover what the room should read.
-      if (act !== now || story?.status !== statusBefore) refusedAt = -Infinity;
+      if (act !== now || story?.status !== statusBefore || screen !== screenBefore) refusedAt = -Infinity;
       if (act !== now) told = now = act;
       hasActs = feed.clusters.every((cluster) => cluster.kubernetes !== false);
       urgent = false;
       show();
-      return { act: caption.act, endedStory: closing ? story : null };
+      return { act: lesson === null ? caption.act : null, closing, lesson };
     },
     /** Something else is more urgent than any act. */
     interrupt(title, text) {

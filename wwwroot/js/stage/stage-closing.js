@@ -1,31 +1,40 @@
 // @ts-check
-// The last screen of a story: the three lessons, and this run's figures and timeline.
+// The screens after a story: its takeaways with the outage's figures and timeline, a lesson's result, and where the clicker leads.
 import { createBands } from "../shared/bands.js";
-import { dismissClosing } from "../shared/closing.js";
-import { el } from "../shared/dom.js";
+import { el, setText } from "../shared/dom.js";
 import { createEnding } from "../shared/ending.js";
+import { createLessonResult } from "../shared/lesson-result.js";
+import { forwardCommand, nextLesson } from "../shared/lessons.js";
 
-/** @import { Story } from "../shared/story.js" */
-
-/** @param {HTMLElement} section */
-export function createClosing(section) {
+/** @param {{ closing: HTMLElement, result: HTMLElement, way: HTMLElement }} hosts */
+export function createClosing({ closing: section, result, way }) {
   const ending = createEnding(), timeline = el("div"), bands = createBands(timeline, { marksSteps: true });
-  /** @type {Story | null} */
-  let story = null;
+  const showResult = createLessonResult(result), back = el("span"), forward = el("strong");
 
-  section.append(ending.lessons, el("h2", {}, "This outage, as measured"), ending.figures, timeline);
-  document.addEventListener("keydown", ({ key }) => {
-    if (key === "Escape" && story !== null) dismissClosing(story);
-  });
+  section.append(ending.takeaways, el("h2", {}, "This outage, as measured"), ending.figures, timeline);
+  way.append(back, forward);
+
+  /** @param {import("../console/types.js").Feed} feed @param {boolean} isResult */
+  function showWay(feed, isResult) {
+    const next = nextLesson(feed), isTalk = Boolean(feed.outage.ending?.story), command = forwardCommand(feed);
+    setText(back, isTalk && isResult && next !== null ? "← Takeaways" : "");
+    if (next !== null) setText(forward, `Next: ${next.title}${command === "start" ? " →" : ""}`);
+    else setText(forward, isTalk && isResult ? "Takeaways →" : "");
+  }
 
   return {
-    /** @param {Story | null} ended The story to close, or null to hide the screen. */
-    show(ended) {
-      story = ended;
-      section.hidden = story === null;
-      const report = ending.show(story?.story ?? null);
+    /**
+     * @param {import("../console/types.js").Feed} feed
+     * @param {{ closing: boolean, lesson: import("../shared/lessons.js").Lesson | null }} scene
+     */
+    show(feed, { closing, lesson }) {
+      section.hidden = !closing;
+      showResult(lesson);
+      way.hidden = section.hidden && result.hidden;
+      showWay(feed, !result.hidden);
+      const report = ending.show(feed.outage.ending?.story ? feed.outage.ending : null);
       timeline.hidden = report === null;
-      if (report !== null) bands.showRun(report, story?.story.cluster ?? "");
+      if (closing && report !== null) bands.showRun(report, feed.outage.ending?.cluster ?? "");
     },
   };
 }

@@ -5,8 +5,6 @@ import { createDiagram } from "../shared/diagram.js";
 import { setText } from "../shared/dom.js";
 import { STALE_AFTER_MS } from "../shared/feed-state.js";
 import { duration } from "../shared/format.js";
-import { createLessonResult } from "../shared/lesson-result.js";
-import { followLessons } from "../shared/lessons.js";
 import { liveHistory } from "../shared/live-history.js";
 import { subscribe } from "../shared/live.js";
 import { linkWords, pageState } from "../shared/words.js";
@@ -28,16 +26,15 @@ const part = (id) => document.getElementById(id);
 const acts = createStageActs({ headline: part("headline"), title: part("act"), text: part("act-words"), steps: part("steps") });
 const diagram = createDiagram(part("diagram")), bands = createBands(part("bands"));
 const invitation = createInvitation(part("invitation"));
-const shop = createStageShop(part("shop")), closing = createClosing(part("closing"));
+const shop = createStageShop(part("shop"));
+const closing = createClosing({ closing: part("closing"), result: part("lesson"), way: part("way") });
 const drill = createStageDrill(part("diagram"));
 const wall = createWall(part("wall"), part("wall-words"));
-const lessons = followLessons(() => show(live.feed)), showLessonResult = createLessonResult(part("lesson"));
 const asksForRefresh = followRefreshPrompt();
 let live = null, staleMs = null, audience = null, heardAt = 0;
 
 startThemes(document.documentElement);
 keepScreenAwake();
-document.body.append(lessons.offers);
 
 live = subscribe({
   onSnapshot(feed) {
@@ -60,19 +57,16 @@ function show(feed) {
   part("head").toggleAttribute("data-old", stale);
   // The age ticks every second, which a screen reader must not announce.
   part("act-words").setAttribute("aria-live", stale ? "off" : "polite");
-  const lesson = lessons.show(feed, !part("closing").hidden, !stale);
   const quiz = drill.show(feed);
-  let scene = { act: null, endedStory: null };
+  let scene = { act: null, closing: false, lesson: null };
   if (stale) acts.interrupt("Connection lost", `Retrying. Last update ${duration(staleMs)} ago.`);
   else if (quiz) acts.interrupt(...quiz);
-  else if (lesson) acts.interrupt(lesson.headline, lesson.text);
   else scene = acts.show(feed, now);
-  showLessonResult(stale ? null : lesson);
-  closing.show(scene.endedStory);
+  closing.show(feed, scene);
   invitation.show(scene.act, scene.act === "healthy" && part("shop").hidden);
   if (!stale) shop.show(feed.clusters);
   showStop(part("stop"), feed.stop);
-  diagram.update(feed, now, { stale, history, concealed: feed.hiddenMode, visits: lesson?.visits });
+  diagram.update(feed, now, { stale, history, concealed: feed.hiddenMode, visits: scene.lesson?.visits });
   bands.update(feed, now, { stale, history });
 }
 

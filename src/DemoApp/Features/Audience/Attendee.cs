@@ -57,7 +57,7 @@ internal sealed class Attendee(int number)
     }
 
     /// <summary>Returns false if the write was acknowledged before.</summary>
-    public bool Acknowledge(string site, long number)
+    public bool Acknowledge(string site, long number, bool isCounted)
     {
         lock (gate)
         {
@@ -67,7 +67,7 @@ internal sealed class Attendee(int number)
             {
                 return false;
             }
-            sites = sites.SetItem(index, new(claim.Add(new(number, number)), count + 1));
+            sites = sites.SetItem(index, new(claim.Add(new(number, number)), isCounted ? count + 1 : count));
             return true;
         }
     }

@@ -32,9 +32,10 @@ internal sealed class AttendeeRoster(AudienceOptions options, TimeProvider time)
         Volatile.Read(ref young).TryGetValue(id, out var known) ? known : Volatile.Read(ref old).ContainsKey(id) ? Enter(id) : null;
 
     /// <summary>A write of the attendee was answered.</summary>
-    public void Acknowledge(Attendee attendee, string site, long number)
+    /// <param name="isCounted">Whether the room's figures include it. The writer's own page always does.</param>
+    public void Acknowledge(Attendee attendee, string site, long number, bool isCounted = true)
     {
-        if (attendee.Acknowledge(site, number))
+        if (attendee.Acknowledge(site, number, isCounted) && isCounted)
         {
             Interlocked.Increment(ref acknowledged);
         }

@@ -23,7 +23,7 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
                 var (missed, came, gone) = Writes(attendee);
                 (notHere, late, lost) = (notHere + missed, late + came, lost + gone);
             }
-            // The shop in the console's frame has writes, but no outcome, because nobody in the room holds it.
+            // The shop in the console's frame has no outcome, because nobody in the room holds it.
             var inRoom = attendees.Count(attendee => attendee.Last is not null);
             return new(time.GetUtcNow(), inRoom, all, [.. sites.Select(site => new SiteOutcomes(site.Key, site.Value))],
                 new(roster.Acknowledged, notHere, late, lost));

@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Console;
 
-/// <summary>The two tables of docs/speaker-notes.md, so that the console shows what the printed page says.</summary>
-internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableArray<AudienceQuestion> Questions)
+/// <summary>The tables of docs/speaker-notes.md, so that the console shows what the printed page says.</summary>
+internal sealed partial record SpeakerNotes(
+    ImmutableArray<Cue> Cues, ImmutableArray<LessonCue> Lessons, ImmutableArray<AudienceQuestion> Questions)
 {
     public static SpeakerNotes Load()
     {
@@ -14,11 +16,15 @@ internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableA
         var lines = reader.ReadToEnd().ReplaceLineEndings("\n").Split('\n');
         return new(
             [.. ReadTable(lines, "act").Select(ToCue)],
+            [.. ReadTable(lines, "lesson").Select(ToLessonCue)],
             [.. ReadTable(lines, "question").Select(row => new AudienceQuestion(row["question"], row["answer"]))]);
     }
 
     private static Cue ToCue(Dictionary<string, string> row) =>
         new(FindAct(row["act"]), row["the room sees"], [.. row["say"].Split("<br>").Select(ToLine)]);
+
+    private static LessonCue ToLessonCue(Dictionary<string, string> row) =>
+        new(LessonScript.All.Single(script => script.Title == row["lesson"]).Id, row["while it plays"], row["at its result"]);
 
     /// <param name="cell">The act's number and title, such as "4 Fail over".</param>
     private static string FindAct(string cell) => StoryActs.All.Single(act => StoryActs.Title(act) == cell.Split(' ', 2)[1]);
@@ -52,6 +58,9 @@ internal sealed partial record SpeakerNotes(ImmutableArray<Cue> Cues, ImmutableA
 /// <summary>One state of the talk. An act with two cues has one for while it runs, and one for its outcome.</summary>
 /// <param name="Act">The act's name in the API.</param>
 internal sealed record Cue(string Act, string Sees, ImmutableArray<CueLine> Say);
+
+/// <param name="Result">Fits only a lesson that went as announced.</param>
+internal sealed record LessonCue(string Id, string Playing, string Result);
 
 /// <param name="When">The setup that the line fits. The notes name it in italics before the line.</param>
 internal sealed record CueLine(string Text, TalkSetup When);

@@ -3,6 +3,7 @@ using System.Globalization;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
@@ -27,7 +28,7 @@ internal sealed class ClusterViews(
     {
         histories.Update();
         var world = states.Current with { AllOperations = operations.Current };
-        var outage = OutageStatus.Find(world);
+        var outage = LessonMenu.AddTo(OutageStatus.Find(world), world, operations.Stop);
         return ([.. world.Clusters.Select(cluster => Create(cluster, world, outage))], outage);
     }
 

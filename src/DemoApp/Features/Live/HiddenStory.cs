@@ -5,15 +5,10 @@ using System.Text.Json.Serialization.Metadata;
 using DemoApp.Auth;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Live;
-
-/// <summary>The settings in the section <c>Story</c>.</summary>
-internal sealed record StoryOptions
-{
-    public bool Hidden { get; init; }
-}
 
 /// <summary>With <c>Story:Hidden</c> and during a drill, only presenters see what was done. Everyone else has to diagnose it.</summary>
 internal sealed class HiddenStory(StoryOptions options, OperationLog operations)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
@@ -53,7 +54,7 @@ internal sealed class ObservationStream(
     }
 
     /// <summary>The views are read inside the lock, so the last observation always has the newest state.</summary>
-    private void ObserveClusters()
+    public void ObserveClusters()
     {
         lock (gate)
         {
@@ -61,12 +62,12 @@ internal sealed class ObservationStream(
         }
     }
 
-    /// <summary>This runs after every PING, so it builds the views only if a status or a route has changed.</summary>
+    /// <summary>This runs after every PING, so it builds the views only if they have changed, or an ending may expire.</summary>
     private void ObserveProbe()
     {
         lock (gate)
         {
-            if (current.Clusters.Any(views.IsOutdated))
+            if (current.Clusters.Any(views.IsOutdated) || current.Outage is { Ending: not null } or { Lesson: not null })
             {
                 ObserveClusters();
             }
@@ -87,6 +88,7 @@ internal sealed class ObservationStream(
             // Each cluster's next step depends on the operations and on the emergency stop.
             var next = views.Read();
             PublishLocked(new OperationChanged(time.GetUtcNow(), operation, previous, next.Outage));
+            current.Outage = next.Outage;
             PublishClustersLocked(next);
         }
     }
@@ -104,12 +106,20 @@ internal sealed class ObservationStream(
     {
         var changes = current.Clusters.Zip(next.Clusters, (before, after) => new ClusterChange(before, after))
             .Where(change => change.IsVisibleIn(LiveMessage.Options)).ToImmutableArray();
+        // Only the messages about a cluster or an operation carry the outage.
+        if (changes.IsEmpty && next.Clusters is [var first, ..] && Serialize(current.Outage) != Serialize(next.Outage))
+        {
+            changes = [new(current.Clusters[0], first)];
+        }
+
         current = next;
         if (!changes.IsEmpty)
         {
             PublishLocked(new ClustersChanged(time.GetUtcNow(), next.Clusters, changes, next.Outage));
         }
     }
+
+    private static string Serialize(OutageStatus outage) => JsonSerializer.Serialize(outage, LiveMessage.Options);
 
     private void PublishLocked(Observation observation) => subscribers.ForEach(subscriber => subscriber(observation));
 }

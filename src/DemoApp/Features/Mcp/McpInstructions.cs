@@ -28,7 +28,8 @@ internal static class McpInstructions
     private const string ForPresenters = """
         You are the presenter and can change clusters. plan_operation shows what an operation would do, start_operation starts it, and
         get_operation waits until it ends. For a full outage, break a cluster, wait until that operation has succeeded, then repair the
-        cluster. A network fault is fixed by endFault, not by repair. reset restores everything, from any state.
+        cluster. A network fault is fixed by endFault, not by repair. reset restores everything, from any state. The kind lesson
+        plays a failure that the shop survives, heals it, and returns its measured figures.
         """;
 
     private const string ForReaders = "You have read-only access. The tools that change clusters need the presenter's passcode.";

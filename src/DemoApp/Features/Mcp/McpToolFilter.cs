@@ -2,6 +2,7 @@ using System.Text.Json;
 using DemoApp.Auth;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Platform.Edge;
 using DemoApp.Features.Operations.Storage;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;

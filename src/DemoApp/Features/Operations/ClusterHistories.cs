@@ -23,6 +23,9 @@ internal sealed class ClusterHistories(
     /// <summary>The clusters that were in or after a recovery when DemoApp last stopped, according to its last report.</summary>
     public IReadOnlyCollection<string> LeftBroken { get; set; } = [];
 
+    /// <summary>The ending of the last report from before DemoApp started; null if there is none.</summary>
+    public Ending? StoredEnding { get; set; }
+
     public Task StartAsync(CancellationToken cancellationToken)
     {
         clusters.Changed += OnCluster;

@@ -1,30 +1,27 @@
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.Primitives;
+using DemoApp.Platform.Edge;
 
 namespace DemoApp.Features.Operations;
 
 /// <summary>
-/// Keeps a request to the operations that asks for a dry run from changing anything. Where a plan exists the request becomes
-/// <c>?validateOnly=true</c>; otherwise it is refused.
+/// Keeps a request that asks for a dry run from changing anything, on any route. Where a plan exists the request becomes
+/// <c>?validateOnly=true</c>; otherwise it is refused. The one GET that writes is a view of the shop, which checks for itself.
 /// </summary>
 internal sealed class DryRunMiddleware(RequestDelegate next)
 {
     private const int MaxBodyBytes = 64 * 1024;
-    private const string Operations = "/api/v1/operations";
 
     public Task InvokeAsync(HttpContext http) =>
-        !HttpMethods.IsGet(http.Request.Method) && !HttpMethods.IsHead(http.Request.Method)
-        && (http.Request.Path.StartsWithSegments(Operations) || http.Request.Path.StartsWithSegments("/mcp"))
-            ? CheckAsync(http) : next(http);
+        HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method) ? next(http) : CheckAsync(http);
 
     private async Task CheckAsync(HttpContext http)
     {
         var request = http.Request;
 
-        // McpToolFilter checks the arguments of a tool call.
-        var name = Find(request.Query) ?? FindInHeaders(request.Headers)
-            ?? (request.Path.StartsWithSegments(Operations) ? await FindInBodyAsync(request, http.RequestAborted) : null);
+        // These bodies belong to other protocols. McpToolFilter checks the arguments of a tool call.
+        var hasOwnProtocol = request.Path.StartsWithSegments("/mcp") || request.Path.StartsWithSegments("/hubs");
+        var name = DryRun.Find(request) ?? (hasOwnProtocol ? null : await FindInBodyAsync(request, http.RequestAborted));
         if (name is null)
         {
             await next(http);
@@ -43,17 +40,9 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
     }
 
     private static bool HasPlan(HttpRequest request) =>
-        HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments(Operations, out var rest)
+        HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments("/api/v1", out var rest)
         && $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
-            is [] or ["PLAN"] or [_, "UNDO"] or [_, "UNDO", "PLAN"];
-
-    private static string? Find(IEnumerable<KeyValuePair<string, StringValues>> fields) =>
-        fields.FirstOrDefault(field => field.Value.Any(value => DryRun.IsAskedBy(field.Key, value))).Key;
-
-    private static string? FindInHeaders(IHeaderDictionary headers) =>
-        headers.FirstOrDefault(header => DryRun.IsAskedByHeader(header.Key, header.Value)).Key
-        ?? headers.GetCommaSeparatedValues("Prefer").Select(preference => preference.Split('=', 2))
-            .FirstOrDefault(parts => DryRun.IsAskedBy(parts[0], parts.ElementAtOrDefault(1)))?[0];
+            is ["OPERATIONS"] or ["OPERATIONS", "PLAN"] or ["OPERATIONS", _, "UNDO"] or ["OPERATIONS", _, "UNDO", "PLAN"] or ["LESSONS", _];
 
     /// <summary>Looks at the top-level fields, because several endpoints ignore unknown fields or their whole body.</summary>
     private static async Task<string?> FindInBodyAsync(HttpRequest request, CancellationToken ct)
@@ -62,7 +51,8 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
         {
             // curl -d labels JSON as a form, so the whole document arrives as a field's name.
             var form = await request.ReadFormAsync(ct);
-            return Find(form) ?? form.Keys.Select(key => FindInJson(Encoding.UTF8.GetBytes(key))).OfType<string>().FirstOrDefault();
+            var documents = form.Keys.Where(key => key.Contains('{', StringComparison.Ordinal));
+            return DryRun.Find(form) ?? documents.Select(key => FindInJson(Encoding.UTF8.GetBytes(key))).OfType<string>().FirstOrDefault();
         }
 
         // The endpoint refuses an oversized body itself, with its own status.

@@ -41,6 +41,12 @@ internal sealed record ObservedState(
     /// <summary>The latest diagnosis of each cluster, by its name. It may be a moment older than the snapshot.</summary>
     public ImmutableDictionary<string, ClusterDiagnosis> Diagnoses { get; init; } = ImmutableDictionary<string, ClusterDiagnosis>.Empty;
 
+    /// <summary>Whether <c>Story:Hidden</c> is set, so that the room has to find the cause of each outage.</summary>
+    public bool IsCauseHidden { get; init; }
+
+    /// <inheritdoc cref="ClusterHistories.StoredEnding"/>
+    public Ending? StoredEnding { get; init; }
+
     public DateTimeOffset Now { get; init; }
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);

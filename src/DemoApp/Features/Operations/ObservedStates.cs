@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
@@ -10,7 +11,7 @@ namespace DemoApp.Features.Operations;
 internal sealed class ObservedStates(
     ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
     ClusterHistories histories, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
-    Target target, double labPace = 1)
+    Target target, double labPace = 1, StoryOptions? story = null)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => target.IsLab;
@@ -24,6 +25,8 @@ internal sealed class ObservedStates(
         Now = time.GetUtcNow(),
         Diagnoses = histories.Diagnoses,
         Histories = histories.Current,
+        StoredEnding = histories.StoredEnding,
+        IsCauseHidden = story is { Hidden: true },
         CanRemoveNodes = options.RemoveNodes,
         Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
     };

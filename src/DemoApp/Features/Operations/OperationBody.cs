@@ -1,6 +1,7 @@
 using System.Text.Json;
 using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace DemoApp.Features.Operations;
 
@@ -30,6 +31,11 @@ internal static class OperationBody
             throw Malformed(JsonErrors.Describe(e, typeof(T)));
         }
     }
+
+    /// <summary>Returns null for a request without a body. The length cannot tell, because a body in chunks has none.</summary>
+    /// <exception cref="OperationRefusedException">There is a body, and it is no JSON of such a request.</exception>
+    public static async Task<T?> OptionalBodyAsync<T>(this HttpRequest request) where T : class =>
+        request.HttpContext.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true } ? await request.BodyAsync<T>() : null;
 
     private static OperationRefusedException Malformed(string detail) => new(OperationRefusal.Malformed(detail));
 }

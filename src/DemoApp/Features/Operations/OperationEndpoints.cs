@@ -4,7 +4,6 @@ using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 
@@ -89,9 +88,7 @@ internal static class OperationEndpoints
 
     private static async Task<IResult> StopAsync(HttpContext http, EmergencyStop stop)
     {
-        // By its length a body that comes in chunks would be missed, and the reason with it.
-        var asked = http.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
-            ? await http.Request.BodyAsync<OperationStopRequest>() : new(null);
+        var asked = await http.Request.OptionalBodyAsync<OperationStopRequest>() ?? new(null);
         return asked.Reason is { } reason && (reason.Length > EmergencyStop.LongestReason || reason.Any(char.IsControl))
             ? Problem(OperationRefusal.Malformed($"reason must be one line of at most {EmergencyStop.LongestReason} characters."))
             : TypedResults.Ok(new OperationStopAnswer(await stop.SetAsync(Who(http), asked.Reason, CancellationToken.None)));

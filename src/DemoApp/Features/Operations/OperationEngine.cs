@@ -21,7 +21,7 @@ internal sealed class OperationEngine(
     /// <exception cref="OperationRefusedException">The request cannot be planned.</exception>
     public async Task<OperationPlan> PlanAsync(OperationRequest request, OperationCaller caller, CancellationToken ct)
     {
-        var draft = Draft(request, await InspectAsync(request.Kind, ct));
+        var draft = Draft(request, await InspectAsync(request.Kind, ct), caller);
         return OperationPlan.Create(request, draft, await access.ReviewAsync(draft, caller, fresh: false, ct));
     }
 
@@ -101,8 +101,8 @@ internal sealed class OperationEngine(
         return await kind.InspectAsync(states, ct);
     }
 
-    private OperationDraft Draft(OperationRequest request, Inventory inventory) =>
-        guards.Draft(request, states.Current with { Inventory = inventory });
+    private OperationDraft Draft(OperationRequest request, Inventory inventory, OperationCaller caller) =>
+        guards.Draft(request, states.Current with { Inventory = inventory }, caller.Parent);
 
     /// <exception cref="OperationRefusedException">The key has started an operation with another request.</exception>
     private OperationView? FindStarted(Admission admission)
@@ -116,7 +116,7 @@ internal sealed class OperationEngine(
     /// <exception cref="OperationRefusedException">A guard forbids the operation now.</exception>
     private OperationDraft Check(Admission admission)
     {
-        var draft = Draft(admission.Request, admission.Inventory);
+        var draft = Draft(admission.Request, admission.Inventory, admission.Caller);
         var refusal = admission.Caller.IsAutomatic && log.Stop is { } stop ? OperationGuards.Stopped(stop) : draft.Refusal;
         return refusal is null ? draft : throw new OperationRefusedException(refusal);
     }
@@ -216,7 +216,7 @@ internal sealed class OperationEngine(
     {
         var (id, kind) = (admission.Id, admission.Request.Kind);
         var view = draft.Begin(id, kind, admission.Caller.Name, admission.Undoes, time.GetUtcNow());
-        view = view with { OrderedAt = log.OrderAfterAll(view.StartedAt) };
+        view = view with { OrderedAt = log.OrderAfterAll(view.StartedAt), Parent = admission.Caller.Parent };
         var origin = new OperationOrigin(kind.Redact(admission.Request), draft.Marks, OperationOrigin.RoutesOf(states.Current));
         registry.Adopt(id, origin);
         ApiAnswerException? error = null;

@@ -10,11 +10,12 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     /// <summary>Lists the kinds that can start during an emergency stop.</summary>
     public static string Healing => Wording.List(OperationKinds.All.Where(kind => kind.Heals).Select(kind => kind.Name));
 
+    /// <param name="parent">The id of the operation that starts this one, and is therefore not in its way.</param>
     /// <exception cref="OperationRefusedException">The request cannot even be planned.</exception>
-    public OperationDraft Draft(OperationRequest request, ObservedState world)
+    public OperationDraft Draft(OperationRequest request, ObservedState world, string? parent = null)
     {
         var isSynced = registry.NotSynced is null;
-        return Draft(request, world with { AllOperations = log.Current }, log.Stop, isSynced);
+        return Draft(request, world with { AllOperations = log.Current.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
     }
 
     /// <param name="isSynced">Whether the stored operations and the emergency stop have been read.</param>
@@ -36,7 +37,8 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
             return draft with { Refusal = Busy(busy, busy.Id) };
         }
 
-        var causesFailure = kind.Cause is not null || kind.Subject is OperationSubject.Story or OperationSubject.Drill;
+        var causesFailure = kind.Cause is not null
+            || kind.Subject is OperationSubject.Story or OperationSubject.Drill or OperationSubject.Lesson;
         var stale = world.Clusters.FirstOrDefault(cluster => !cluster.Stale.IsEmpty && draft.Clusters.Contains(cluster.Name));
         if (causesFailure && stale is not null)
         {
@@ -85,8 +87,24 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
         return draft with { Refusal = refusal, Plan = draft.Plan.Add(PlanLine.Warning(risk)) };
     }
 
-    private static bool IsInTheWay(OperationView other, OperationKind kind, OperationDraft draft) =>
-        kind.Subject == OperationSubject.Story ? other is { IsRunning: true, Subject: OperationSubject.Story or OperationSubject.Drill }
-        : other.IsRunning && other.Clusters.Intersect(draft.Clusters).Any()
-        && (other.Subject == kind.Subject || other.Subject == OperationSubject.Everything);
+    private static bool IsInTheWay(OperationView other, OperationKind kind, OperationDraft draft)
+    {
+        if (!other.IsRunning)
+        {
+            return false;
+        }
+
+        if (other.Subject == OperationSubject.Lesson)
+        {
+            return !kind.Heals;
+        }
+
+        if (kind.Subject == OperationSubject.Story)
+        {
+            return other.Subject is OperationSubject.Story or OperationSubject.Drill;
+        }
+
+        return other.Clusters.Intersect(draft.Clusters).Any()
+            && (other.Subject == kind.Subject || other.Subject == OperationSubject.Everything);
+    }
 }

@@ -76,7 +76,7 @@ internal abstract record OperationKind(string Name)
     public virtual OperationRequest Redact(OperationRequest request) => request;
 
     /// <summary>Checks the kind's own part of a stored operation, which anyone with kubectl can edit.</summary>
-    public virtual bool IsValid(OperationView view) => view.Story is null;
+    public virtual bool IsValid(OperationView view) => view is { Story: null, Lesson: null };
 
     /// <summary>Returns whether the operation may take a database down, so that a report and a comparison of routes begin.</summary>
     public virtual bool Disrupts(OperationView view) => Cause is not null;
@@ -168,4 +168,7 @@ internal enum OperationSubject
 
     /// <summary>Other operations may run beside a drill, because any fix counts. A story or a second drill may not.</summary>
     Drill,
+
+    /// <summary>The operation starts others, and measures their effect. Beside it, only operations that heal may start.</summary>
+    Lesson,
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
@@ -22,6 +23,7 @@ internal static class OperationKinds
         new StoryKind(),
         new FaultKind(),
         new EndFaultKind(),
+        new LessonKind(),
         .. typeof(OperationKind).Assembly.GetCustomAttributes<RegisterKindAttribute>().Select(registration => registration.Kind),
     ];
 

@@ -56,7 +56,8 @@ internal sealed class OperationLog
                 return Find(id);
             }
             var next = change(view);
-            if (next.Status != view.Status || next.Story != view.Story || !next.Steps.SequenceEqual(view.Steps))
+            if (next.Status != view.Status || next.Story != view.Story || next.Lesson != view.Lesson
+                || !next.Steps.SequenceEqual(view.Steps))
             {
                 Put(next);
                 ChangedHere?.Invoke(next);

@@ -36,6 +36,6 @@ internal static class OperationOrder
     ];
 
     private static bool Follows(OperationView later, OperationView view) =>
-        later.Order > view.Order && later.Story is null && later.Clusters.Any(view.Clusters.Contains)
+        later.Order > view.Order && later.Story is null && later.Parent != view.Id && later.Clusters.Any(view.Clusters.Contains)
         && (later.Subject == view.Subject || later.Subject == OperationSubject.Everything || view.Subject == OperationSubject.Everything);
 }

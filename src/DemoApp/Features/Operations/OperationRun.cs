@@ -33,6 +33,9 @@ internal sealed class OperationRun(
     private readonly ConcurrentQueue<string> failures = [];
     private readonly bool[] hasBegun = [.. before.Select(step => step.Status != StepStatus.Pending)];
 
+    /// <inheritdoc cref="StepContext.Operation"/>
+    public string Operation { get; init; } = "";
+
     /// <returns>The reason of each failed step.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled. Unfinished steps keep their status.</exception>
     public async Task<ImmutableArray<string>> RunAsync(CancellationToken ct)
@@ -202,5 +205,6 @@ internal sealed class OperationRun(
     {
         Progress = line => report(index, StepStatus.Running, StepProgress.Waits(line)),
         Again = again,
+        Operation = Operation,
     };
 }

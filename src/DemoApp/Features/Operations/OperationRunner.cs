@@ -115,7 +115,10 @@ internal sealed partial class OperationRunner(
         var (id, ct) = (execution.View.Id, execution.Abort.Token);
         var run = new OperationRun(
             execution.Steps, execution.View.Steps, execution.IsResumed, states,
-            (index, status, step) => Report(id, index, status, step), time);
+            (index, status, step) => Report(id, index, status, step), time)
+        {
+            Operation = id,
+        };
         using var deadline = new CancellationTokenSource(TimeLeft(execution), time);
 
         // Steps get the execution's own token, because a linked one would learn of a cancellation a moment later.

@@ -1,4 +1,5 @@
 using System.Globalization;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Setup;
 using DemoApp.Features.Operations.Storage;
@@ -31,6 +32,7 @@ internal static class OperationServices
         services.AddSingleton<LeaseManager>();
         services.AddSingleton<OperationEngine>();
         services.AddSingleton<SetupChecker>();
+        services.AddSingleton<LessonRunner>();
         services.AddShared<PendingRoutes>();
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();

@@ -59,6 +59,9 @@ internal delegate Task<long> FreeMemory(string cluster, bool mayDeleteOtherKeys,
 /// <summary>What a step acts with: the current state, the commands for its cluster, and the application's services.</summary>
 internal sealed record StepContext(ObservedState World, ClusterCommands Commands, IServiceProvider Services)
 {
+    /// <summary>The id of the operation that the step belongs to.</summary>
+    public string Operation { get; init; } = "";
+
     /// <summary>Publishes a line of progress while the action runs.</summary>
     public Action<string> Progress { get; init; } = _ => { };
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
@@ -33,6 +34,10 @@ internal sealed record OperationView(
 
     /// <summary>The id of the operation that it undoes.</summary>
     public string? Undoes { get; init; }
+
+    /// <summary>The id of the story or lesson that has started it. It is absent if a person or a time limit has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Parent { get; init; }
 
     /// <summary>Who cancelled it; null if nobody did, and in the records of earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -95,6 +100,9 @@ internal sealed record OperationView(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StoryView? Story { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LessonView? Lesson { get => field?.Within(this); init; }
 
     [JsonIgnore]
     public bool IsRunning => Status is OperationStatus.Running or OperationStatus.Playing or OperationStatus.Paused;

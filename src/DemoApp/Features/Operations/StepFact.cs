@@ -10,7 +10,9 @@ internal sealed record StepFact<T>(string Name)
         ImmutableDictionary<string, JsonElement>.Empty.Add(Name, JsonSerializer.SerializeToElement(value, JsonSerializerOptions.Web));
 
     /// <summary>Returns the values in all steps of an operation.</summary>
-    public IEnumerable<T> In(OperationView view) => view.Steps.Select(Read).OfType<T>();
+    public IEnumerable<T> In(OperationView view) => In(view.Steps);
+
+    public IEnumerable<T> In(IEnumerable<OperationStepView> steps) => steps.Select(Read).OfType<T>();
 
     private object? Read(OperationStepView step)
     {

@@ -118,8 +118,9 @@ internal sealed class TimelineRecorder(
     private WorldHealth HealthAt(DateTimeOffset at)
     {
         // The replay of a story is the fallback for a talk, so its run includes the last act.
-        var isBusy = operations.Current.Any(operation =>
-            operation is { Status: OperationStatus.Running } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
+        // A lesson does not count, because it waits for the end of the run.
+        var isBusy = operations.Current.Any(operation => operation
+            is { Status: OperationStatus.Running, Lesson: null } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
         return new(at, [.. clusters.Select(cluster => cluster.Condition)], isBusy)
         {
             IsShopFailing = seconds.IsShopFailing,

@@ -19,7 +19,7 @@ internal static class ShopApi
             return TypedResults.Problem(sites.DescribeUnknown(cluster), statusCode: 404, title: "No such cluster");
         }
         var write = writes.Begin(context, site);
-        var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
+        var state = await store.VisitAsync(site, write, isCounted: !context.IsReadOnly(), context.RequestAborted);
         if (write is not null)
         {
             writes.Acknowledge(write);

@@ -23,7 +23,7 @@ internal static class JsonErrors
         var field = GetFields(body).FirstOrDefault(one => one.Name.Equals(path.Split('.', '[')[0], StringComparison.OrdinalIgnoreCase));
         if (field is null)
         {
-            return DescribeBody(body);
+            return path == "" ? DescribeBody(body) : $"There is no field '{PlainName(path)}'. {DescribeBody(body)}";
         }
         // The serializer puts the path into its own messages only. Any other is from one of our converters, and written for the caller.
         return error.Message.Contains("Path: ", StringComparison.Ordinal)
@@ -32,6 +32,9 @@ internal static class JsonErrors
 
     public static string DescribeBody(Type body) =>
         $"The body must be a JSON object. Its fields are: {string.Join(", ", GetFields(body).Select(field => field.Name))}.";
+
+    /// <summary>The serializer writes a name with special characters as ['name'].</summary>
+    private static string PlainName(string path) => path.Trim('[', ']', '\'');
 
     private static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
         .Where(property => !property.IsExtensionData && (property.Set is not null || property.AssociatedParameter is not null));

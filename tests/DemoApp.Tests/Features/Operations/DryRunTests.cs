@@ -27,7 +27,9 @@ public sealed class DryRunTests
     [InlineData("POST", "/api/v1/operations/stop", Plan, Refused)]
     [InlineData("DELETE", "/api/v1/operations/stop", "?dryRun=All", Refused)]
     [InlineData("POST", "/api/v1/operations/1/cancel", Plan, Refused)]
-    [InlineData("POST", "/api/v1/sites/a/cart", "?plan", "?plan")]
+    [InlineData("POST", "/api/v1/sites/a/cart", "?plan", Refused)]
+    [InlineData("POST", "/api/v1/lessons/lose-one-pod", "?dryRun=true", Plan)]
+    [InlineData("POST", "/sites/a/cart", "?dryRun", Refused)]
     [InlineData("POST", "/mcp", "?dryRun=true", Refused)]
     public async Task Query_ThatAsksForAPlan_GetsOneOrIsRefused(string method, string path, string query, string expected) =>
         Assert.Equal(expected, await SendAsync(method, path, request => request.QueryString = new(query)));
@@ -52,13 +54,6 @@ public sealed class DryRunTests
             request.ContentType = type;
             request.Body = new MemoryStream(Encoding.UTF8.GetBytes(body));
         }));
-
-    [Fact]
-    public async Task CartBody_WithAFieldPlan_IsNoDryRun() => Assert.Equal("", await SendAsync("POST", "/api/v1/sites/a/cart", request =>
-    {
-        request.ContentType = "application/json";
-        request.Body = new MemoryStream("""{"product":"mug","plan":"gold"}"""u8.ToArray());
-    }));
 
     /// <returns>The query that reached the endpoint, or the status of the refusal.</returns>
     private static async Task<string> SendAsync(string method, string path, Action<HttpRequest> prepare)

@@ -10,10 +10,17 @@ internal sealed record OperationResponse(
     string Id, string Kind, ImmutableArray<string> Clusters, string Status, string? Result, string? Next, string By,
     DateTimeOffset StartedAt, ImmutableArray<string> Steps, string? Undo)
 {
+    /// <summary>What a lesson has measured, by the ids of its figures. It is null for other operations, and until its end.</summary>
+    public ImmutableSortedDictionary<string, long>? Figures { get; init; }
+
     public static OperationResponse From(OperationView view) => new(
         view.Id, view.Kind.Name, view.Clusters, view.Status.Name(), view.Result,
         view.IsRunning ? $"Call get_operation with id {view.Id} and waitSeconds 50 until the response has no `next` field." : null,
         view.By, view.StartedAt,
         [.. view.Steps.Select(step => $"{step.Status.Name()}: {step.Name}{(step.Detail is null ? "" : $" ({step.Detail})")}")],
-        view.Undo?.Name);
+        view.Undo?.Name)
+    {
+        Figures = view is { IsRunning: false, Lesson: { } lesson }
+            ? lesson.Figures.ToImmutableSortedDictionary(figure => figure.Id, figure => figure.Value, StringComparer.Ordinal) : null,
+    };
 }

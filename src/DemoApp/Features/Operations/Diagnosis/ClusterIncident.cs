@@ -45,6 +45,10 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
         };
     }
 
+    /// <summary>One slow reply is no failure. Nor is the start of a cluster that DemoApp has never seen healthy.</summary>
+    public bool IsFailure(DateTimeOffset now) => Recovery || LostPods > 0 || !Faults.IsEmpty
+        || (Downtime && ReadyBefore is not null && (EndedAt ?? now) - BeganAt >= OutageStatus.MinOutage);
+
     /// <summary>A cluster that ends up smaller was scaled down, and has lost nothing.</summary>
     public ClusterIncident End(NodesView nodes, DateTimeOffset at) =>
         this with { EndedAt = at, LostPods = nodes.Total < ReadyBefore ? 0 : LostPods };

@@ -15,6 +15,8 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
     private readonly string name = cluster.Name;
     private readonly ClusterDiagnosis diagnosis = world.Diagnose(cluster.Name);
 
+    public static NextAction StartOver { get; } = new(StepNames.Again, "Start over", ResetKind.Request);
+
     private NextAction Break => new(StepNames.Break, $"{StepNames.Break} {name}", new BreakRequest([name]));
 
     private NextAction Repair => new(StepNames.Repair, $"{StepNames.Repair} {name}", new RepairRequest(name));
@@ -100,8 +102,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
         if (hasEnded)
         {
-            var again = new NextAction(StepNames.Again, StepNames.Again, ResetKind.Request);
-            return Offer("Again resets everything for the next outage.", again, FailBack, Break);
+            return Offer("Starting over resets everything for the next outage.", StartOver, FailBack, Break);
         }
 
         return Offer($"Delete all database pods of {name}, and watch what happens to its shop.", Break, FailBack);

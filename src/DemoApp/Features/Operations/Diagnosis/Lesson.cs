@@ -1,7 +1,8 @@
 namespace DemoApp.Features.Operations.Diagnosis;
 
 /// <summary>
-/// The two states that the story exists to show. A story waits for them, a replay stops at them, and captions name them.
+/// The two states whose takeaways the story exists to show. A story waits for them, a replay stops at them, and captions name them.
+/// They have nothing to do with the lessons that are played: this is their name in the API.
 /// </summary>
 internal enum Lesson
 {

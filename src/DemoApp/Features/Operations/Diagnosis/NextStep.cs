@@ -40,4 +40,5 @@ internal static class StepNames
     public const string EndFault = "End fault";
     public const string Reset = "Reset";
     public const string Again = "Again";
+    public const string Play = "Play";
 }

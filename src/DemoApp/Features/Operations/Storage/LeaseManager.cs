@@ -30,7 +30,7 @@ internal sealed partial class LeaseManager(
     /// <summary>Replicas of earlier releases use the same names, so they must not change.</summary>
     public static ImmutableArray<string> NamesFor(IEnumerable<string> clusters, OperationSubject subject)
     {
-        if (subject is OperationSubject.Story or OperationSubject.Drill)
+        if (subject is OperationSubject.Story or OperationSubject.Drill or OperationSubject.Lesson)
         {
             return ["demoapp-story"];
         }

@@ -19,6 +19,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
     private const string OriginKey = "origin";
     private const string LimitKey = "timeLimit";
     private const string CancelKey = "cancel";
+    private const string ClosedKey = "closed";
 
     /// <summary>
     /// Characters of one text: ten times what the longest operation has. All of it goes to everyone who follows the feed.
@@ -43,6 +44,8 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
     public static ImmutableDictionary<string, string> Of(TimeLimitView limit) => Text(LimitKey, limit);
 
     public static ImmutableDictionary<string, string> OfCancel(string by) => ImmutableDictionary<string, string>.Empty.Add(CancelKey, by);
+
+    public static ImmutableDictionary<string, string> OfClosedLesson() => ImmutableDictionary<string, string>.Empty.Add(ClosedKey, "true");
 
     /// <param name="error">Why the record is unreadable; null if it was read.</param>
     /// <returns>Null if a person or another version wrote something that this one cannot use.</returns>
@@ -85,6 +88,11 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
             || origin.Marks.ContainsValue(null!))
         {
             throw new JsonException($"The key {OriginKey} is missing, incomplete or of another kind.");
+        }
+
+        if (view.Lesson is { } lesson && record.Data.ContainsKey(ClosedKey))
+        {
+            view = view with { Lesson = lesson with { IsClosed = true } };
         }
 
         return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey));

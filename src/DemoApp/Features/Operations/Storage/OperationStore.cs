@@ -71,6 +71,20 @@ internal sealed partial class OperationStore(
     public Task RequestCancellationAsync(string id, string by, CancellationToken ct) =>
         records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
 
+    /// <summary>Closes the result of a lesson that has ended, here and then for every replica.</summary>
+    public async Task CloseLessonAsync(string id)
+    {
+        log.Note(id, view => view with { Lesson = view.Lesson! with { IsClosed = true } });
+        try
+        {
+            await PatchAsync(id, OperationRecord.OfClosedLesson());
+        }
+        catch (ApiAnswerException e)
+        {
+            Log.NotKept(logger, id, e.Message);
+        }
+    }
+
     /// <summary>Deletes the oldest records that nothing depends on any more.</summary>
     public async Task PruneAsync(CancellationToken ct)
     {

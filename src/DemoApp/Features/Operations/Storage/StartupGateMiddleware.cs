@@ -6,7 +6,8 @@ namespace DemoApp.Features.Operations.Storage;
 /// </summary>
 internal sealed class StartupGateMiddleware(RequestDelegate next, OperationRegistry registry)
 {
-    private static readonly PathString[] Paths = ["/api/v1/operations", "/api/v1/clusters", "/api/v1/live", "/hubs/live", "/mcp"];
+    private static readonly PathString[] Paths =
+        ["/api/v1/operations", "/api/v1/lessons", "/api/v1/clusters", "/api/v1/live", "/hubs/live", "/mcp"];
 
     public Task InvokeAsync(HttpContext http) => registry.FirstSync.IsCompleted || !MustWait(http.Request) ? next(http) : WaitAsync(http);
 

@@ -17,7 +17,6 @@ internal static class EventAnnotations
     public static Report Add(Report report)
     {
         var clusters = new RecordedClusters(report.Start, report.BeganAt);
-        var operations = report.Operations.IsDefault ? [] : report.Operations.Where(operation => operation.Kind is not null).ToArray();
         var (start, outageAtStart) = (clusters.Current, OutageAt(DateTimeOffset.MinValue));
         var events = ImmutableArray.CreateBuilder<TimelineEvent>();
         var now = DateTimeOffset.MinValue;
@@ -30,12 +29,17 @@ internal static class EventAnnotations
 
         return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable() };
 
-        OutageStatus OutageAt(DateTimeOffset at)
-        {
-            var started = operations.Where(operation => operation.StartedAt <= at).Select(operation => new OperationFacts(
+        OutageStatus OutageAt(DateTimeOffset at) => FindOutage(report, clusters, at) with { Ending = null };
+    }
+
+    /// <summary>Returns where the outage stood at a time, up to which the events have been applied to the clusters.</summary>
+    public static OutageStatus FindOutage(Report report, RecordedClusters clusters, DateTimeOffset at)
+    {
+        var started = (report.Operations.IsDefault ? [] : report.Operations)
+            .Where(operation => operation.Kind is not null && operation.StartedAt <= at)
+            .Select(operation => new OperationFacts(
                 operation.Kind, operation.Clusters, operation.StartedAt, operation.FinishedAt is null || operation.FinishedAt > at));
-            return OutageStatus.Find([.. clusters.Diagnoses.Values], [.. started]);
-        }
+        return OutageStatus.Find([.. clusters.Diagnoses.Values], [.. started]);
     }
 
     /// <param name="clusters">The clusters before the first event. Each event is applied to them as it is enumerated.</param>

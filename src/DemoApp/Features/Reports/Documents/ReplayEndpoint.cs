@@ -1,5 +1,6 @@
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Platform;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Targets;
 
@@ -14,37 +15,37 @@ internal static class ReplayEndpoint
     public static async Task<HtmlResult> ShowAsync(HttpContext http, ReportShelf shelf, Target target, TimeProvider time, string? id)
     {
         http.Response.Headers.CacheControl = "no-store";
-        try
-        {
-            id ??= await FindLatestOutageAsync(shelf, http.RequestAborted).WaitAsync(SearchTimeout, time);
-        }
-        catch (TimeoutException)
-        {
-            // The sample needs no cluster.
-        }
-
+        using var timeout = new LinkedTimeout(SearchTimeout, time, http.RequestAborted);
+        id ??= await ChooseAsync(shelf.ReadNewestFirstAsync(timeout.Token));
         var sample = target.HasKubernetes ? "/recordings/story.json" : "";
         return new(ReplayPage.Create(id is null ? sample : $"/api/v1/reports/{Uri.EscapeDataString(id)}?format=json"));
     }
 
-    private static async Task<string?> FindLatestOutageAsync(ReportShelf shelf, CancellationToken ct)
+    /// <summary>The replay is the fallback for a talk, so an outage that was cut short does not replace one that has every act.</summary>
+    internal static async Task<string?> ChooseAsync(IAsyncEnumerable<Report> newestFirst)
     {
-        if (await shelf.CurrentAsync(ct) is { } current && IsOutage(current))
+        string? incomplete = null;
+        try
         {
-            return current.Id;
-        }
-
-        foreach (var summary in await shelf.ListAsync(ct))
-        {
-            if (await shelf.FindAsync(summary.Id, ct) is { } report && IsOutage(report))
+            await foreach (var report in newestFirst)
             {
-                return report.Id;
+                if (report.IsCompleteOutage())
+                {
+                    return report.Id;
+                }
+
+                // A run may also be a lesson, or a fault or a lost pod that stopped no database.
+                if (report.Lesson is null && report.Sites.Any(site => site.Times.StoppedAt is not null))
+                {
+                    incomplete ??= report.Id;
+                }
             }
         }
+        catch (OperationCanceledException)
+        {
+            // What was found until then has to do.
+        }
 
-        return null;
+        return incomplete;
     }
-
-    /// <summary>A run may also be a fault or a lost pod that stopped no database.</summary>
-    private static bool IsOutage(Report report) => report.Sites.Any(site => site.Times.StoppedAt is not null);
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
@@ -53,6 +54,23 @@ internal sealed record Report(
     /// <summary>The figures that the page leads with. It is absent if no cluster failed, as with a cut replication link.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HeadlineFigures? Headline { get; init; }
+
+    /// <summary>The id of the lesson that has caused the run, such as lose-one-pod. It is absent for other runs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Lesson { get; init; }
+
+    /// <summary>Returns whether it was recorded on these clusters. A folder of reports may also have those of other setups.</summary>
+    public bool IsAbout(IEnumerable<string> clusters, string mode) =>
+        Mode == mode && Sites.Select(site => site.Site).ToHashSet().SetEquals(clusters);
+
+    /// <summary>
+    /// Returns whether it has the whole of the workshop's outage: all pods were lost, the shop was down, and the database returned without
+    /// a reset.
+    /// </summary>
+    public bool IsCompleteOutage() =>
+        Lesson is null && ReportHeadline.Measure(this) is { NoPodReadySeconds: > 0, ShopDowntimeSeconds: > 0 } figures
+        && Sites.First(site => site.Site == figures.Cluster).Times.RepairedAt is { } repairedAt
+        && !Operations.Any(operation => operation.Kind is ResetKind && operation.StartedAt < repairedAt);
 
     public ReportSummary Summarize() =>
         new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], CauseLabel, EndReason);
@@ -111,12 +129,20 @@ internal sealed record RequestsReport(int Total, int Ok, int Refused500, int Sil
         new(counts.Total, counts.Ok, counts.Refused, counts.Silent, counts.Busy, counts.Other);
 }
 
-/// <summary>What became of attendees' writes that were acknowledged in the run.</summary>
-/// <param name="Acknowledged">How many writes the database confirmed.</param>
+/// <summary>What became of attendees' writes in the run.</summary>
+/// <param name="Acknowledged">How many writes the database confirmed during the run.</param>
 /// <param name="NotHere">Missing at the last look, and not given up.</param>
 /// <param name="Late">How many were missing, and then arrived.</param>
 /// <param name="Lost">How many stayed missing from their own cluster's database.</param>
-internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, long Lost);
+internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, long Lost)
+{
+    /// <summary>
+    /// How many writes the run could have lost: those that it acknowledged, and the earlier ones. The lost and the missing writes are among
+    /// them. Reports of earlier releases lack it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Total { get; init; }
+}
 
 /// <param name="Id">The operation's id.</param>
 /// <param name="Clusters">The clusters that it acted on.</param>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
@@ -31,13 +32,14 @@ internal sealed class ReportBuilder(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
             run.BeganAt, end?.At, end?.How, run.Cause, run.By,
             [.. names.Select((name, n) => SiteOf(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
-            WritesSince(page.WritesBefore),
+            WritesBetween(page.WritesBefore, audience.Current.Writes),
             [.. operations.Current.Reverse().Where(o => o.StartedAt >= run.BeganAt && o.StartedAt <= until).Select(o =>
                 new OperationReport(o.Id, o.Kind, o.Status, o.Clusters, o.By, o.StartedAt, o.FinishedAt))],
             page.Start, [.. log.After(run.FirstEvent).Where(e => e.At <= until)], SecondColumns.Of(names, rows))
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
+            Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ReportApplications.Of(applications.Current, run.BeganAt, until),
         };
         return page.BeforeRestart is { } earlier ? Join(earlier, report) : report;
@@ -58,7 +60,8 @@ internal sealed class ReportBuilder(
         {
             Events = [.. events.Select((e, i) => e with { Sequence = i + 1 })],
             Writes = (earlier.Writes, later.Writes) is ({ } a, { } b)
-                ? new(a.Acknowledged + b.Acknowledged, b.NotHere, a.Late + b.Late, a.Lost + b.Lost) : earlier.Writes ?? later.Writes,
+                ? new(a.Acknowledged + b.Acknowledged, b.NotHere, a.Late + b.Late, a.Lost + b.Lost) { Total = a.Total + b.Total }
+                : earlier.Writes ?? later.Writes,
             Sites =
             [
                 .. later.Sites.Zip(
@@ -77,6 +80,10 @@ internal sealed class ReportBuilder(
         return seconds.Between(earliest - 1, latest).Where(row => !row.IsShopFailing).Select(row => row.At).FirstOrDefault(latest);
     }
 
+    private LessonView? FindLesson(DateTimeOffset at) => operations.Current
+        .FirstOrDefault(operation => operation.Lesson is not null && operation.StartedAt <= at && (operation.FinishedAt ?? at) >= at)
+        ?.Lesson;
+
     private static SiteReport SiteOf(string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
@@ -89,13 +96,17 @@ internal sealed class ReportBuilder(
         };
     }
 
-    /// <returns>Null: no attendee wrote anything.</returns>
-    private WritesReport? WritesSince(WriteCounts before)
+    /// <returns>Null if no attendee wrote anything, and no earlier write went missing.</returns>
+    internal static WritesReport? WritesBetween(WriteCounts before, WriteCounts now)
     {
-        var now = audience.Current.Writes;
-        return now.Acknowledged == before.Acknowledged
-            ? null
-            : new(now.Acknowledged - before.Acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late),
-                Math.Max(0, now.Lost - before.Lost));
+        var (acknowledged, lost) = (now.Acknowledged - before.Acknowledged, Math.Max(0, now.Lost - before.Lost));
+        if (acknowledged == 0 && lost == 0 && now.NotHere <= before.NotHere)
+        {
+            return null;
+        }
+
+        // A write that was lost before the run, and has stayed so, was no longer there to lose.
+        var total = now.Acknowledged - Math.Min(before.Lost, now.Lost);
+        return new(acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late), lost) { Total = total };
     }
 }

@@ -127,7 +127,7 @@ internal static class ReportHeadline
 
     private static SiteReport[] DatabasesDown(Report report) => [.. report.Sites.Where(site => site.Times.StoppedAt is not null)];
 
-    private static double? Downtime(SiteReport site) => site.Visitor switch
+    public static double? Downtime(SiteReport site) => site.Visitor switch
     {
         null => site.Seconds.Unserved,
         { Downtime: 0 } => site.Times.FirstFailureAt is null ? 0 : 1,

@@ -63,7 +63,8 @@ internal static class ReportWords
     ];
 
     public static IEnumerable<(string Name, string Count)> Writes(WritesReport? writes) =>
-        WriteCounts(writes).Select(row => (row.Name, Count(row.Count)));
+        WriteCounts(writes).Select(row => (row.Name, Count(row.Count)))
+            .Concat(writes?.Total > writes?.Acknowledged ? [("acknowledged earlier", Count(writes!.Total - writes.Acknowledged))] : []);
 
     public static string Duration(double? seconds) => seconds switch
     {

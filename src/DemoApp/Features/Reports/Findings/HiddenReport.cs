@@ -15,6 +15,7 @@ internal static class HiddenReport
         Cause = CauseOf(report.FirstBroken()?.Site),
         CauseLabel = CauseOf(report.FirstBroken()?.Site),
         By = null,
+        Lesson = null,
         Operations = [],
         Sites = [.. report.Sites.Select(site => site with { Times = Observed(site.Times) })],
         Start = [.. report.Start.Select(WithoutCause)],

@@ -1,12 +1,16 @@
+using DemoApp.Platform.Edge;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Requests;
 
-/// <summary>Counts every request of a shop by what it got in the end. Must be outside of the border where errors become answers.</summary>
+/// <summary>
+/// Counts attendees' requests to a shop by what they got in the end. Must be outside of the border where errors become answers.
+/// </summary>
 internal sealed class RequestWatch(RequestDelegate next, RequestTallies tallies, TestdbSites sites, TimeProvider time)
 {
     public Task InvokeAsync(HttpContext context) =>
-        tallies.Find(context.Request.Path.Value ?? "") is { } tally ? CountAsync(context, tally) : next(context);
+        tallies.Find(context.Request.Path.Value ?? "") is { } tally && !context.Request.IsFromFrame()
+            ? CountAsync(context, tally) : next(context);
 
     private async Task CountAsync(HttpContext context, RequestTally tally)
     {

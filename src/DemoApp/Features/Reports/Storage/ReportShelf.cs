@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Security.Claims;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Documents;
@@ -66,6 +67,35 @@ internal sealed partial class ReportShelf(
         catch (Exception e) when (IsOfThePlace(e))
         {
             Log.NotRead(logger, e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>Reads the run that goes on, and then those that have ended. It skips a report that a later release wrote.</summary>
+    public async IAsyncEnumerable<Report> ReadNewestFirstAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        if (Current is { } page)
+        {
+            yield return Shown(builder.Build(page, null))!;
+        }
+
+        foreach (var summary in await ListAsync(cancellationToken))
+        {
+            if (await FindReadableAsync(summary.Id, cancellationToken) is { } report)
+            {
+                yield return report;
+            }
+        }
+    }
+
+    private async Task<Report?> FindReadableAsync(string id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await FindAsync(id, cancellationToken);
+        }
+        catch (NewerFormatException)
+        {
             return null;
         }
     }

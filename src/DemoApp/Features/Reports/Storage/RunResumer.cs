@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
@@ -10,10 +11,13 @@ using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;
 
-/// <summary>Reads the newest report at startup. If DemoApp stopped during its run, the rest of that outage is recorded too.</summary>
+/// <summary>
+/// Reads the newest report at startup. If DemoApp stopped during its run, the rest of that outage is recorded too. If the run had ended,
+/// the screens get its ending back.
+/// </summary>
 internal sealed class RunResumer(
-    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, ClusterHistories histories, TimeProvider time)
-    : BackgroundService
+    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, ClusterHistories histories,
+    ObservationStream observations, ReportOptions options, TimeProvider time) : BackgroundService
 {
     private const int MaxAttempts = 30;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -28,9 +32,13 @@ internal sealed class RunResumer(
             try
             {
                 if ((await store.IdsAsync(stoppingToken)).FirstOrDefault() is { } id
-                    && await store.FindAsync(id, stoppingToken) is { Status: "stopped", Start.IsDefault: false } report)
+                    && await store.FindAsync(id, stoppingToken) is { Start.IsDefault: false } report)
                 {
-                    Resume(report);
+                    RestoreEnding(report);
+                    if (report.Status == "stopped")
+                    {
+                        Resume(report);
+                    }
                 }
                 return;
             }
@@ -44,6 +52,17 @@ internal sealed class RunResumer(
                 // The list of reports logs why this one cannot be read.
                 return;
             }
+        }
+    }
+
+    /// <summary>A lesson stores the ending that it has started from, so its own report does not count.</summary>
+    private void RestoreEnding(Report report)
+    {
+        if (report.Lesson is null && report.IsAbout(tallies.All.Select(tally => tally.Site), options.Mode)
+            && EventAnnotations.FindOutage(report, Replay(report), DateTimeOffset.MaxValue).Ending is { } ending)
+        {
+            histories.StoredEnding = ending with { Report = report.Id };
+            observations.ObserveClusters();
         }
     }
 
@@ -64,7 +83,10 @@ internal sealed class RunResumer(
         runs.Resume(report, new(run, canContinue));
     }
 
-    private static string[] FindUnrepaired(Report report)
+    private static string[] FindUnrepaired(Report report) =>
+        [.. Replay(report).Diagnoses.Where(cluster => cluster.Value.OpenIncident is { Recovery: true }).Select(cluster => cluster.Key)];
+
+    private static RecordedClusters Replay(Report report)
     {
         var clusters = new RecordedClusters(report.Start, report.BeganAt);
         foreach (var change in report.Events)
@@ -72,6 +94,6 @@ internal sealed class RunResumer(
             clusters.Apply(change);
         }
 
-        return [.. clusters.Diagnoses.Where(cluster => cluster.Value.OpenIncident is { Recovery: true }).Select(cluster => cluster.Key)];
+        return clusters;
     }
 }

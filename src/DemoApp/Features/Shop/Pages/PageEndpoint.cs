@@ -43,7 +43,7 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
             context.Features.Set(context.Request.IsFromFrame() ? null : new FirstVisit(site.Config.Name));
         }
 
-        var state = await store.VisitAsync(site, write, isCounted: !context.IsHeadRequest(), context.RequestAborted);
+        var state = await store.VisitAsync(site, write, isCounted: !context.IsReadOnly(), context.RequestAborted);
 
         if (write is not null)
         {

@@ -19,6 +19,9 @@ internal sealed record AttendeeWrite(string Id, Attendee Attendee, Claim[] Claim
 
     public WriteHistory History => Session.HistoryAt(Site);
 
+    /// <summary>Whether it comes from the frame of the console or the stage, which is not an attendee.</summary>
+    public bool IsFromFrame { get; init; }
+
     /// <summary>There may be marks that <see cref="LegacyMarks"/> has not moved yet.</summary>
     public bool HasOlderMarks { get; set; }
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
-using DemoApp.Features.Shop.Pages;
 using DemoApp.Platform.Edge;
 using DemoApp.Redis;
 
@@ -18,10 +17,11 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     private long olderUntil = long.MinValue;
 
     /// <summary>
-    /// Begins the write of a page view. Returns null if there is none: for HEAD, without a cookie, or beyond the <see cref="WriteQuota"/>.
+    /// Begins the write of a page view. Returns null if there is none: for HEAD or a dry run, without a cookie, or beyond the
+    /// <see cref="WriteQuota"/>.
     /// </summary>
     public AttendeeWrite? Begin(HttpContext context, TestdbSite site) =>
-        !context.IsHeadRequest() && CartCookie.Read(context.Request) is { } id && Admit(context, id) is { } attendee
+        !context.IsReadOnly() && CartCookie.Read(context.Request) is { } id && Admit(context, id) is { } attendee
             ? Begin(context, site, id, attendee, isChange: false) : null;
 
     /// <summary>Begins a change of the cart, and sets the cookie if the caller has none.</summary>
@@ -48,7 +48,8 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     }
 
     /// <summary>Testdb has replied. The response's cookie will say so too.</summary>
-    public void Acknowledge(AttendeeWrite write) => roster.Acknowledge(write.Attendee, write.Site, write.Number);
+    public void Acknowledge(AttendeeWrite write) =>
+        roster.Acknowledge(write.Attendee, write.Site, write.Number, isCounted: !write.IsFromFrame);
 
     /// <param name="marks">For each of the write's claims, how many marks the database has.</param>
     /// <param name="cartSince">The <see cref="CartLog.EarliestTime"/> of the cart in that database.</param>
@@ -116,6 +117,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         var write = new AttendeeWrite(id, attendee, claims, here)
         {
             HasOlderMarks = cookie.IsOlder,
+            IsFromFrame = context.Request.IsFromFrame(),
             MarksForOlder = now < Volatile.Read(ref olderUntil),
         };
         context.Response.OnStarting(() => FinishAsync(context, write));
@@ -126,7 +128,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     private Task FinishAsync(HttpContext context, AttendeeWrite write)
     {
         ClaimCookie.Give(context, write);
-        if (!context.RequestAborted.IsCancellationRequested && !context.Request.IsFromFrame())
+        if (!context.RequestAborted.IsCancellationRequested && !write.IsFromFrame)
         {
             write.Attendee.Answered(Outcomes.Of(context.Response.StatusCode), write.Site, time.GetUtcNow());
         }

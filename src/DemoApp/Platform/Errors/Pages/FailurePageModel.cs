@@ -40,6 +40,12 @@ public sealed class FailurePageModel
         {
             return [(message, false)];
         }
+        // A plain Redis is not called testdb, and is in no cluster.
+        if (Failure.IsOutage && !HasPods)
+        {
+            var isSilent = Failure.Kind == FailureKind.NoAnswer;
+            return [(isSilent ? "The Redis server accepts connections but does not reply." : "Cannot connect to the Redis server.", false)];
+        }
         // "Cannot connect to {0} in {1}." splits into text at even positions and argument indexes at odd ones.
         var words = Failure.Words;
         return words.Format.Split('{', '}').Select((part, i) =>

@@ -17,8 +17,8 @@ public sealed class GuideTests
         Assert.Equal("Waiting for the pods, or Fail over", See(TestdbStatus.Refused, isRecovering: true));
         Assert.Equal("Fail over to a, or Repair", See(TestdbStatus.Silent));
         Assert.Equal("Repair b", See(TestdbStatus.Silent, route: TestdbRoute.Federated));
-        Assert.Equal("Again, or Fail back, or Break", See(TestdbStatus.Serving, route: TestdbRoute.Federated));
-        Assert.Equal("Again, or Break", See(TestdbStatus.Serving));
+        Assert.Equal("Start over, or Fail back, or Break", See(TestdbStatus.Serving, route: TestdbRoute.Federated));
+        Assert.Equal("Start over, or Break", See(TestdbStatus.Serving));
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class GuideTests
         See(TestdbStatus.Serving);
         See(TestdbStatus.Refused, isRecovering: true);
 
-        Assert.Equal("Again, or Break", See(TestdbStatus.Serving));
+        Assert.Equal("Start over, or Break", See(TestdbStatus.Serving));
     }
 
     [Fact]

@@ -4,11 +4,13 @@ using DemoApp.Auth;
 using DemoApp.Composition;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
+using DemoApp.Tests.Features.Operations.Lessons;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -53,7 +55,7 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(clock).AddSingleton(_ => new RunningClock(TimeProvider.System));
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
-        services.AddSingleton(new PresenterOptions()).AddOperations(settings);
+        services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddSingleton<ILessonMeter, ModelMeter>();
         host = builder.Build();
     }
 

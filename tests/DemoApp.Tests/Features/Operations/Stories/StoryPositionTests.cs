@@ -87,7 +87,7 @@ public sealed class StoryPositionTests
     }
 
     [Fact]
-    public void Talk_WithAPressEverySecond_ShowsEachLessonForThreeSeconds()
+    public void Talk_WithAPressEverySecond_ShowsEachOutcomeForThreeSeconds()
     {
         var talk = InActOne();
         var seen = new List<string>();

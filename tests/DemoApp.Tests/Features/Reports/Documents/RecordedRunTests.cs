@@ -53,14 +53,14 @@ public sealed class RecordedRunTests
     [InlineData("second-round", "Shop downtime 0 s; Database downtime 36 s; No pod ready 12 s; Pods back, database not 8 s")]
     [InlineData("two-pods", "Shop downtime 8 s; Database downtime 9 s")]
     [InlineData("partition", "Shop downtime 12 s; Database downtime 12 s")]
-    public void Figures_OfARecordedFailure_ShowOnlyItsOwnLessons(string name, string expected) => Assert.Equal(
+    public void Figures_OfARecordedFailure_ShowOnlyItsOwnTakeaways(string name, string expected) => Assert.Equal(
         expected,
         string.Join("; ", ReportHeadline.Figures(Read($"runs/report-{name}.json.gz")).SkipLast(1).Select(one => $"{one.Name} {one.Value}")));
 
     private static double Seconds(string duration) =>
         duration == "under 1 s" ? 0 : double.Parse(duration.Split(' ')[0], CultureInfo.InvariantCulture);
 
-    private static Report Read(string file)
+    internal static Report Read(string file)
     {
         using var reader = new StreamReader(new GZipStream(File.OpenRead(Path.Combine(Data, file)), CompressionMode.Decompress));
         return ReportJson.Read(reader.ReadToEnd(), file)!;

@@ -1,4 +1,4 @@
-namespace DemoApp.Features.Shop.Pages;
+namespace DemoApp.Platform.Edge;
 
 /// <summary>Recognises the shop in the frame of the console or the stage (js/shared/shop-frame.js), which is not an attendee.</summary>
 internal static class ShopFrame

@@ -1,0 +1,67 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { endingFigures } from "../../wwwroot/js/shared/ending-figures.js";
+import { createLessonClicker } from "../../wwwroot/js/shared/lessons.js";
+import { iso } from "./clusters.mjs";
+
+const LATE = 60_000;
+
+/** @param {"closing" | "playing" | "result" | "cancelled"} screen */
+function feedOf(screen, { next = "cut-the-link", story = "story-1", mode = "lab" } = {}) {
+  const status = { playing: "running", result: "succeeded", cancelled: "cancelled" }[screen];
+  const lesson = { operation: "1", finishedAt: screen === "playing" ? null : iso(5) };
+  const lessons = screen === "playing" ? undefined : { next, offers: [{ id: "cut-the-link" }] };
+  return { mode, operations: [{ id: "1", status, lesson }], outage: { ending: { story }, lessons, lesson: status && "1" } };
+}
+
+function press(key, feed, { scrolls = false, after = LATE } = {}) {
+  const clicker = createLessonClicker();
+  clicker.show(feed);
+  return clicker.commandOf({ key, timeStamp: performance.now() + after }, scrolls);
+}
+
+test("Forward_InATalk_PlaysTheNextLesson_AndAfterTheLastReturnsToTheClosingScreen", () => {
+  assert.deepEqual(["closing", "playing", "result", "cancelled"].map((screen) => press("PageDown", feedOf(screen))),
+    ["start", "wait", "start", "start"]);
+  assert.deepEqual(["result", "closing"].map((screen) => press("PageDown", feedOf(screen, { next: null }))), ["close", "wait"]);
+});
+
+test("Back_EndsALesson_AndClosesAResult", () => {
+  assert.deepEqual(["playing", "result", "closing"].map((screen) => press("PageUp", feedOf(screen), { after: 0 })),
+    ["close", "close", "wait"]);
+  assert.deepEqual(["playing", "result"].map((screen) => press(".", feedOf(screen))), ["close", null]);
+});
+
+test("Forward_PressedForTheScreenBefore_StartsNothing_HoweverLateItIsHandled", (context) => {
+  let now = 0;
+  context.mock.method(performance, "now", () => now);
+  const clicker = createLessonClicker();
+  clicker.show(feedOf("closing"));
+  now = LATE;
+  clicker.show(feedOf("closing"));
+  assert.deepEqual([1900, 2100].map((timeStamp) => clicker.commandOf({ key: "ArrowRight", timeStamp }, false)), ["wait", "start"]);
+});
+
+test("Key_ThatScrolls_StartsNothing", () => {
+  assert.deepEqual(["PageDown", "ArrowDown", " ", "ArrowRight"].map((key) => press(key, feedOf("closing"), { scrolls: true })),
+    ["scroll", null, null, "start"]);
+});
+
+test("Key_OnRealClustersOrOutsideATalk_StartsNothing", () => {
+  for (const setup of [{ mode: "real" }, { story: null }]) {
+    for (const screen of ["closing", "result"]) assert.notEqual(press("ArrowRight", feedOf(screen, setup)), "start");
+  }
+});
+
+test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
+  const site = { site: "a", requests: { total: 2000, refused500: 200, silent504: 1000 } };
+  const report = {
+    endedAt: iso(90), sites: [{ site: "b" }, site], headline: { cluster: "a", shopDowntimeSeconds: 84 },
+    writes: { acknowledged: 1, total: 800, lost: 4, notHere: 1 },
+  };
+  const figures = (change) =>
+    endingFigures({ ...report, ...change }, { cluster: "a", beganAt: iso(10) })?.map(({ text, label }) => `${text} ${label}`);
+  assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 of 800 writes lost, 1 still missing"]);
+  assert.deepEqual(figures({ writes: null, sites: [{ site: "a", requests: { total: 0 } }] }), ["1 min 24 s shop downtime"]);
+  assert.equal(figures({ endedAt: iso(9) }), undefined);
+});
