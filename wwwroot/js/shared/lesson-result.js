@@ -9,6 +9,8 @@ import { drawFigure } from "./ending.js";
 
 /** @import { Lesson } from "./lessons.js" */
 
+const RETRY_MS = 2000;
+
 /** @param {HTMLElement} host It is hidden unless a lesson has ended. */
 export function createLessonResult(host) {
   let shown = "";
@@ -31,8 +33,13 @@ export function createLessonResult(host) {
 }
 
 /** A report that is not kept any more has no timeline, and its figure stands alone. @param {HTMLElement} host @param {Lesson} lesson */
-async function drawTimelines(host, { timelines }) {
+async function drawTimelines(host, lesson) {
+  const { timelines } = lesson;
   const answers = await Promise.all(timelines.map(({ report }) => getReport(report)));
+  if (answers.some(({ status }) => status === 0 || status >= 429) && host.isConnected) {
+    setTimeout(() => drawTimelines(host, lesson), RETRY_MS);
+    return;
+  }
   const runs = timelines.flatMap((timeline, i) => (answers[i].ok ? [{ ...timeline, report: answers[i].body }] : []));
   const longest = Math.max(...runs.map(({ report, cluster }) => bandsOfRun(report, cluster)).map(({ from, to }) => to - from));
   for (const { title, report, cluster } of runs) createBands(host.appendChild(el("div")), { title }).showRun(report, cluster, longest);

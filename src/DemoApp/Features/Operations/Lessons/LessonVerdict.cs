@@ -28,7 +28,7 @@ internal static class LessonVerdict
     {
         var seconds = measured.Run.DowntimeSeconds;
         var (headline, text) = seconds == 0
-            ? ("Prepared, losing all pods cost no downtime.", "The database was down again, but another cluster served the shop.")
+            ? ("Prepared, losing all pods cost no downtime.", "The failover was in place, so another cluster served the shop.")
             : ($"Prepared, the shop was still down for {Duration(seconds)}.", "The failover should have left no gap.");
         view = view with { Headline = headline, Text = text, AsAnnounced = seconds == 0 };
         return Compare(view, measured, outageTitle: "Unprepared", title: "Prepared");
@@ -54,10 +54,7 @@ internal static class LessonVerdict
             [
                 .. writes.Select(shop => Count($"writes.{shop.Name}", shop.Count, $"writes in {shop.Name}")),
                 Downtime("shopDowntimeSeconds", downtime, "shop downtime") with { IsMain = false },
-                Count("commonTotal", atEnd.CommonTotal, writes.Length == 2 ? "visits in both databases" : "visits in every database") with
-                {
-                    IsMain = true,
-                },
+                Count("commonTotal", atEnd.CommonTotal, "visits in each database") with { IsMain = true },
                 Count("writesLost", missing, missing == 0 ? "visits lost" : "visits lost or still missing") with { IsMain = true },
             ],
             Timelines = [new(view.Title, measured.Run.Report, view.Cluster)],
@@ -112,9 +109,10 @@ internal static class LessonVerdict
             return "";
         }
 
-        var now = $" {Number(run.FailedRequests)} of {Number(run.Requests)} requests failed";
+        var now = $"{Number(run.FailedRequests)} of {Number(run.Requests)}";
         return outage is { Requests: > 0 }
-            ? $"{now}, and {Number(outage.FailedRequests)} of {Number(outage.Requests)} in the outage." : $"{now}.";
+            ? $" Failed requests: {Number(outage.FailedRequests)} of {Number(outage.Requests)} before, {now} now."
+            : $" {now} requests failed.";
     }
 
     private static LessonFigure Downtime(string id, long seconds, string label) => new(id, seconds, label, Duration(seconds), IsMain: true);

@@ -36,7 +36,7 @@ public sealed class LessonVerdictTests
     [Theory]
     [InlineData(0, 2000, "without a person.")]
     [InlineData(300, 0, "without a person. 25 of 300 requests failed.")]
-    [InlineData(300, 2000, "without a person. 25 of 300 requests failed, and 1,200 of 2,000 in the outage.")]
+    [InlineData(300, 2000, "without a person. Failed requests: 1,200 of 2,000 before, 25 of 300 now.")]
     public void Requests_AreNamedOnlyWhereAttendeesMadeSome(int now, int inOutage, string ending)
     {
         var run = Run(1) with { Requests = now, FailedRequests = Math.Min(now, 25) };
