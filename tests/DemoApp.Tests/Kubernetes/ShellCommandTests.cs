@@ -4,6 +4,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Kubernetes;
 using Xunit;
 
@@ -45,7 +46,8 @@ public sealed class ShellCommandTests
             new BreakRequest(["a"]), new RepairRequest(Cluster: "a"), new FederateRequest(["a"]), new UnfederateRequest(["a"]),
             new RouteRequest(Service: "testdb-federated"), new KillPodsRequest(Cluster: "a", Pods: 1),
             new ScaleRequest(Cluster: "a", Nodes: 5), new ResetRequest(), new StoryRequest(Cluster: "a"),
-            new FaultRequest(["a"], Fault: "slow"), new EndFaultRequest(["a"]), new DrillRequest(),
+            new FaultRequest(["a"], Fault: "slow"), new EndFaultRequest(["a"]), new LessonRequest("lose-one-pod", "a"),
+            new DrillRequest(),
         ];
         Assert.Equal(OperationKinds.All.Select(kind => kind.Name), requests.Select(request => request.Kind.Name));
         Assert.All(requests, request => Assert.All(request.Draft(world).Kubectl, line =>
