@@ -17,6 +17,7 @@ using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
 using DemoApp.Kubernetes;
 using DemoApp.Platform;
+using DemoApp.Platform.Assets;
 using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;

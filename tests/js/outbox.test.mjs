@@ -1,91 +1,194 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createOutbox, MAX_AGE_MINUTES } from "../../wwwroot/js/shop/outbox.js";
+import { GRACE_MS, summarize } from "../../wwwroot/js/shop/outbox-message.js";
 
 const MAX_AGE = MAX_AGE_MINUTES * 60_000;
-const FATES = {
-  served: { arrives: true, answer: { kind: "accepted" } },
-  lostRequest: { arrives: false, answer: { kind: "failed" } },
-  lostReply: { arrives: true, answer: { kind: "failed" } },
-  500: { arrives: false, answer: { kind: "failed" } },
-  504: { arrives: true, answer: { kind: "failed" } },
-  429: { arrives: false, answer: { kind: "rejected", reason: "Too many." } },
-};
+const SERVED = { arrives: true, replies: true };
+const FATES = [SERVED, SERVED, { arrives: false }, { arrives: true }, { arrives: false, replies: true }];
+const HELD_BACK = { outcome: "heldBack", done: false, text: "Not ordered: held back." };
 
-/** A tab, and two shops that each count a request id once and merge in the end. */
+function createStorage() {
+  const stored = new Map();
+  return {
+    get length() { return stored.size; },
+    key: (index) => [...stored.keys()].reverse()[index],
+    getItem: (key) => stored.get(key) ?? null,
+    setItem: (key, value) => stored.set(key, value),
+    removeItem: (key) => stored.delete(key),
+  };
+}
+
+/** Follows the rules that CartOutcomeTests asserts of the real shop. Each tap adds an item of its own, so a sentence names its tap. */
+function createShop() {
+  const cart = [], orders = new Map();
+  const version = () => `${orders.size}|${cart}`;
+  const count = (item) => [...cart, ...[...orders.values()].flat()].filter((other) => other === item).length;
+
+  function order(shown) {
+    if (shown === version() && cart.length > 0) orders.set(shown, cart.splice(0));
+    if (!orders.has(shown)) return { outcome: "cartChanged", done: false, text: "Not ordered: changed." };
+    if (cart.length > 0) return { outcome: "alreadyOrdered", done: false, text: "Already ordered." };
+    return { outcome: "ordered", done: true, text: `Order ${shown} placed.` };
+  }
+
+  function receive({ action, request, shown }) {
+    if (action === "order") return order(shown);
+    if (count(request) === 0) cart.push(request);
+    return { outcome: "added", done: true, text: `${request} added.` };
+  }
+
+  return { orders, version, count, receive, isEmpty: () => cart.length === 0 };
+}
+
+/** Two tabs of one phone, and the shop. */
 function createWorld() {
-  const stored = new Map(), storage = { getItem: (key) => stored.get(key) ?? null, setItem: (key, value) => stored.set(key, value) };
-  const shops = [new Map(), new Map()], taps = [];
-  let now = 0, shop = 0, lastSent = 0, outbox = createOutbox(storage, () => now), inFlight = null;
-  const effects = (tap) => [...new Map([...shops[0], ...shops[1]]).values()].filter((number) => taps[number] === tap).length;
-  const arrive = () => shops[shop].set(inFlight.fields.request, inFlight.fields.number);
+  const storage = createStorage(), shop = createShop(), taps = [];
+  let now = 0, shown = shop.version();
+  const openTab = () => ({ outbox: createOutbox(storage, () => now), inFlight: null });
+  const tabs = [openTab(), openTab()];
+  const tapOf = (request) => taps.find((tap) => tap.fields.request === request);
+  const hasEffect = ({ fields }) => (fields.action === "order" ? shop.orders.has(fields.shown) : shop.count(fields.request) === 1);
+  const message = () => summarize(tabs[0].outbox.taps(), now);
 
-  function flush() {
-    if (inFlight) return;
-    void outbox.flush((fields) => new Promise((respond) => {
-      Object.assign(taps[fields.number], { sentAt: now, wasOvertaken: fields.number < lastSent });
-      lastSent = fields.number;
-      inFlight = { fields, respond };
+  function flush(index) {
+    const tab = tabs[index];
+    if (tab.inFlight) return;
+    void tab.outbox.flush(({ fields, mayHaveArrived }) => new Promise((respond) => {
+      const tap = tapOf(fields.request);
+      assert.ok(!tap.isHeldBack && now - tap.at <= MAX_AGE + taps.length, "a tap was sent that should not be");
+      assert.ok(taps.slice(0, taps.indexOf(tap)).every((earlier) => earlier.isAnswered || earlier.isHeldBack || now - earlier.at > MAX_AGE));
+      tap.wasSent = true;
+      tab.inFlight = { tap, respond, mayHaveArrived };
     }));
   }
 
-  function check(tap, number) {
-    const said = outbox.sentences().filter((sentence) => sentence.includes(`: tap ${number}.`)), [sentence = ""] = said;
-    assert.ok(said.length <= 1 && effects(tap) <= 1 && !tap.wasOvertaken && !(tap.sentAt - tap.at > MAX_AGE), `tap ${number}`);
-    if (sentence === "" || sentence.startsWith("Delivered")) assert.equal(effects(tap), 1, `tap ${number} is lost`);
-    else if (sentence.startsWith("Waiting")) assert.ok(now - tap.at <= MAX_AGE && !tap.isAnswered, sentence);
-    else if (!sentence.includes("may have arrived")) assert.equal(effects(tap), 0, sentence);
-    if (sentence.startsWith("Dropped")) assert.ok(now - tap.at > MAX_AGE, sentence);
-    if (sentence.includes("not sent")) assert.equal(tap.sentAt, undefined, sentence);
+  function add(index, action, outcome) {
+    const request = `tap${taps.length}`, fields = { action, request, shown };
+    tabs[index].outbox.add({ fields, label: request, outcome });
+    taps.push({ fields, at: now, isHeldBack: outcome !== undefined });
+    flush(index);
+  }
+
+  /** Every sentence must be one of these, and true. */
+  function checkSentence(text) {
+    const orders = taps.filter((tap) => tap.fields.action === "order");
+    const settledOrder = orders.findLast((tap) => tap.isAnswered || tap.isHeldBack);
+    const rules = [
+      [/^(tap\d+) added\.( \d+ other changes were made too\.)?/, ([, request]) => hasEffect(tapOf(request))],
+      [/^Order (\S+) placed\./, ([, version]) => shop.orders.has(version)],
+      [/^Not ordered: changed\./, () => orders.some((tap) => tap.said === "cartChanged" && !hasEffect(tap))],
+      [/^Not ordered: held back\./, () => orders.some((tap) => tap.isHeldBack && !tap.wasSent)],
+      [/^Already ordered\./, () => orders.some((tap) => tap.said === "alreadyOrdered" && hasEffect(tap))],
+      [/^Not accepted: (tap\d+)\. Check\./, ([, request]) => tapOf(request).wasSent],
+      [/^Not accepted: (tap\d+)\./, ([, request]) => tapOf(request).said === "rejected"],
+      [/^Dropped after 10 minutes: (tap\d+)( and \d+ more)?\. It was not sent\./, ([, request]) => !tapOf(request).wasSent],
+      [/^Dropped after 10 minutes: (tap\d+)( and \d+ more)?\. It may have arrived, so check your cart\./,
+        ([, request]) => now - tapOf(request).at > MAX_AGE],
+      [/^Waiting: (\d+) taps?\./, ([, count]) => Number(count) <= taps.filter((tap) => !tap.isAnswered && !tap.isHeldBack).length],
+      [/^Waiting: (tap\d+)( and \d+ more)?\. Keep this page open\./, ([, request]) => !tapOf(request).isAnswered],
+    ];
+    const kinds = [];
+    for (let rest = text; rest !== "";) {
+      const [pattern, isTrue] = rules.find(([candidate]) => candidate.test(rest)) ?? assert.fail(`unknown sentence: ${rest}`);
+      const match = pattern.exec(rest);
+      assert.ok(isTrue(match), `untrue: ${match[0]}`);
+      kinds.push(pattern.source);
+      rest = rest.slice(match[0].length).trim();
+    }
+    // The attendee's last tap was an order that was not placed: the page must not be silent about it, or claim success alone.
+    const isRefused = settledOrder === taps.at(-1) && settledOrder && settledOrder.said !== "ordered" && now - settledOrder.at < MAX_AGE;
+    if (isRefused) assert.match(text, /Not ordered|Already ordered|Not accepted/);
+    return { kinds, count: rules.length };
   }
 
   return {
     flush,
-    sentences: () => outbox.sentences(),
-    check: () => taps.forEach(check),
+    message,
     wait(milliseconds) { now += milliseconds; },
-    tap() {
-      outbox.add({ number: taps.length, request: `id-${taps.length}` }, `tap ${taps.length}`);
-      taps.push({ at: now });
-      flush();
-    },
-    async answer({ arrives, answer }) {
+    tapAdd: (index) => add(index, "add"),
+    tapOrder(index, isHeldBack) { if (!shown.endsWith("|")) add(index, "order", isHeldBack ? HELD_BACK : undefined); },
+    async answer(index, { arrives, replies }) {
+      const { inFlight } = tabs[index];
       if (!inFlight) return;
-      if (arrives) arrive();
-      taps[inFlight.fields.number].isAnswered = answer.kind !== "failed";
-      inFlight.respond(answer);
-      inFlight = null;
+      const { tap, respond, mayHaveArrived } = inFlight;
+      const rejected = { outcome: "rejected", done: false, text: `Not accepted: ${tap.fields.request}.${mayHaveArrived ? " Check." : ""}` };
+      const outcome = arrives ? shop.receive(tap.fields) : rejected;
+      if (replies && !tap.isAnswered) Object.assign(tap, { isAnswered: true, said: outcome.outcome });
+      if (replies) shown = shop.version();
+      tabs[index].inFlight = null;
+      respond(replies ? outcome : null);
       await new Promise(setImmediate);
     },
-    load(nextShop, requestArrives) {
-      if (inFlight && requestArrives) arrive();
-      [shop, inFlight, outbox] = [nextShop, null, createOutbox(storage, () => now)];
+    reload(index, requestArrives) {
+      if (tabs[index].inFlight && requestArrives) shop.receive(tabs[index].inFlight.tap.fields);
+      tabs[index] = openTab();
     },
+    check() {
+      for (const tap of taps) assert.ok(shop.count(tap.fields.request) <= 1);
+      return checkSentence(message().text);
+    },
+    unanswered: () => taps.filter((tap) => !tap.isAnswered && !tap.isHeldBack && now - tap.at <= MAX_AGE),
   };
 }
 
-test("each tap takes effect once or is reported, and every sentence is true", async () => {
+test("through lost replies, reloads and two tabs, every sentence is true of the cart and the orders", async () => {
   const seen = new Set();
-  for (let seed = 1; seed <= 200; seed++) {
+  let sentences = 0;
+  for (let seed = 1; seed <= 300; seed++) {
     let state = seed;
     const pick = (choices) => choices[(state = (state * 48_271) % 2_147_483_647) % choices.length];
-    const world = createWorld(), answer = () => world.answer(pick(Object.values(FATES)));
+    const world = createWorld(), tab = () => pick([0, 0, 0, 1]), answer = () => world.answer(tab(), pick(FATES));
     const steps = [
-      world.tap, world.flush, answer, answer,
-      () => world.load(pick([0, 1]), pick([true, false])), () => world.wait(pick([1000, MAX_AGE / 2])),
+      () => world.tapAdd(tab()), () => world.tapOrder(tab(), pick([false, false, true])), () => world.flush(tab()), answer, answer, answer,
+      () => world.reload(tab(), pick([true, false])), () => world.wait(pick([GRACE_MS, 1000, 1000, 6000, MAX_AGE / 2])),
     ];
-    for (let step = 0; step < 60; step++) {
-      await (step < 40 ? pick(steps)() : world.flush());
-      if (step >= 40) await world.answer(FATES.served);
-      assert.doesNotThrow(world.check, `seed ${seed}, step ${step}`);
+    for (let step = 0; step < 70; step++) {
+      await (step < 50 ? pick(steps)() : world.flush(0));
+      if (step >= 50) await world.answer(0, SERVED);
+      try {
+        const { kinds, count } = world.check();
+        sentences = count;
+        for (const kind of kinds) seen.add(kind);
+      } catch (error) {
+        assert.fail(`seed ${seed}, step ${step}, "${world.message().text}": ${error.message}`);
+      }
     }
-    for (const sentence of world.sentences()) seen.add(sentence.replace(/tap \d+/, "tap"));
+    assert.deepEqual(world.unanswered(), [], `seed ${seed}`);
   }
-  assert.deepEqual([...seen].sort(), [
-    "Delivered: tap.",
-    "Dropped after 10 minutes: tap. It may have arrived, so check your cart.",
-    "Dropped after 10 minutes: tap. It was not sent.",
-    "Not accepted: tap. Too many.",
-    "Not accepted: tap. Too many. An earlier try may have arrived, so check your cart.",
-  ]);
+  assert.equal(seen.size, sentences);
+});
+
+test("a tap that waits is shown after a moment, and many take one sentence", () => {
+  const world = createWorld();
+  world.tapAdd(0);
+  assert.equal(world.message().text, "");
+  for (let i = 0; i < 19; i++) world.tapAdd(0);
+  world.wait(1000);
+  assert.equal(world.message().text, "Waiting: tap0 and 19 more. Keep this page open.");
+});
+
+test("a refused order stays through a reload and a quick tap, and goes with a later one", async () => {
+  const world = createWorld(), add = async () => { world.tapAdd(0); await world.answer(0, SERVED); };
+  await add();
+  world.tapOrder(0, true);
+  world.reload(0);
+  world.wait(1000);
+  await add();
+  world.wait(60_000);
+  assert.deepEqual(world.message(), { text: HELD_BACK.text, isTrouble: true });
+  await add();
+  assert.deepEqual(world.message(), { text: "tap3 added.", isTrouble: false });
+  world.wait(11_000);
+  assert.equal(world.message().text, "");
+});
+
+test("the taps of an earlier workshop are neither sent nor mentioned", () => {
+  const world = createWorld();
+  world.tapAdd(0);
+  world.reload(0);
+  world.wait(24 * 3_600_000);
+  assert.equal(world.message().text, "");
+  world.flush(0);
+  assert.equal(world.message().text, "");
 });

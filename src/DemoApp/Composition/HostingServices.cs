@@ -4,6 +4,7 @@ using DemoApp.Composition.Probes;
 using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Drill;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
@@ -49,10 +50,12 @@ internal static class HostingServices
     {
         var (target, clusters) = (services.GetRequiredService<Target>(), services.GetRequiredService<ClusterWatchers>());
         var (sites, refresh) = (services.GetRequiredService<TestdbSites>(), services.GetRequiredService<RefreshRate>());
+        var observed = services.GetRequiredService<ObservationStream>();
         return new(site => sites.Find(site)?.IsDown == true, () => refresh.Seconds)
         {
             HasPods = target.HasKubernetes,
             IsCutOff = site => clusters.Find(site)?.Error is not null || sites.Find(site)?.Health.TunnelError is not null,
+            FailPage = site => observed.Clusters.FirstOrDefault(cluster => cluster.Name == site)?.FailPage ?? FailPageStatus.Unknown,
         };
     }
 

@@ -2,6 +2,7 @@ using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Reports;
+using DemoApp.Platform.Assets;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.OpenApi;
@@ -18,6 +19,7 @@ internal static class RequestPipeline
         app.UseTelemetry();
         app.UseTimeline();
         app.UseSecurityHeaders();
+        app.UseVersionedAssets();
         app.UseResponseCompression();
         app.UseFailures();
         // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.

@@ -1,5 +1,8 @@
+using System.Net;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Assets;
+using DemoApp.Platform.Edge;
 using DemoApp.Redis;
 
 namespace DemoApp.Composition;
@@ -10,8 +13,9 @@ internal static class ShopWarmUp
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15), PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Never throws. Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
-    public static async Task RunAsync(IServiceProvider services)
+    public static async Task RunAsync(WebApplication app)
     {
+        var services = app.Services;
         var (time, clusters) = (services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ClusterWatchers>());
         using var timeout = new CancellationTokenSource(Timeout, time);
         var warmUps = services.GetRequiredService<TestdbSites>().All.Select(async site =>
@@ -23,10 +27,36 @@ internal static class ShopWarmUp
             // The first call compiles the client's code, which would count against the first requests' deadline.
             await services.GetRequiredService<ShopStore>().VisitAsync(site, null, isCounted: false, timeout.Token);
         });
-        await Task.WhenAll(warmUps).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var assets = services.GetRequiredService<WebAssets>();
+        var files = assets.WithImports("/js/shop/shop.js").Add("/css/shop.css").Select(file => assets.Prefix + file);
+        await Task.WhenAll([.. warmUps, RequestAsync(app, HttpMethod.Get, files, timeout.Token)])
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!services.GetRequiredService<TestdbSites>().Home.IsDown)
+        {
+            // As the console's frame, it is not counted as an attendee.
+            await RequestAsync(app, HttpMethod.Head, [$"/{ShopFrame.Query}"], timeout.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
 
         // The first probes through a port-forward may fail, because it has to find a pod and connect to the API server.
         bool IsOpeningTunnel(TestdbSite site) => site is { Config.Settings.UsesPortForward: true, IsDown: true, Health.Talks: false }
             && clusters.Find(site.Config.Name) is { Error: null } and ({ IsListed: false } or { ReadyPods.IsEmpty: false });
+    }
+
+    /// <summary>The first requests build the routes and compile the pipeline, which would cost the first phone a second.</summary>
+    private static async Task RequestAsync(WebApplication app, HttpMethod method, IEnumerable<string> paths, CancellationToken ct)
+    {
+        if (app.Urls.FirstOrDefault(url => url.StartsWith("http:", StringComparison.Ordinal)) is not { } url)
+        {
+            return;
+        }
+        var address = new UriBuilder(url);
+        address.Host = address.Host is "[::]" or "0.0.0.0" ? "127.0.0.1" : address.Host;
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false, AutomaticDecompression = DecompressionMethods.GZip });
+        foreach (var path in paths)
+        {
+            using var request = new HttpRequestMessage(method, new Uri(address.Uri, path));
+            using var response = await http.SendAsync(request, ct);
+        }
     }
 }

@@ -44,7 +44,7 @@ internal sealed record StartBanner(string Address, Target Target)
 
     private static async Task PrintWhenReadyAsync(WebApplication app, StartOptions start)
     {
-        await ShopWarmUp.RunAsync(app.Services);
+        await ShopWarmUp.RunAsync(app);
         // The event also fires after a start that was interrupted, or whose lab failed.
         if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {

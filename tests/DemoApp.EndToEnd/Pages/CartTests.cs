@@ -18,7 +18,7 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
         var before = await page.EvaluateAsync<int>("scrollY");
 
         await add.ClickAsync();
-        await Expect(page.Locator("#cart-bar .news")).ToHaveTextAsync("Replica Candles added");
+        await Expect(page.Locator("#outbox")).ToHaveTextAsync("Replica Candles added.");
         // Pressed again it is meant again, though the page is the same.
         await add.ClickAsync();
         await Expect(page.Locator("#cart-bar a")).ToContainTextAsync("Cart 2");
@@ -38,7 +38,7 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
 
         await Add(page, product).ClickAsync();
 
-        await Expect(page.Locator("#cart-bar .news")).ToHaveTextAsync($"{product} added");
+        await Expect(page.Locator("#outbox")).ToHaveTextAsync($"{product} added.");
         await Expect(Add(page, product)).ToBeInViewportAsync();
     }
 
@@ -52,9 +52,9 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
 
         await page.Locator("#cart-bar").GetByRole(AriaRole.Button, new() { Name = "Place order" }).ClickAsync();
 
-        var said = page.Locator("#cart-bar .news");
+        var said = page.Locator("#outbox");
         await Expect(said).ToContainTextAsync("placed");
-        var number = await said.Locator("code").InnerTextAsync();
+        var number = (await said.InnerTextAsync()).Split(' ')[1];
         await Expect(page.Locator("#orders li", new() { HasText = "Your order" })).ToContainTextAsync(number);
     }
 
@@ -71,7 +71,7 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
         var order = page.Locator("#cart-bar").GetByText("Place order");
 
         await order.ClickAsync();
-        await Expect(page.Locator(".trouble")).ToContainTextAsync("Not ordered yet");
+        await Expect(page.Locator(".trouble")).ToContainTextAsync("Not ordered: you changed a quantity");
         await Expect(page.Locator("#cart .total")).ToContainTextAsync("5 items");
 
         await order.PressAsync("Enter");
@@ -123,7 +123,7 @@ public sealed class CartTests(PagesLab lab) : PagesLabTests(lab)
     {
         var page = await Lab.OpenAsync();
         await Add(page, "Append-Only Notebook").ClickAsync();
-        await Expect(page.Locator("#cart-bar .news")).ToBeVisibleAsync();
+        await Expect(page.Locator("#cart-bar")).ToBeVisibleAsync();
         Assert.Null(await page.TooWideAsync("the shop", width, 600));
 
         await page.Context.SetOfflineAsync(true);

@@ -25,24 +25,20 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
-    public async Task FailPage_WhosePodsModuleLoadsAfterRedisIsBack_ThrowsNothing()
+    public async Task FailPage_WithoutScript_HasThePodsAndTheCause_AndWithIt_FollowsThem()
     {
-        const string module = "/js/shop/failure-pods.js";
         var browsers = await BrowsersAsync();
-        await Lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
-        var phone = await browsers.OpenAsync("about:blank", how: new() { ServiceWorkers = ServiceWorkerPolicy.Block });
-        var request = new TaskCompletionSource<IRoute>();
-        await phone.RouteAsync($"**{module}", route => request.TrySetResult(route));
-        // The page reloads after a random delay, which must outlast this test.
-        await phone.AddInitScriptAsync("Math.random = () => 1000");
-        await phone.GotoAsync($"{Lab.Address}", new() { WaitUntil = WaitUntilState.DOMContentLoaded });
-        await Expect(phone.Locator("h1")).ToContainTextAsync("504");
+        await Lab.DoAsync(Requests.Break);
+        await Lab.StatusBecomesAsync("/", 504);
 
-        await Lab.DoAsync("""{"kind":"endFault","clusters":["demo-clustera"]}""");
-        await Expect(phone.Locator("#next")).ToContainTextAsync("Redis is back");
-        await (await request.Task).ContinueAsync();
+        var plain = await browsers.OpenAsync($"{Lab.Address}", how: new() { JavaScriptEnabled = false });
+        await Expect(plain.Locator("#cause")).ToContainTextAsync("a person has to repair it");
+        await Expect(plain.Locator("#pods [data-state=ready]")).ToHaveCountAsync(3);
 
-        await phone.EvaluateAsync($"import('{module}').then(() => new Promise(requestAnimationFrame))");
+        var phone = await browsers.OpenAsync($"{Lab.Address}");
+        await Expect(phone.Locator("#next")).ToContainTextAsync("This page returns to the shop");
+        await Lab.DoAsync(Requests.Repair);
+        await Expect(phone.Locator("#served")).ToContainTextAsync("Serving");
         browsers.AssertNoComplaints();
     }
 }

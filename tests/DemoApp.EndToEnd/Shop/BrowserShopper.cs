@@ -18,6 +18,9 @@ internal sealed class BrowserShopper(IPage[] tabs, Random random, History histor
         ]
         """;
 
+    private const string IsOutboxEmpty =
+        "() => Object.entries(localStorage).every(([key, tap]) => !key.startsWith('outbox:') || JSON.parse(tap).endedAt)";
+
     private static readonly string[] Products = ["Failover Umbrella", "Append-Only Notebook", "Election Bell"];
 
     private readonly int[] quantities = new int[Products.Length];
@@ -87,13 +90,12 @@ internal sealed class BrowserShopper(IPage[] tabs, Random random, History histor
     {
         history.Add(Name, $"{what} at {tab.Url}");
         await tab.EvaluateAsync("window.isSent = false; addEventListener('submit', () => { window.isSent = true; }, { once: true })");
-        var answered = tab.WaitForRequestFinishedAsync(new() { Predicate = request => request.RedirectedFrom is not null });
         await Until.SeenAsync("a click that counts", async () =>
         {
             await button.ClickAsync();
             return await tab.EvaluateAsync<bool>("window.isSent");
         }, isSent => isSent);
-        await answered;
+        await tab.WaitForFunctionAsync(IsOutboxEmpty);
         if (clicks == 2)
         {
             await tab.Mouse.DownAsync(new() { ClickCount = 2 });

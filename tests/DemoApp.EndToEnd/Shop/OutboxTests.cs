@@ -30,13 +30,13 @@ public sealed class OutboxTests
             await Add(page).ClickAsync();
             await Expect(page.Locator("#outbox")).ToContainTextAsync("Waiting: Add Majority Mug");
             await page.GotoAsync($"{program.Address}sites/demo-cluster{(random.Next(2) == 0 ? 'a' : 'b')}");
-            await Expect(page.Locator("#outbox")).Not.ToContainTextAsync("Waiting");
+            await Expect(page.Locator("#outbox")).ToHaveTextAsync("Majority Mug added.");
         }
 
         await page.GotoAsync($"{program.Address}");
         await program.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
         await Add(page).EvaluateAsync("button => { button.click(); button.click(); }");
-        await Expect(page.Locator(".failure #outbox")).ToContainTextAsync("(2 times)");
+        await Expect(page.Locator(".failure #outbox")).ToContainTextAsync("Waiting: Add Majority Mug and 1 more.");
         await page.ReloadAsync();
         await page.Locator("#other-shop a").ClickAsync();
         await Expect(page.Locator("#line-mug .quantity")).ToHaveValueAsync("6");

@@ -1,7 +1,7 @@
 // The applications that use testdb, as the databases list their clients, and how each came through the last outage.
 import { el, keyed, loadStyle, setSentence, setText } from "../shared/dom.js";
 import { ageWords, askApplications, clustersOf, failoverWords, figuresOf, outageWords, silenceWords } from "../shared/application-words.js";
-import { rooted } from "../shared/root.js";
+import { asset } from "../shared/root.js";
 
 const EVERY_MS = 2000;
 const COLUMNS = [
@@ -13,7 +13,7 @@ const CALM = "Break a cluster to see how each app handles the outage.";
 /** `address` is the host and port of testdb in the home cluster. */
 export function createApplications(address) {
   const alone = `Only the shop is connected. Point your own app at ${address || "testdb"} to see how it handles an outage.`;
-  void loadStyle(rooted("/css/applications.css"));
+  void loadStyle(asset("/css/applications.css"));
   const head = el("thead", {}, el("tr", {}, ...COLUMNS.map(([part, title]) => el("th", { scope: "col", data: { part } }, title))));
   const table = el("table.applications-table", {}, head);
   const about = el("p.soft.small", {}, alone);

@@ -2,7 +2,7 @@
 // Fills the panels that details.js opens.
 import { createCharts } from "../shared/charts.js";
 import { loadStyle } from "../shared/dom.js";
-import { rooted } from "../shared/root.js";
+import { asset } from "../shared/root.js";
 import { createTimelineClient } from "../shared/timeline-client.js";
 import { createApplications } from "./applications.js";
 import { createEvents } from "./events.js";
@@ -14,7 +14,7 @@ import { createStrategies } from "./strategies.js";
 const panel = (name) => /** @type {HTMLElement} */ (document.getElementById(`detail-${name}`));
 
 export function createDetailViews() {
-  void loadStyle(rooted("/css/charts.css"));
+  void loadStyle(asset("/css/charts.css"));
   const timeline = createTimelineClient(), kubectl = createKubectlView();
   panel("kubectl").append(kubectl.element);
   panel("charts").append(createCharts(timeline));

@@ -32,7 +32,7 @@ export function createRecord({ charts, events }, { report, span }) {
   }
 
   async function prepare() {
-    const uPlot = data.at.length > 0 ? await loadPlots() : null;
+    const uPlot = data.at.length > 0 ? (await loadPlots()).uPlot : null;
     const table = createChartTable("Requests, latency and replication lag of the run", IS_UTC);
     table.show(data, began + span.from, began + span.to);
     const details = el("details.chart-details", { open: uPlot === null }, el("summary", {}, "The whole run as a table"), table.element);

@@ -3,13 +3,13 @@
 import { createPlots } from "./chart-plots.js";
 import { createChartTable } from "./chart-table.js";
 import { el, loadStyle } from "./dom.js";
-import { rooted } from "./root.js";
+import { asset } from "./root.js";
 import { pollWhileVisible } from "./visible-poll.js";
 
 const POLL_MS = 1000, TABLE_REFRESH_MS = 5000, MIN_SPAN_SECONDS = 60;
 const MINUTES = [5, 15, 60];
 const LEGEND = { ok: "200", refused: "500", silent: "504", other: "429 and other" };
-const NO_LIBRARY = "The chart library is missing, because npm did not restore it at build time. The table below has the figures.";
+const LIBRARY = asset("/lib/uPlot.esm.js");
 
 /** @param {ReturnType<typeof import("./timeline-client.js").createTimelineClient>} timeline */
 export function createCharts(timeline) {
@@ -40,9 +40,9 @@ export function createCharts(timeline) {
 
   /** uPlot is the largest part of the console, so it loads only when somebody opens the charts. @param {string[]} sites */
   async function createPlotsOrNote(sites) {
-    const uPlot = await loadPlots();
+    const { uPlot, problem } = await loadPlots();
     plots = uPlot === null ? null : createPlots(uPlot, sites);
-    host.replaceChildren(plots?.element ?? el("p.soft.small", {}, NO_LIBRARY));
+    host.replaceChildren(plots?.element ?? el("p.soft.small", {}, `${problem} The table below has the figures.`));
     legend.hidden = plots === null;
     details.open ||= plots === null;
   }
@@ -57,13 +57,17 @@ export function createCharts(timeline) {
   return element;
 }
 
-/** Loads uPlot and its style sheet. Returns null if the build could not restore them. */
+/** Loads uPlot and its style sheet. If that fails, uPlot is null and problem says why. */
 export async function loadPlots() {
   try {
-    const { default: uPlot } = await import(rooted("/lib/uPlot.esm.js"));
-    await loadStyle(rooted("/lib/uPlot.min.css"));
-    return uPlot;
-  } catch {
-    return null;
+    const { default: uPlot } = await import(LIBRARY);
+    await loadStyle(asset("/lib/uPlot.min.css"));
+    return { uPlot, problem: null };
+  } catch (error) {
+    const isMissing = await fetch(LIBRARY, { method: "HEAD" }).then(({ status }) => status === 404, () => false);
+    const problem = isMissing
+      ? "The chart library is missing, because npm did not restore it at build time."
+      : `The chart library did not load (${error}). Reload the page to try again.`;
+    return { uPlot: null, problem };
   }
 }

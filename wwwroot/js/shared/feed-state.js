@@ -65,6 +65,7 @@ function fromSnapshot(message) {
     causes: message.causes ?? [],
     hiddenMode: message.hiddenMode === true,
     causeHidden: message.causeHidden === true,
+    assetVersion: message.assetVersion,
   };
 }
 

@@ -1,8 +1,7 @@
 // Connects a tab to the stream that all tabs of the browser share (live-worker.js).
-import { rooted } from "./root.js";
+import { asset } from "./root.js";
 
-const FILE = rooted("/js/shared/live-worker.js");
-const NAME = "feed-1";          // Increment this when the messages change, because an old tab keeps its worker alive.
+const FILE = asset("/js/shared/live-worker.js");
 const PATIENCE_MS = 5000;
 let policy = null, isAbsent = typeof SharedWorker !== "function";
 
@@ -39,7 +38,7 @@ function start() {
   try {
     // Where Trusted Types are enforced, this policy allows only the worker's URL.
     policy ??= globalThis.trustedTypes?.createPolicy("live-worker", { createScriptURL: () => FILE }) ?? { createScriptURL: () => FILE };
-    return new SharedWorker(policy.createScriptURL(""), { type: "module", name: NAME });
+    return new SharedWorker(policy.createScriptURL(""), { type: "module" });
   } catch {
     isAbsent = true;
     return null;

@@ -3,6 +3,7 @@ import { emptyFeed, epochOf, reduce, resumePoint, STALE_AFTER_MS } from "./feed-
 import { createServerClock } from "./server-clock.js";
 import { retryDelay } from "./backoff.js";
 import { chooseTransport, openTransport } from "./live-transports.js";
+import { reloadIfUpgraded } from "./root.js";
 
 const GIVE_UP_ON_SILENCE_MS = 8000;  // connected but mute: knock anew
 const ASK_THE_SHARED_MS = 3000;      // costs nothing, and the worker may have crashed with the tab that started it
@@ -53,6 +54,7 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
     const epoch = message.epoch ?? epochOf(id);
     feed = epoch !== null && result.feed.epoch !== epoch ? { ...result.feed, epoch } : result.feed;
     if (message.kind === "heartbeat" || clock.now() === null) clock.heard(message.at);
+    reloadIfUpgraded(feed.assetVersion);
     if (result.change === "snapshot") onSnapshot(feed);
     else if (result.change === "cluster" || result.change === "operation" || result.change === "stop") onChange(message, feed);
     if (lastLink !== "live") report();

@@ -1,4 +1,11 @@
-const ROOT = new URL("../../", import.meta.url).pathname.slice(0, -1);
+// Where the application and its files are, and which version of the files this page has.
+const ASSETS = new URL("../../", import.meta.url).pathname.slice(0, -1);
+/** Files that were loaded from their plain paths have no version. */
+const [, ROOT = ASSETS, VERSION] = /^(.*)\/assets\/([0-9a-f]{10})$/.exec(ASSETS) ?? [];
+/** During a rolling update a reload can reach an old replica again, so a page lives at least this long. */
+const MIN_PAGE_AGE_MS = 5000;
+const JITTER_MS = 2000;
+let reloadTimer = 0;
 
 /**
  * Adds the application's path base (Hosting:PathBase) to a path.
@@ -6,3 +13,21 @@ const ROOT = new URL("../../", import.meta.url).pathname.slice(0, -1);
  * @returns {string}
  */
 export const rooted = (path) => ROOT + path;
+
+/**
+ * Returns the address of a file of wwwroot, in the version of this page.
+ * @param {string} path starts with a slash
+ * @returns {string}
+ */
+export const asset = (path) => ASSETS + path;
+
+/**
+ * An upgraded server no longer has the files that this page would load later.
+ * @param {string | undefined} version The server's. Earlier releases name none.
+ * @returns {boolean} Whether the page will reload.
+ */
+export function reloadIfUpgraded(version) {
+  if (!version || !VERSION || version === VERSION) return false;
+  reloadTimer ||= setTimeout(() => location.reload(), Math.max(0, MIN_PAGE_AGE_MS - performance.now()) + Math.random() * JITTER_MS);
+  return true;
+}

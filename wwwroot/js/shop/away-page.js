@@ -13,5 +13,4 @@ const suspect = watchNetwork({
 });
 
 // The demo may be back already: this page is only here because an answer failed.
-if (await ask() === "here") back();
-else suspect();
+void ask().then((verdict) => (verdict === "here" ? back() : suspect()));

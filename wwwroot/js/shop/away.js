@@ -45,10 +45,13 @@ export function guardNetwork({ onBack = () => {} } = {}) {
   return watchNetwork({
     onAway(verdict) {
       dialog.replaceChildren(...awayWords(verdict));
-      if (!dialog.open) dialog.showModal();
+      // Before iOS 15.4 a dialog is an ordinary element, which away.css lays over the page.
+      if (!dialog.showModal) dialog.setAttribute("open", "");
+      else if (!dialog.open) dialog.showModal();
     },
     onBack() {
-      dialog.close();
+      dialog.close?.();
+      dialog.removeAttribute("open");
       onBack();
     },
   });

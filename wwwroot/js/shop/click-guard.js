@@ -23,7 +23,7 @@ export function afterRefresh(versionBefore) {
   if (cartVersion() !== versionBefore) cartRefreshedAt = performance.now();
 }
 
-/** @param {() => void} onCartChanged Is called for a click that was dropped because a refresh had just changed the cart. */
+/** @param {(button: Element) => void} onCartChanged Is called for a click that was dropped because a refresh had changed the cart. */
 export function guardClicks(onCartChanged) {
   document.addEventListener("pointerdown", () => { pressedAt = performance.now(); });
   document.addEventListener("click", (event) => {
@@ -33,7 +33,7 @@ export function guardClicks(onCartChanged) {
       drop(event);
     } else if (control.matches("#cart button, #cart-bar button") && cameTooSoonAfter(cartRefreshedAt, event)) {
       drop(event);
-      onCartChanged();
+      onCartChanged(control);
     } else {
       lastClick = { x: event.clientX, y: event.clientY, control, version: cartVersion() };
     }

@@ -1,43 +1,26 @@
 // @ts-check
-// Shows the broken cluster's database pods on the fail page, in the shapes of the stage, and what the shop is waiting for.
-import { causeOf } from "./failure-cause.js";
+// Keeps the pods and the cause on the fail page current. The server words them (FailPages.cs), and has rendered the first state.
 
-const list = /** @type {HTMLElement} */ (document.getElementById("pods"));
-const note = /** @type {HTMLElement} */ (document.getElementById("pods-note"));
-const cause = /** @type {HTMLElement} */ (document.getElementById("cause"));
-
-/**
- * @param {any} cluster The cluster as the feed describes it.
- * @param {any} feed
- */
-export function showCluster(cluster, feed) {
-  showPods(cluster);
-  const text = causeOf(cluster.name, feed);
-  if (cause.textContent !== text) cause.textContent = text;
-}
-
-/** @param {any} cluster */
-function showPods(cluster) {
-  const { pods, ready, total, quorum } = cluster.diagnosis.nodes;
-  list.replaceChildren(...pods.map((pod) => {
-    const item = element("li", pod.state);
-    item.dataset.state = pod.state;
-    item.title = pod.name;
-    item.prepend(element("span", `${pod.name}: `, "visually-hidden"));
+/** @param {{ pods: { name: string, state: string }[], ready: string, quorum: string, cause: string }} status */
+export function showStatus({ pods, ready, quorum, cause }) {
+  document.getElementById("pods")?.replaceChildren(...pods.map(({ name, state }) => {
+    const item = Object.assign(document.createElement("li"), { textContent: state, title: name });
+    item.dataset.state = state;
+    item.prepend(Object.assign(document.createElement("span"), { textContent: `${name}: `, className: "visually-hidden" }));
     return item;
   }));
-  if (quorum === null) note.textContent = "DemoApp cannot see the pods right now.";
-  else note.replaceChildren(element("b", `${ready} of ${total} ready`), " ", element("span", verdict(quorum, ready === total)));
+  showPodsNote(ready, quorum);
+  setText("cause", cause);
 }
 
-/** @param {boolean} hasQuorum @param {boolean} areAllReady */
-function verdict(hasQuorum, areAllReady) {
-  if (!hasQuorum) return "no quorum";
-  // This page is shown only while requests fail, so green pods need an explanation.
-  return areAllReady ? "but requests still fail" : "quorum, but requests still fail";
+/** @param {string} ready @param {string} quorum */
+export function showPodsNote(ready, quorum) {
+  setText("pods-ready", ready);
+  setText("pods-quorum", quorum);
 }
 
-/** @param {string} tag @param {string} textContent */
-function element(tag, textContent, className = "") {
-  return Object.assign(document.createElement(tag), { textContent, className });
+/** A screen reader would announce the same text again if it were set again. @param {string} id @param {string} text */
+function setText(id, text) {
+  const element = document.getElementById(id);
+  if (element && element.textContent !== text) element.textContent = text;
 }

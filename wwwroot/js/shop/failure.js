@@ -1,22 +1,26 @@
 // The fail page: refreshes at the room's rate, turns from 500 to 504 when a refresh would, and returns to the shop when testdb responds
 // again. It follows the feed (/js/shared/live.js), and polls GET /api/v1/live while that is unavailable.
+import { showPodsNote, showStatus } from './failure-pods.js';
+import { abortAfter } from './network.js';
+import { showStop } from './notice.js';
 import { guardAgainstTheNetwork } from './offline.js';
-import { fieldsOf, outbox, showOutbox } from './outbox-view.js';
+import { fieldsOf, followOutbox, outbox } from './outbox-view.js';
+import { checkOnReturn, isSupported } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
-import { rooted } from "../shared/root.js";
+import { subscribe } from '../shared/live.js';
+import { rooted } from '../shared/root.js';
 
 const { site, kind, at } = document.body.dataset;
 const since = document.getElementById('since');
-const note = document.getElementById('pods-note');
 const next = document.getElementById('next');
 const form = document.getElementById('kept');
 const loaded = performance.now();
-const shownAt = Date.parse(at);
 // What the feed calls a route that answers as this page says.
 const told = { NotReachable: 'Refused', NoAnswer: 'Silent' }[kind];
 const code = { NotReachable: 500, NoAnswer: 504 }[kind];
 const GIVEN_MS = 1500, ASK_MS = 2000, REFRESH_TIMEOUT_MS = 10_000;
-let leaving = false, wasDown = false, shownFeed = null, link = null, live = null, showCluster = null;
+let leaving = false, wasDown = false, shownFeed = null, link = null, suspect = null;
+let serverTime = { at: Date.parse(at), heardAt: loaded }, began = Date.parse(since.dateTime);
 
 // The browser would restore the shop's scroll position, which hides the status code.
 history.scrollRestoration = 'manual';
@@ -24,7 +28,7 @@ history.scrollRestoration = 'manual';
 addEventListener('pageshow', () => requestAnimationFrame(() => scrollTo(0, 0)));
 
 // Ages count on the server's clock: the attendee's may be wrong.
-const now = () => shownAt + (performance.now() - loaded);
+const now = () => serverTime.at + (performance.now() - serverTime.heardAt);
 const age = (milliseconds) => {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000));
   return seconds < 1 ? 'a moment' : seconds < 120 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`;
@@ -51,7 +55,7 @@ function offer(serving) {
 async function refresh() {
   if (leaving) return;
   try {
-    const response = await fetch(rooted(`/sites/${site}`), { cache: 'no-store', signal: AbortSignal.timeout(REFRESH_TIMEOUT_MS) });
+    const response = await fetch(rooted(`/sites/${site}`), { cache: 'no-store', signal: abortAfter(REFRESH_TIMEOUT_MS) });
     await response.text();
     if (!response.headers.has('X-DemoApp')) suspect();
     else if (response.ok) leave();
@@ -63,9 +67,8 @@ async function refresh() {
 
 function show() {
   const cluster = shownFeed?.clusters?.find(({ name }) => name === site);
-  // leave() removes #cause, perhaps before failure-pods.js has loaded and looked for it.
   if (!cluster || leaving) return;
-  showCluster?.(cluster, shownFeed);
+  if (cluster.failPage) showStatus(cluster.failPage);
   const status = cluster.route?.status;
   if (status !== 'Serving') wasDown = true;
   // A page that came a moment before the feed knew must not flee from a feed that is late.
@@ -93,7 +96,7 @@ function takeOverForm() {
   const shop = rooted(`/sites/${site}`);
   if (outbox) {
     leaving = true;
-    outbox.add(fieldsOf(form), 'your last request', true);
+    outbox.add({ fields: fieldsOf(form), label: 'your last request', mayHaveArrived: true });
     location.replace(shop);
   } else {
     // Back and reload would otherwise ask whether to send the form again.
@@ -101,36 +104,49 @@ function takeOverForm() {
   }
 }
 
-/** Without the feed, or where a proxy holds it back. */
+/** Fetches the state without the feed. Returns whether the page is up to date. */
 async function ask() {
-  if (link === 'live' || leaving || document.visibilityState === 'hidden') return;
   try {
-    const answer = await fetch(rooted('/api/v1/live'), { headers: { accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(ASK_MS) });
-    if (answer.ok) showAll(await answer.json());
+    const options = { headers: { accept: 'application/json' }, cache: 'no-store', signal: abortAfter(ASK_MS) };
+    const answer = await fetch(rooted('/api/v1/live'), options);
+    if (answer.ok) showSnapshot(await answer.json());
     else if (!form && (await fetch(location.href, { method: 'HEAD', cache: 'no-store' })).ok) leave();
+    return answer.ok;
   } catch {
-    note.textContent = 'Connection lost, retrying.';
+    showPodsNote('', 'Connection lost, retrying.');
     suspect();
+    return false;
   }
 }
 
-note.textContent = 'Loading the pods.';
-document.getElementById('cause').textContent = 'Loading the cause.';
-if (since) {
-  const began = Date.parse(since.dateTime);
-  setInterval(() => { since.textContent = age(now() - began); }, 1000);
+/** While a phone slept, its clock may have stood still, and another outage may have begun. */
+function showSnapshot(snapshot) {
+  serverTime = { at: Date.parse(snapshot.at), heardAt: performance.now() };
+  const route = snapshot.clusters.find(({ name }) => name === site)?.route;
+  if (route?.status === told) began = Date.parse(route.since);
+  showAll(snapshot);
+  showAge();
 }
-setInterval(show, 1000);
-setInterval(ask, ASK_MS);
-if (form) takeOverForm();
-showOutbox();
-setInterval(showOutbox, 1000);
 
-// The pages that say "your network is fine" must not say so when it is not.
-const suspect = guardAgainstTheNetwork(() => {});
-const followRate = startRefreshTimer({ refresh, onFailed: suspect });
-import('./failure-pods.js').then((pods) => { ({ showCluster } = pods); show(); }, () => {});
-Promise.all([import('../shared/live.js'), import('./notice.js')]).then(([{ subscribe }, { showStop }]) => {
+function showAge() {
+  since.textContent = age(now() - began);
+}
+
+function start() {
+  const promise = document.getElementById('return');
+  if (promise) promise.textContent = promise.dataset.promise;
+  setInterval(showAge, 1000);
+  setInterval(show, 1000);
+  // A proxy may hold the feed back.
+  setInterval(() => { if (link !== 'live' && !leaving && !document.hidden) void ask(); }, ASK_MS);
+  if (form) takeOverForm();
+  followOutbox();
+
+  // The pages that say "your network is fine" must not say so when it is not.
+  suspect = guardAgainstTheNetwork(() => {});
+  checkOnReturn(ask);
+  const followRate = startRefreshTimer({ refresh, onFailed: suspect });
+  let live = null;
   live = subscribe({
     onSnapshot: (feed) => { showAll(feed); showStop(feed.stop); },
     onChange: (change, feed) => { if (change.kind === 'stop') showStop(change.stop); else showAll(feed); },
@@ -140,4 +156,6 @@ Promise.all([import('../shared/live.js'), import('./notice.js')]).then(([{ subsc
       followRate(live?.feed.refreshSeconds);
     },
   });
-}, () => {});
+}
+
+if (isSupported) start();

@@ -1,90 +1,104 @@
 // Submits the shop's forms through the outbox, without a page load. Without JavaScript or storage, the browser submits them.
 import { afterForm, guardClicks } from "./click-guard.js";
 import { isEdited } from "./morph.js";
-import { fieldsOf, outbox, showOutbox } from "./outbox-view.js";
-import { askForPage, exchange } from "./page-parts.js";
+import { abortAfter } from "./network.js";
+import { fieldsOf, followOutbox, outbox, showMessage, showOutbox } from "./outbox-view.js";
+import { askForPage, duringForm, exchange, PATIENCE_MS } from "./page-parts.js";
 
-const READING_MS = 10_000, RETRY_MS = 1000;
-const said = document.getElementById("said");
-let sending = null, onFailure = null, retryTimer = 0, saidTimer = 0, resultsTimer = 0;
+const RETRY_MS = 1000;
+const TOO_SOON = "Your cart has just changed. Check it, and press again.";
+const QUANTITY_TYPED = "Not ordered: you changed a quantity. Check, and order again.";
+let sending = null, onFailure = null, retryTimer = 0, pressed = null;
 
 /** Calls onFailed() if a tap met an outage, or got no response from DemoApp. */
 export function sendFormsInPlace({ onFailed }) {
-  guardClicks(() => say("Your cart has just changed. Check it, and press again.", true));
-  if (!outbox) return;
   onFailure = onFailed;
+  guardClicks((button) => holdBack(button, TOO_SOON));
+  if (!outbox) return;
+  // Before iOS 15.4 a submit event does not name its button. Enter in a field also clicks one.
+  document.addEventListener("click", (event) => { pressed = event.target.closest("button"); });
   document.addEventListener("submit", (event) => {
+    const button = event.submitter ?? pressed;
+    if (button?.form !== event.target) return;
     event.preventDefault();
-    const edited = Array.from(document.querySelectorAll("#cart .quantity")).filter(isEdited);
-    if (event.target.matches(".order") && edited.length > 0) void updateBeforeOrder(edited);
-    else void enqueue(event.target, event.submitter ?? undefined);
+    submit(button);
   });
-  document.addEventListener("visibilitychange", () => { if (!document.hidden) void flush(); });
-  void flush();
+  document.addEventListener("visibilitychange", flush);
+  addEventListener("pageshow", flush);
+  followOutbox();
+  flush();
 }
 
-/** The typed quantities and the total disagree, so an order would be wrong for one of them. The attendee gets the new total first. */
-async function updateBeforeOrder(edited) {
-  if (!edited.every((field) => field.reportValidity())) return;
-  await Promise.all(edited.map((field) => enqueue(field.form)));
-  if (!document.querySelector(".order")) say("Not ordered: your cart is empty now.", true);
-  else say("Not ordered yet: you changed a quantity. Check the new total, and press Place order again.", true);
+function submit(button) {
+  const edited = Array.from(document.querySelectorAll("#cart .quantity")).filter(isEdited);
+  if (!button.form.matches(".order") || edited.length === 0) {
+    enqueue(button);
+  } else if (edited.every((field) => field.reportValidity())) {
+    // The typed quantities and the total disagree, so an order would be wrong for one of them. The attendee gets the new total first.
+    for (const field of edited) enqueue(field.form.querySelector("button"));
+    holdBack(button, QUANTITY_TYPED);
+  }
 }
 
-function enqueue(form, button = form.querySelector("button")) {
-  const fields = { ...fieldsOf(form), request: newRequestId() };
+function holdBack(button, text) {
+  if (outbox) enqueue(button, { outcome: "heldBack", done: false, text });
+  else showMessage({ text, isTrouble: true });
+}
+
+function enqueue(button, outcome) {
+  const fields = { ...fieldsOf(button.form), request: newRequestId() };
   if (button.name) fields[button.name] = button.value;
-  outbox.add(fields, button.textContent.trim());
-  return flush();
+  outbox.add({ fields, label: button.textContent.trim().replace(/ to the cart$/, ""), outcome });
+  flush();
 }
 
 function flush() {
   clearTimeout(retryTimer);
-  clearTimeout(resultsTimer);
   showOutbox();
+  // Only the tab in front sends, so that it is the one that shows the new cart.
+  if (document.hidden) return;
   sending ??= outbox.flush(send).then((isEmpty) => {
     sending = null;
     showOutbox();
     // The jitter spreads a room that has pressed the button at once.
     if (!isEmpty) retryTimer = setTimeout(flush, RETRY_MS * (1 + Math.random()));
-    else resultsTimer = setTimeout(forgetResults, READING_MS);
   });
-  return sending;
 }
 
-function forgetResults() {
-  if (!document.hidden) outbox.forgetResults();
-  showOutbox();
-}
-
-/** Sends a tap to the shop of this page, which may be another than the one where it was made. */
-async function send(fields) {
-  const answer = await askForPage(document.getElementById("add").getAttribute("action"), new URLSearchParams(fields));
-  const page = answer.responseXML;
-  if (!answer.getResponseHeader("X-DemoApp") || answer.status >= 500) {
-    onFailure();
-    return { kind: "failed" };
-  }
-  const url = new URL(answer.responseURL);
-  if (answer.status === 200 && page) {
-    exchange(document, page);
+/** The outcome is returned after the page has been updated, so that the message is true of the cart beside it. */
+function send(tap) {
+  return duringForm(async () => {
+    const outcome = await post(tap);
+    if (!outcome) return null;
+    const page = await askForPage(location.pathname);
+    if (page.status === 200 && page.getResponseHeader("X-DemoApp")) exchange(document, page.responseXML);
+    else onFailure();
     afterForm();
-    // The next refresh takes the message out of the cart, and a refused order must be readable for longer.
-    say(page.querySelector(".news")?.textContent ?? "", url.searchParams.has("not-ordered"));
-    return { kind: "accepted" };
-  }
-  // After the redirect, an error is about the page and not about the tap.
-  const wasRedirected = !url.pathname.endsWith("/cart");
-  if (wasRedirected || answer.getResponseHeader("Retry-After") === "1") return { kind: "failed" };
-  return { kind: "rejected", reason: page?.querySelector(".sentence")?.textContent.trim() ?? "" };
+    return outcome;
+  });
 }
 
-/** Announces the result to screen readers. Errors are also shown. */
-function say(words, isTrouble = false) {
-  clearTimeout(saidTimer);
-  said.className = isTrouble ? "trouble" : "visually-hidden";
-  said.textContent = words;
-  if (isTrouble) saidTimer = setTimeout(say, READING_MS, "");
+/** Sends a tap to the shop of this page, which may be another than the one where it was made. Returns null if it should be repeated. */
+async function post({ fields, label, mayHaveArrived }) {
+  try {
+    const response = await fetch(document.getElementById("add").getAttribute("action"), {
+      method: "POST",
+      headers: { accept: "application/json", prefer: "return=representation" },
+      body: new URLSearchParams(fields),
+      signal: abortAfter(PATIENCE_MS),
+    });
+    if (response.headers.has("X-DemoApp") && response.status < 500) {
+      const body = await response.json();
+      if (response.ok) return body;
+      if (response.headers.get("Retry-After") === "1") return null;
+      const doubt = mayHaveArrived ? " An earlier try may have arrived, so check your cart." : "";
+      return { outcome: "rejected", done: false, text: `Not accepted: ${label}. ${body.detail}${doubt}` };
+    }
+  } catch {
+    // No response came, or not a whole one.
+  }
+  onFailure();
+  return null;
 }
 
 /** crypto.randomUUID() needs https, which a room does not have. */

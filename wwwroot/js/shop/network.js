@@ -14,10 +14,17 @@ export function verdict(answer, online) {
   return answer.type !== "opaqueredirect" && answer.headers.has(MARKER) ? "here" : "foreign";
 }
 
+/** Does what AbortSignal.timeout does from iOS 16 and Chrome 103 on. */
+export function abortAfter(milliseconds) {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), milliseconds);
+  return controller.signal;
+}
+
 /** Asks the demo whether it is there. A redirect is not followed: the demo's own probe gives none, the sign-in page of a Wi-Fi does. */
 export async function ask() {
   try {
-    return verdict(await fetch(ASK, { cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(PATIENCE_MS) }), true);
+    return verdict(await fetch(ASK, { cache: "no-store", redirect: "manual", signal: abortAfter(PATIENCE_MS) }), true);
   } catch {
     return verdict(null, navigator.onLine);
   }

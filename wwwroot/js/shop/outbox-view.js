@@ -1,18 +1,25 @@
 // @ts-check
-// Opens this tab's outbox, and shows its sentences on the shop and on the fail page.
+// Opens the browser's outbox, and shows its message on the shop and on the fail page.
 import { createOutbox } from "./outbox.js";
+import { GRACE_MS, summarize } from "./outbox-message.js";
 
 /** It is null if the browser stores nothing. The browser then submits the forms itself. */
 export const outbox = openOutbox();
 
+/** The message depends on the time, and on what other tabs do. */
+export function followOutbox() {
+  showOutbox();
+  setInterval(showOutbox, GRACE_MS);
+}
+
 export function showOutbox() {
+  if (outbox) showMessage(summarize(outbox.taps(), Date.now()));
+}
+
+/** @param {{ text: string, isTrouble: boolean }} message */
+export function showMessage({ text, isTrouble }) {
   const host = /** @type {HTMLElement} */ (document.getElementById("outbox"));
-  const sentences = outbox?.sentences() ?? [];
-  // Somebody who presses Add ten times gets one line.
-  const text = [...new Set(sentences)].map((sentence) => {
-    const count = sentences.filter((other) => other === sentence).length;
-    return count > 1 ? `${sentence} (${count} times)` : sentence;
-  }).join("\n");
+  host.classList.toggle("trouble", isTrouble);
   if (host.textContent !== text) host.textContent = text;
 }
 
@@ -26,8 +33,12 @@ export function fieldsOf(form) {
 
 function openOutbox() {
   try {
-    sessionStorage.setItem("writable", "yes");
-    return createOutbox(sessionStorage, Date.now);
+    localStorage.setItem("writable", "yes");
+    const opened = createOutbox(localStorage, Date.now);
+    // A tab of release 0.5 kept its taps here, and reloads into this version after an upgrade.
+    for (const tap of JSON.parse(sessionStorage.getItem("outbox") ?? "{}").taps ?? []) opened.add(tap);
+    sessionStorage.removeItem("outbox");
+    return opened;
   } catch {
     return null;
   }

@@ -2,90 +2,92 @@
 // Keeps an attendee's taps until the shop has answered them. A tap keeps its request id, so sending it again changes nothing. Pure.
 
 /**
+ * @typedef {object} Outcome What became of a tap. It comes from the shop (CartOutcome.cs), or from the page for a tap that it did not send.
+ * @property {string} outcome
+ * @property {boolean} done Whether the attendee got what they asked for.
+ * @property {string} text
+ */
+/**
  * @typedef {object} Tap
  * @property {Record<string, string>} fields The form, with its request id.
  * @property {string} label
  * @property {number} at
  * @property {boolean} mayHaveArrived Whether it was ever sent. Even a 500 or a 504 does not prove that Redis missed the write.
- * @property {boolean} [isLate] Whether it has waited through a failure.
+ * @property {Outcome} [outcome] A tap that the page holds back has it from the start.
+ * @property {number} [endedAt] When it left the queue.
  */
-/** @typedef {{ kind: "accepted" | "failed" } | { kind: "rejected", reason: string }} Answer */
 
 export const MAX_AGE_MINUTES = 10;
-const KEY = "outbox";
+const MAX_AGE_MS = MAX_AGE_MINUTES * 60_000;
+/** A tap of an earlier workshop is not worth a message. */
+const FORGOTTEN_MS = 12 * 3_600_000;
+const PREFIX = "outbox:";
 
 /**
- * @param {Pick<Storage, "getItem" | "setItem">} storage It has the only copy, because Back can revive a page with an old memory.
+ * @param {Storage} storage All tabs share it. It has a key for each tap, so no tab overwrites what another has added.
  * @param {() => number} now
  */
 export function createOutbox(storage, now) {
-  /** @returns {{ taps: Tap[], results: string[] }} */
-  const read = () => JSON.parse(storage.getItem(KEY) ?? '{"taps":[],"results":[]}');
-  /** @param {Partial<ReturnType<typeof read>>} change */
-  const write = (change) => storage.setItem(KEY, JSON.stringify({ ...read(), ...change }));
   /** @param {Tap} tap */
-  const isOld = (tap) => now() - tap.at > MAX_AGE_MINUTES * 60_000;
+  const keyOf = (tap) => `${PREFIX}${tap.fields.request}:${tap.fields.action}:${tap.fields.product}`;
+  /** @param {Tap} tap */
+  const save = (tap) => storage.setItem(keyOf(tap), JSON.stringify(tap));
+  /** @param {Tap} tap */
+  const isOld = (tap) => now() - tap.at > MAX_AGE_MS;
 
-  /** @param {Tap} tap @param {string[]} said */
-  function finish(tap, said) {
-    const { taps, results } = read();
-    write({ taps: taps.filter((other) => !isSame(other, tap)), results: [...results, ...said] });
+  /** @returns {Tap[]} in the order in which they were made */
+  function read() {
+    const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? "").filter((key) => key.startsWith(PREFIX));
+    return keys.map((key) => JSON.parse(storage.getItem(key) ?? "null")).filter(Boolean).sort((one, other) => one.at - other.at);
+  }
+
+  const firstWaiting = () => read().find((tap) => tap.endedAt === undefined);
+
+  /** @param {Tap} tap @param {Outcome} outcome */
+  function finish(tap, outcome) {
+    // Another tab may have sent the same tap meanwhile.
+    const waiting = read().find((other) => keyOf(other) === keyOf(tap) && other.endedAt === undefined);
+    if (waiting) save({ ...waiting, outcome, endedAt: now() });
+  }
+
+  function purge() {
+    for (const tap of read()) {
+      const hasExpired = tap.endedAt !== undefined && now() - tap.endedAt > MAX_AGE_MS;
+      if (hasExpired || now() - tap.at > FORGOTTEN_MS) storage.removeItem(keyOf(tap));
+    }
   }
 
   return {
-    /** @param {Tap["fields"]} fields @param {string} label */
-    add(fields, label, mayHaveArrived = false) {
-      write({ taps: [...read().taps, { fields, label, at: now(), mayHaveArrived }] });
+    /** @param {Pick<Tap, "fields" | "label"> & Partial<Tap>} tap */
+    add(tap) {
+      // The time also orders the taps, so it must grow even if the clock does not.
+      save({ at: Math.max(now(), ...read().map(({ at }) => at + 1)), mayHaveArrived: false, ...tap });
     },
 
     /**
      * Sends the taps in order, and stops at the first failure. The caller starts one flush at a time.
-     * @param {(fields: Tap["fields"]) => Promise<Answer>} send
-     * @returns {Promise<boolean>} Whether the outbox is empty.
+     * @param {(tap: Tap) => Promise<Outcome | null>} send Returns null if the tap should be sent again.
+     * @returns {Promise<boolean>} Whether no tap is waiting.
      */
     async flush(send) {
-      while (read().taps.length > 0) {
-        const [tap, ...rest] = read().taps;
-        if (isOld(tap)) {
-          finish(tap, [dropped(tap)]);
-          continue;
+      purge();
+      for (let tap = firstWaiting(); tap; tap = firstWaiting()) {
+        let outcome = tap.outcome ?? (isOld(tap) ? DROPPED : null);
+        if (!outcome) {
+          save({ ...tap, mayHaveArrived: true });
+          outcome = await send(tap);
         }
-        write({ taps: [{ ...tap, mayHaveArrived: true }, ...rest] });
-        const answer = await send(tap.fields);
-        if (answer.kind === "failed") {
-          write({ taps: read().taps.map((waiting) => ({ ...waiting, isLate: true })) });
-          return false;
-        }
-        if (answer.kind === "rejected") finish(tap, [rejected(tap, answer.reason)]);
-        else finish(tap, tap.isLate || tap.mayHaveArrived ? [`Delivered: ${tap.label}.`] : []);
+        if (!outcome) return false;
+        finish(tap, outcome);
       }
       return true;
     },
 
-    /** Says what became of the taps, and which are waiting. */
-    sentences() {
-      const { taps, results } = read();
-      const waiting = taps.filter((tap) => !isOld(tap)).map((tap) => `Waiting: ${tap.label}.`);
-      const promise = waiting.length > 0 ? [`This tab keeps trying for up to ${MAX_AGE_MINUTES} minutes.`] : [];
-      return [...results, ...taps.filter(isOld).map(dropped), ...waiting, ...promise];
-    },
-
-    forgetResults: () => write({ results: [] }),
+    /** A tap that is too old counts as dropped at once, because the fail page does not flush. */
+    taps: () => read().filter((tap) => now() - tap.at <= FORGOTTEN_MS)
+      .map((tap) => (!tap.outcome && isOld(tap) ? { ...tap, outcome: DROPPED } : tap)),
   };
 }
 
-/** @param {Tap} one @param {Tap} other */
-function isSame(one, other) {
-  return JSON.stringify(one.fields) === JSON.stringify(other.fields);
-}
-
-/** @param {Tap} tap */
-function dropped({ label, mayHaveArrived }) {
-  const fate = mayHaveArrived ? "It may have arrived, so check your cart." : "It was not sent.";
-  return `Dropped after ${MAX_AGE_MINUTES} minutes: ${label}. ${fate}`;
-}
-
-/** @param {Tap} tap @param {string} reason */
-function rejected({ label, mayHaveArrived }, reason) {
-  return `Not accepted: ${label}. ${reason}${mayHaveArrived ? " An earlier try may have arrived, so check your cart." : ""}`;
-}
+/** Its text is made from all dropped taps together (outbox-message.js). */
+const DROPPED = { outcome: "dropped", done: false, text: "" };

@@ -1,25 +1,31 @@
 // Updates the open page from a new response. All parts change together, so the sentence about the writes is true of the cart beside it.
 import { morph } from "./morph.js";
+import { outbox } from "./outbox-view.js";
+import { reloadIfUpgraded } from "../shared/root.js";
 
-const PARTS = ["notice", "served", "writes", "cart", "visits", "orders"];
+// Without an outbox, the message is the server's.
+const PARTS = ["notice", "served", "writes", "cart", "visits", "orders", ...(outbox ? [] : ["outbox"])];
 const BAR = "cart-bar";
 export const PATIENCE_MS = 10_000;
 let formAnsweredAt = -Infinity;
 
-/** Lets the browser parse the response, so that no script runs and no text becomes markup. Without `fields` it sends a GET. */
-export function askForPage(path, fields = null) {
+/** Lets the browser parse the response, so that no script runs and no text becomes markup. */
+export function askForPage(path) {
   return new Promise((done) => {
     const request = new XMLHttpRequest();
-    request.open(fields === null ? "GET" : "POST", path);
+    request.open("GET", path);
     request.responseType = "document";
     request.timeout = PATIENCE_MS;
-    if (fields !== null) formAnsweredAt = Infinity;
-    request.onloadend = () => {
-      if (fields !== null) formAnsweredAt = performance.now();
-      done(request);
-    };
-    request.send(fields);
+    request.onloadend = () => done(request);
+    request.send();
   });
+}
+
+export async function duringForm(send) {
+  formAnsweredAt = Infinity;
+  const result = await send();
+  formAnsweredAt = performance.now();
+  return result;
 }
 
 /** Whether a page asked for at that time raced with a form: it may show the cart before or after the change. */
@@ -30,9 +36,10 @@ export const overlapsForm = (askedAt) => askedAt <= formAnsweredAt;
  * @param {Document} fresh
  */
 export function exchange(page, fresh) {
+  if (reloadIfUpgraded(fresh.body.dataset.assetVersion)) return;
   const bar = page.getElementById(BAR), freshBar = fresh.getElementById(BAR);
   if (!freshBar) bar?.remove();
-  else if (!bar) page.getElementById("main").after(page.importNode(freshBar, true));
+  else if (!bar) page.getElementById("dock").append(page.importNode(freshBar, true));
 
   for (const id of [...PARTS, BAR]) {
     const part = page.getElementById(id), freshPart = fresh.getElementById(id);

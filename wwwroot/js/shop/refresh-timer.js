@@ -1,5 +1,6 @@
 // @ts-check
 // Times the automatic refreshes of the shop and of the fail pages. The server writes the room's rate into the page, as data-refresh.
+import { abortAfter } from "./network.js";
 import { rooted } from "../shared/root.js";
 
 /** While the refresh is off, a page without the feed polls the rate at this interval. */
@@ -42,7 +43,7 @@ export function startRefreshTimer({ refresh, onFailed }) {
 
   async function pollRate() {
     try {
-      const response = await fetch(rooted("/api/v1/audience/refresh"), { cache: "no-store", signal: AbortSignal.timeout(POLL_MS / 2) });
+      const response = await fetch(rooted("/api/v1/audience/refresh"), { cache: "no-store", signal: abortAfter(POLL_MS / 2) });
       data().refresh = (await response.json()).seconds;
     } catch {
       onFailed();

@@ -1,16 +1,42 @@
 // The shop works without this. With it the page refreshes itself where the server says so, and the status line stays true in between.
-import { refresh } from './refresh.js';
-import { startRefreshTimer } from './refresh-timer.js';
 import { sendFormsInPlace } from './forms.js';
+import { showStop } from './notice.js';
 import { guardAgainstTheNetwork } from './offline.js';
+import { refresh } from './refresh.js';
+import { checkOnReturn, isSupported } from './phone.js';
+import { startRefreshTimer } from './refresh-timer.js';
+import { subscribe } from '../shared/live.js';
 
 const site = document.body.dataset.site;
 // The screens' one word for each state of the API.
 const words = { Refused: 'Down' };
 
-const suspect = guardAgainstTheNetwork(() => { void refresh(suspect); });
-const followRate = startRefreshTimer({ refresh: () => refresh(suspect), onFailed: suspect });
-sendFormsInPlace({ onFailed: () => refresh(suspect) });
+if (isSupported) start();
+
+function start() {
+  const suspect = guardAgainstTheNetwork(update);
+  const followRate = startRefreshTimer({ refresh: update, onFailed: suspect });
+  sendFormsInPlace({ onFailed: update });
+  checkOnReturn(update);
+
+  let link = null, live = null;
+  live = subscribe({
+    onSnapshot: (feed) => { show(feed, false); showStop(feed.stop); },
+    onChange: (change, feed) => { show(feed, false); if (change.kind === 'stop') showStop(change.stop); },
+    onStatus: (status) => {
+      if (status.link === 'stale' && link !== 'stale') suspect();
+      link = status.link;
+      if (!live) return;
+      // A refresh that was already on its way may have restored "Serving".
+      show(live.feed, link === 'stale');
+      followRate(live.feed.refreshSeconds);
+    },
+  });
+
+  function update() {
+    return refresh(suspect);
+  }
+}
 
 /** The page may be older than an outage, so the status line and the links to other shops follow the feed. */
 function show({ clusters }, isStale) {
@@ -38,23 +64,4 @@ function showState(status, isDown) {
   // A reload would get the fail page, which must open at the top.
   const restoration = isDown ? 'manual' : 'auto';
   if (history.scrollRestoration !== restoration) history.scrollRestoration = restoration;
-}
-
-try {
-  const [{ subscribe }, { showStop }] = await Promise.all([import('../shared/live.js'), import('./notice.js')]);
-  let link = null, live = null;
-  live = subscribe({
-    onSnapshot: (feed) => { show(feed, false); showStop(feed.stop); },
-    onChange: (change, feed) => { show(feed, false); if (change.kind === 'stop') showStop(change.stop); },
-    onStatus: (status) => {
-      if (status.link === 'stale' && link !== 'stale') suspect();
-      link = status.link;
-      if (!live) return;
-      // A refresh that was already on its way may have restored "Serving".
-      show(live.feed, link === 'stale');
-      followRate(live.feed.refreshSeconds);
-    },
-  });
-} catch {
-  // Without the feed, the line says what was true when the page was rendered.
 }

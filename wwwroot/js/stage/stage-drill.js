@@ -5,7 +5,7 @@ import { verdictBadge } from "../drill/verdict.js";
 import { getDrill, getFindings, revealAnswer } from "../shared/api.js";
 import { el, loadStyle, sentence } from "../shared/dom.js";
 import { isLetter } from "../shared/keys.js";
-import { rooted } from "../shared/root.js";
+import { asset } from "../shared/root.js";
 
 const POLL_MS = 1000;
 
@@ -52,7 +52,7 @@ export function createStageDrill(diagram) {
       if (!feed.hiddenMode) [drill, round] = [null, null];
       document.body.toggleAttribute("data-preparing", feed.hiddenMode && (drill === null || drill.status === "preparing"));
       if (!feed.hiddenMode) return null;
-      if (!wasHidden) void loadStyle(rooted("/css/stage-drill.css")).then(() => diagram.after(panel));
+      if (!wasHidden) void loadStyle(asset("/css/stage-drill.css")).then(() => diagram.after(panel));
       wasHidden = true;
       if (performance.now() - polledAt > 0.8 * POLL_MS) void poll();
 

@@ -18,7 +18,7 @@ internal static class OtlpExport
 {
     /// <summary>Asked all day by machines, or open all day: a trace of them tells nothing.</summary>
     private static readonly string[] Untold =
-        ["/livez", "/readyz", "/health", "/metrics", "/hubs", "/api/v1/live", "/css", "/js", "/images"];
+        ["/livez", "/readyz", "/health", "/metrics", "/hubs", "/api/v1/live", "/assets", "/css", "/js", "/images"];
 
     public static void AddTo(WebApplicationBuilder builder)
     {

@@ -13,7 +13,7 @@ namespace DemoApp.Features.Live;
 /// <summary>Joins what Kubernetes and Redis say about each cluster.</summary>
 internal sealed class ClusterViews(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, EndpointProbes probes, ObservedStates states,
-    ClusterHistories histories, OperationLog operations, TimeProvider time)
+    ClusterHistories histories, OperationLog operations, HiddenStory story, TimeProvider time)
 {
     public ImmutableArray<ClusterView> Current => Read().Clusters;
 
@@ -72,6 +72,7 @@ internal sealed class ClusterViews(
             Stale = cluster.Stale,
             Kubernetes = cluster.HasKubernetes,
             Next = new Guide(cluster, world, operations.Stop).Next(outage),
+            FailPage = FailPages.Describe(world.Diagnose(cluster.Name), operations.Current, story.IsOn),
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],
             MissingRights = [.. cluster.NotAllowed.Select(MissingRight.From)],
             Faults = FaultView.List(cluster, all, health.Status == TestdbStatus.Serving),

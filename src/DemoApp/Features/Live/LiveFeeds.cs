@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using DemoApp.Features.Operations;
+using DemoApp.Platform.Assets;
 using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Live;
@@ -11,7 +12,7 @@ internal sealed class LiveFeeds
 
     private readonly HiddenStory story;
 
-    public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, Target target)
+    public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, Target target, WebAssets assets)
     {
         this.story = story;
         Full = new(Snapshot, LiveMessage.Options);
@@ -22,7 +23,10 @@ internal sealed class LiveFeeds
             var (clusters, outage) = views.Read();
             return new(
                 "snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. operations.Current.Take(MaxOperations)],
-                operations.Stop, outage, story.IsOn);
+                operations.Stop, outage, story.IsOn)
+            {
+                AssetVersion = assets.Version,
+            };
         }
 
         static SnapshotMessage HideCause(SnapshotMessage snapshot) =>

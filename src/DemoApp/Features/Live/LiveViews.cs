@@ -4,6 +4,7 @@ using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Live;
@@ -41,6 +42,9 @@ internal sealed record ClusterView(
 
     /// <summary>What to do next. It is empty while the cause is hidden.</summary>
     public NextStep Next { get; init; } = NextStep.None;
+
+    /// <summary>What its fail page says while its shop is down.</summary>
+    public FailPageStatus FailPage { get; init; } = FailPageStatus.Unknown;
 
     /// <summary>The same as notAllowed, as data.</summary>
     public ImmutableArray<MissingRight> MissingRights { get; init; } = [];
@@ -113,6 +117,9 @@ internal sealed record SnapshotMessage(
 {
     /// <summary>The kinds that a finding can name.</summary>
     public ImmutableArray<CauseKind> Causes { get; } = Features.Drill.Causes.All;
+
+    /// <summary>The version of the scripts and style sheets. A page that was loaded with another one reloads itself.</summary>
+    public string AssetVersion { get; init; } = "";
 }
 
 /// <param name="Kind">It is always cluster.</param>

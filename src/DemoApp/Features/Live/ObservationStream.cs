@@ -21,6 +21,9 @@ internal sealed class ObservationStream(
     private readonly Dictionary<string, OperationStatus?> statuses = [];
     private (ImmutableArray<ClusterView> Clusters, OutageStatus Outage) current = views.Read();
 
+    /// <summary>The clusters as they were last published. It takes no lock, so a fail page never waits for a subscriber.</summary>
+    public ImmutableArray<ClusterView> Clusters => current.Clusters;
+
     /// <summary>The subscriber first gets the clusters as they are, and then every change.</summary>
     public void Subscribe(Action<Observation> subscriber)
     {

@@ -21,14 +21,8 @@ internal sealed record ShopState(ImmutableArray<SiteVisits> Visits, ImmutableArr
 
     public WriteReport Writes { get; init; } = WriteReport.None;
 
-    /// <summary>The attendee's last change, if it was just now.</summary>
-    public RecentCartChange? News { get; init; }
-
-    /// <summary>The attendee has just ordered from an old page, whose cart another tab had ordered and refilled.</summary>
-    public bool WasOrderedBefore { get; init; }
-
-    /// <summary>The attendee has just changed the cart, but the browser does not keep its cookie.</summary>
-    public bool LacksCookies { get; init; }
+    /// <summary>What became of the attendee's last form, if that was just now.</summary>
+    public CartOutcome? News { get; init; }
 }
 
 internal readonly record struct SiteVisits(string Site, long Count);

@@ -43,12 +43,12 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
             CartVersion = log.Version,
             Writes = writes.Report(write, page.Route, page.Marks, log.EarliestTime),
             CancelledOrders = [.. log.Cancellations.Select(request => Order.NumberOf(write.Id, request))],
-            News = RecentCartChange.Of(log, write.Id, time.GetUtcNow()),
+            News = CartOutcome.FindRecent(log, write.Id, time.GetUtcNow()),
         };
     }
 
     /// <summary>Changes the cart.</summary>
-    /// <param name="needsCart">A form post does not need it, because it redirects to the page.</param>
+    /// <param name="needsCart">A plain form does not need it, because it redirects to the page.</param>
     /// <returns>The cart after the change, or null if it was not read.</returns>
     /// <exception cref="BadHttpRequestException">429: the cart has too many changes that cannot be compacted yet.</exception>
     public async Task<Cart?> ChangeAsync(

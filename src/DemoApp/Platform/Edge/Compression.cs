@@ -12,17 +12,6 @@ internal static class Compression
     private static readonly string[] Kinds =
         ["text/html", "text/plain", "text/css", "text/javascript", "application/json", "application/problem+json", "image/svg+xml"];
 
-    /// <summary>
-    /// Serves wwwroot as the build compressed it. Unless the program is published, ASP.NET Core by default sends each file anew from its
-    /// source, as gzip without compression (StaticAssetDevelopmentRuntimeHandler): three times the bytes for every phone in the room.
-    /// </summary>
-    public static void MapCompressedAssets(this WebApplication app)
-    {
-        var isBeingEdited = app.Environment.IsDevelopment() || app.Configuration["DOTNET_WATCH"] == "1";
-        app.Configuration["ReloadStaticAssetsAtRuntime"] ??= isBeingEdited.ToString();
-        app.MapStaticAssets();
-    }
-
     public static void AddCompression(this IServiceCollection services)
     {
         services.AddResponseCompression(o =>

@@ -1,3 +1,4 @@
+using DemoApp.Platform.Assets;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DemoApp.Platform.Edge;
@@ -16,6 +17,7 @@ internal static class EdgeServices
         // This category logs URLs with their query, which would reveal the presenter's one-time link.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
         builder.Services.AddPathPrefix();
+        builder.Services.AddWebAssets();
         return builder;
     }
 

@@ -8,7 +8,7 @@ namespace DemoApp.Platform.Edge;
 
 /// <summary>
 /// Section <c>Limits</c>: the request rate allowed to one client address. The defaults fit 300 phones behind one address, each of which
-/// opens the page with about ten requests and refreshes it a few times a second.
+/// opens the page with about 30 requests. Its files are then cached, and it can refresh twice a second, with two requests each.
 /// </summary>
 internal sealed class RateLimitOptions
 {
@@ -16,7 +16,7 @@ internal sealed class RateLimitOptions
     public int RequestsPerSecond { get; set; } = 1_500;
 
     [Range(1, 1_000_000)]
-    public int Burst { get; set; } = 6_000;
+    public int Burst { get; set; } = 12_000;
 }
 
 /// <summary>Configures the framework's rate limiter with a token bucket for each client address.</summary>

@@ -3,7 +3,7 @@ namespace DemoApp.Platform.Edge;
 /// <summary>Recognises the shop in the frame of the console or the stage (js/shared/shop-frame.js), which is not an attendee.</summary>
 internal static class ShopFrame
 {
-    private const string Query = "?framed";
+    public const string Query = "?framed";
 
     /// <summary>The framed page has the query in its address, so its refreshes and forms have it in their referrer.</summary>
     public static bool IsFromFrame(this HttpRequest request) =>

@@ -11,4 +11,6 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
 
     /// <summary>Whether DemoApp cannot reach a site's API server or its port-forward, which no act of the demo causes.</summary>
     public Func<string, bool> IsCutOff { get; init; } = _ => false;
+
+    public Func<string, FailPageStatus> FailPage { get; init; } = _ => FailPageStatus.Unknown;
 }

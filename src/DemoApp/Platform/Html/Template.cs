@@ -1,3 +1,4 @@
+using DemoApp.Platform.Assets;
 using RazorSlices;
 
 namespace DemoApp.Platform.Html;
@@ -7,6 +8,9 @@ internal abstract class Template : RazorSlice
 {
     /// <summary>The request's path base, such as <c>/demo</c>, or "". Every link to the application starts with it.</summary>
     protected string Root => HttpContext!.Request.PathBase.Value ?? "";
+
+    /// <summary>Every link to a file of wwwroot starts with this, so that browsers cache the file until an upgrade.</summary>
+    protected string Assets => Root + HttpContext!.Features.Get<WebAssets>()?.Prefix;
 }
 
 /// <summary>
@@ -17,4 +21,7 @@ internal abstract class Template<TModel> : RazorSlice<TModel>
 {
     /// <inheritdoc cref="Template.Root"/>
     protected string Root => HttpContext!.Request.PathBase.Value ?? "";
+
+    /// <inheritdoc cref="Template.Assets"/>
+    protected string Assets => Root + HttpContext!.Features.Get<WebAssets>()?.Prefix;
 }

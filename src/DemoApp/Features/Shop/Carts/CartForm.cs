@@ -6,6 +6,7 @@ namespace DemoApp.Features.Shop.Carts;
 
 /// <summary>
 /// POST /sites/{cluster}/cart: a form of the page. The outbox or the fail page may send it again, with the same request id.
+/// With <c>Prefer: return=representation</c> (RFC 7240) the response is the <see cref="CartOutcome"/>, and else a redirect to the page.
 /// </summary>
 internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout checkout, AttendeeWrites writes)
 {
@@ -36,10 +37,26 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout chec
         var form = await context.Request.ReadFormAsync(context.RequestAborted);
         var change = CartChange.Demand(form["action"], form["product"], form["quantity"]);
         var requestId = RequestId.Demand(form[RequestId.Field]);
-        var query = CartCookie.Read(context.Request) is null ? CartCookie.Given : "";
-        var place = PlaceOf(change);
+        var wantsOutcome = context.Request.Headers["Prefer"] == "return=representation";
+        var hasCookie = CartCookie.Read(context.Request) is not null;
+        if (wantsOutcome && !hasCookie)
+        {
+            // The page gave the cookie, so the browser has dropped it. It might never find a cart that was created now.
+            CartCookie.Give(context);
+            await context.Response.WriteAsJsonAsync(CartOutcome.NoCookie);
+            return;
+        }
+
         var write = writes.BeginOrGive(context, site);
-        if (change.Action == CartAction.Order)
+        var place = (hasCookie ? "" : CartCookie.Given) + PlaceOf(change);
+        CartOutcome? outcome;
+        if (change.Product is { } product)
+        {
+            var cart = await store.ChangeAsync(site, write, change, requestId, needsCart: wantsOutcome, context.RequestAborted);
+            writes.Acknowledge(write);
+            outcome = cart is null ? null : CartOutcome.OfChange(change.Action == CartAction.Add, product, change.Quantity, cart);
+        }
+        else
         {
             var order = await checkout.PlaceAsync(site, write, requestId, form[VersionField], context.RequestAborted);
             if (order.IsWritten)
@@ -48,16 +65,18 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout chec
             }
             if (order.ChangedTo is { } version)
             {
-                (query, place) = ($"?{NotOrdered}={version}{(order.IsRepeat ? $"&{Repeat}" : "")}", "#cart");
+                place = $"?{NotOrdered}={version}{(order.Outcome == CartOutcome.AlreadyOrdered ? $"&{Repeat}" : "")}#cart";
             }
+            outcome = order.Outcome;
         }
-        else
+
+        if (wantsOutcome)
         {
-            await store.ChangeAsync(site, write, change, requestId, needsCart: false, context.RequestAborted);
-            writes.Acknowledge(write);
+            await context.Response.WriteAsJsonAsync(outcome);
+            return;
         }
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
-        context.Response.Headers.Location = context.Request.PathBase.Value + PageOf(cluster) + query + place;
+        context.Response.Headers.Location = context.Request.PathBase.Value + PageOf(cluster) + place;
     }
 
     /// <summary>Where the reader was, as near as a page without script can tell.</summary>

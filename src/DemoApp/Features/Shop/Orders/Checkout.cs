@@ -6,9 +6,8 @@ using StackExchange.Redis;
 namespace DemoApp.Features.Shop.Orders;
 
 /// <param name="IsWritten">Whether the order was stored, for the first time or again.</param>
-/// <param name="ChangedTo">The cart's version, if nothing was ordered because the page showed another.</param>
-/// <param name="IsRepeat">Whether the cart that the page showed had been ordered before.</param>
-internal readonly record struct CheckoutResult(bool IsWritten, string? ChangedTo = null, bool IsRepeat = false);
+/// <param name="ChangedTo">The cart's version, if that cart was not ordered because the page showed another.</param>
+internal readonly record struct CheckoutResult(CartOutcome Outcome, bool IsWritten = false, string? ChangedTo = null);
 
 /// <summary>
 /// Orders the cart that the page showed, or nothing. It needs no lock: orders of the same cart are one order, and of two different ones
@@ -28,20 +27,19 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
         var id = CartEntry.IdOfOrder(request);
         var order = log.PlacedOrders.FirstOrDefault(placed => placed.Id == id);
         var isRepeat = log.Contains(id);
-        var refilledTo = isRepeat && log.Cart.Quantity > 0 ? log.Version : null;
         if (order is null)
         {
             if (isRepeat)
             {
-                return new(IsWritten: false, refilledTo, isRepeat);
+                return Judge(log, write.Id, request, isRepeat);
             }
             if (shownVersion is not null && shownVersion != log.Version)
             {
-                return new(IsWritten: false, ChangedTo: log.Version);
+                return new(CartOutcome.CartChanged, ChangedTo: log.Version);
             }
             if (log.Cart.Quantity == 0)
             {
-                return new(IsWritten: false);
+                return new(CartOutcome.EmptyCart);
             }
             order = CartEntry.ForOrder(request, log, site.Config.Name, write.Session.NextTime(time.GetUtcNow()));
         }
@@ -49,8 +47,21 @@ internal sealed class Checkout(CartMaintenance maintenance, TimeProvider time)
         // The order is decided outside of the pipeline, so every attempt writes the same.
         fields = await site.CallAsync((database, _) => WriteAsync(database, write, order), isOrder: true, cancellationToken);
         write.History.AddChange(new(write.Number, order.At));
-        maintenance.AfterRead(site, write, CartLog.Read(fields));
-        return new(IsWritten: true, refilledTo, isRepeat);
+        log = CartLog.Read(fields);
+        maintenance.AfterRead(site, write, log);
+        return Judge(log, write.Id, request, isRepeat) with { IsWritten = true };
+    }
+
+    /// <param name="log">The cart, which contains the order.</param>
+    private static CheckoutResult Judge(CartLog log, string cartId, string request, bool isRepeat)
+    {
+        if (log.Cancellations.Contains(request))
+        {
+            return new(CartOutcome.Cancelled);
+        }
+        return isRepeat && log.Cart.Quantity > 0
+            ? new(CartOutcome.AlreadyOrdered, ChangedTo: log.Version)
+            : new(CartOutcome.Ordered(Order.NumberOf(cartId, request)));
     }
 
     private static async Task<HashEntry[]> WriteAsync(IDatabase database, AttendeeWrite write, CartEntry order)

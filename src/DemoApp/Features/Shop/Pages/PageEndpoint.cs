@@ -51,12 +51,12 @@ internal sealed class PageEndpoint(TestdbSites sites, ShopStore store, AttendeeW
         }
         else if (lacksCookie && context.Request.QueryString.Value == CartCookie.Given)
         {
-            state = state with { LacksCookies = true };
+            state = state with { News = CartOutcome.NoCookie };
         }
         if (context.Request.QueryString.HasValue && context.Request.Query[CartForm.NotOrdered] == state.CartVersion)
         {
             var isRepeat = context.Request.Query.ContainsKey(CartForm.Repeat);
-            state = state with { News = RecentCartChange.NotOrdered, WasOrderedBefore = isRepeat };
+            state = state with { News = isRepeat ? CartOutcome.AlreadyOrdered : CartOutcome.CartChanged };
         }
         await page.WriteAsync(context, site.Config.Name, state);
     }

@@ -10,6 +10,7 @@ public sealed class FailurePageModel
         (Failure, Notice, RefreshSeconds) = (failure, notice, room.RefreshSeconds());
         HasPods = room.HasPods;
         IsCutOff = failure.Site is { } failing && room.IsCutOff(failing);
+        Status = failure.Site is { } name ? room.FailPage(name) : FailPageStatus.Unknown;
         OtherShop = sites.FirstOrDefault(site => site != failure.Site && !room.IsShopDown(site));
     }
 
@@ -19,6 +20,8 @@ public sealed class FailurePageModel
     internal string? OtherShop { get; }
 
     internal bool HasPods { get; }
+
+    internal FailPageStatus Status { get; }
 
     /// <inheritdoc cref="RoomStatus.IsCutOff"/>
     internal bool IsCutOff { get; }

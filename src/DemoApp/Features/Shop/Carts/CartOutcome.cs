@@ -1,0 +1,68 @@
+using System.Text.Json.Serialization;
+using DemoApp.Features.Shop.Catalog;
+
+namespace DemoApp.Features.Shop.Carts;
+
+/// <summary>What became of a form of the shop. The outbox gets it as JSON, and a page without script shows its text.</summary>
+/// <param name="Outcome">It is added, set, removed, full, ordered, cartChanged, alreadyOrdered, emptyCart, cancelled or noCookie.</param>
+/// <param name="Done">Whether the attendee got what they asked for.</param>
+/// <param name="Order">The number of the order that was placed.</param>
+internal sealed record CartOutcome(
+    string Outcome, bool Done, string Text, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Order = null)
+{
+    private const long ChangeMilliseconds = 10_000;
+
+    /// <summary>An order is marked for longer, because the attendee has to find it in the list.</summary>
+    private const long OrderMilliseconds = 60_000;
+
+    public static CartOutcome CartChanged { get; } =
+        new("cartChanged", false, "Not ordered: your cart had changed. Check it, and order again.");
+
+    public static CartOutcome AlreadyOrdered { get; } =
+        new("alreadyOrdered", false, "You had already ordered that cart. What it holds now is not ordered.");
+
+    public static CartOutcome EmptyCart { get; } = new("emptyCart", false, "Not ordered: your cart is empty.");
+
+    public static CartOutcome Cancelled { get; } = new("cancelled", false, "Not ordered: another order of yours has the same items.");
+
+    public static CartOutcome NoCookie { get; } =
+        new("noCookie", false, "Your cart is still empty: it needs a cookie. Allow cookies, and try again.");
+
+    public static CartOutcome Ordered(string number) => new("ordered", true, $"Order {number} placed.", number);
+
+    /// <param name="quantity">The number added, or else the new quantity.</param>
+    /// <param name="cart">The cart after the change.</param>
+    public static CartOutcome OfChange(bool isAdd, Product product, int quantity, Cart cart)
+    {
+        var isFull = cart.Lines.Any(line => line.Product == product && line.Quantity == CartChange.MostOfOne);
+        return (isAdd, quantity) switch
+        {
+            (true, _) when isFull => new("full", true, $"{product.Name}: {CartChange.MostOfOne}, the most that a cart holds."),
+            (true, 1) => new("added", true, $"{product.Name} added."),
+            (true, _) => new("added", true, $"{quantity} × {product.Name} added."),
+            (false, 0) => new("removed", true, $"{product.Name} removed."),
+            _ => new("set", true, $"{product.Name}: now {quantity}."),
+        };
+    }
+
+    /// <summary>Confirms the cart's latest change for a short time. It comes from testdb, so it works on any replica.</summary>
+    public static CartOutcome? FindRecent(CartLog log, string cartId, DateTimeOffset now)
+    {
+        if (log.Newest is not { } newest)
+        {
+            return null;
+        }
+        var isOrder = newest.Kind == CartEntryKind.Order;
+        var age = now.ToUnixTimeMilliseconds() - newest.At;
+        if (age > (isOrder ? OrderMilliseconds : ChangeMilliseconds))
+        {
+            return null;
+        }
+        if (!isOrder)
+        {
+            return OfChange(newest.Kind == CartEntryKind.Add, Catalogue.Products[newest.Product], newest.Quantity, log.Cart);
+        }
+        // A cancelled order has a notice of its own.
+        return log.CancelledOrders.Contains(newest) ? null : Ordered(Orders.Order.NumberOf(cartId, newest.Request));
+    }
+}

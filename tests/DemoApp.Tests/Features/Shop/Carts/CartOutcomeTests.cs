@@ -1,0 +1,131 @@
+using System.Net.Http.Json;
+using System.Text.RegularExpressions;
+using DemoApp.Features.Shop.Carts;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Shop.Carts;
+
+[FullTier]
+public sealed class CartOutcomeTests
+{
+    private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public async Task Product_Added_IsSaidWhereTheReaderWas()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.GetAsync("/");
+        var added = await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
+        Assert.Equal("/sites/site-a#product-mug", added.Headers.Location!.OriginalString);
+        var page = (await host.GetAsync("/sites/site-a")).Body;
+        Assert.Contains("id=\"product-mug\"", page, StringComparison.Ordinal);
+        Assert.Contains("Majority Mug added", Strip(page), StringComparison.Ordinal);
+        await host.PostAsync("/sites/site-a/cart", ("action", "set"), ("product", "mug"), ("quantity", "3"));
+        Assert.Contains("Majority Mug: now 3", Strip((await host.GetAsync("/")).Body), StringComparison.Ordinal);
+        await host.PostAsync("/sites/site-a/cart", ("action", "remove"), ("product", "mug"));
+        Assert.Contains("Majority Mug removed", Strip((await host.GetAsync("/")).Body), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Order_Placed_IsNamedAndItsLineMarkedForWhoPlacedItOnly()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
+        await host.PostAsync("/sites/site-a/cart", ("action", "order"));
+        var order = Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("number").GetString();
+        var page = (await host.GetAsync("/")).Body;
+        Assert.Contains($"Order {order} placed", Strip(page), StringComparison.Ordinal);
+        Assert.Matches($"""<code>{order}</code>\s*<b class="yours">Your order</b>""", page);
+        using var other = new HttpClient { BaseAddress = host.Client.BaseAddress };
+        var theirs = await other.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
+        Assert.Matches($@"<code>{order}</code>\s*<span", theirs);
+    }
+
+    [Theory]
+    [InlineData("r1:a:mug:1", "", 10, "added")]
+    [InlineData("r1:a:mug:1", "", 11, null)]
+    [InlineData("r1:o", "|mug:1", 60, "ordered")]
+    [InlineData("r1:o", "|mug:1", 61, null)]
+    public void Change_AfterAWhile_IsNoNews(string field, string lines, int seconds, string? kind)
+    {
+        var log = CartLog.Read([new(field, Noon.ToUnixTimeMilliseconds() + lines)]);
+        Assert.Equal(kind, CartOutcome.FindRecent(log, "cart", Noon.AddSeconds(seconds))?.Outcome);
+    }
+
+    [Fact]
+    public void Cart_FoldedAndLeftAlone_HasNoNews() =>
+        Assert.Null(CartOutcome.FindRecent(CartLog.Read([new($"base:{Noon.ToUnixTimeMilliseconds()}", "mug:1")]), "cart", Noon));
+
+    [Fact]
+    public async Task Product_AddedByABrowserWithoutCookies_IsNotSaidToBeInTheCart()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        using var handler = new SocketsHttpHandler { UseCookies = false };
+        using var browser = new HttpClient(handler) { BaseAddress = host.Client.BaseAddress };
+        using var form = new FormUrlEncodedContent([new("product", "mug")]);
+        using var page = await browser.PostAsync(new Uri("/sites/site-a/cart", UriKind.Relative), form, TestContext.Current.CancellationToken);
+        Assert.Contains("needs a cookie", Strip(await page.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)), StringComparison.Ordinal);
+        await host.GetAsync("/");
+        Assert.DoesNotContain("needs a cookie", (await host.GetAsync("/?cookie=given")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Outcome_OfAnyTapFromAnOldPageOrSentAgain_IsTrueOfTheCartAndTheOrders()
+    {
+        using var redis = new RedisServer();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        Assert.Equal("noCookie", (await TapAsync(host, [new("product", "mug")])).Outcome);
+        var random = new Random(1);
+        KeyValuePair<string, string>[] fields = [];
+        HashSet<string> seen = [], placed = [];
+        var shown = KeyValuePair.Create("cart", "none");
+        for (var step = 0; step < 120; step++)
+        {
+            var isResend = step > 0 && random.Next(5) == 0;
+            var action = random.GetItems(["add", "add", "set", "remove", "order", "order"], 1)[0];
+            var quantity = random.GetItems(["1", "2", "99"], 1)[0];
+            if (!isResend)
+            {
+                fields = [new("action", action), new("product", "mug"), new("quantity", quantity), new("request", $"r{step}"), shown];
+            }
+
+            var outcome = await TapAsync(host, fields);
+
+            var shop = await host.ShopAsync();
+            var mugs = shop.GetProperty("cart").GetProperty("quantity").GetInt32();
+            var newest = shop.GetProperty("orders").EnumerateArray().Select(order => order.GetProperty("number").GetString()!).ToArray();
+            var isTrue = outcome.Outcome switch
+            {
+                "added" => mugs is > 0 and < 99,
+                "full" => mugs == 99,
+                "set" => outcome.Text == $"Majority Mug: now {mugs}.",
+                "removed" => mugs == 0,
+                "ordered" => mugs == 0 && newest.Contains(outcome.Order),
+                "alreadyOrdered" => mugs > 0 && placed.Count > 0,
+                _ => !outcome.Done,
+            };
+            placed.UnionWith(outcome.Order is null ? [] : [outcome.Order]);
+            Assert.True(isTrue && placed.IsSupersetOf(newest), $"Step {step}: {outcome}, with {mugs} mugs.");
+            seen.Add(outcome.Outcome);
+            var page = random.Next(2) == 0 ? (await host.GetAsync("/")).Body : "";
+            if (Regex.Match(page, "name=\"cart\" value=\"(.+?)\"") is { Success: true } form)
+            {
+                shown = new("cart", form.Groups[1].Value);
+            }
+        }
+        Assert.Equal(["added", "alreadyOrdered", "cartChanged", "full", "ordered", "removed", "set"], seen.Order());
+    }
+
+    private static async Task<CartOutcome> TapAsync(ShopHost host, KeyValuePair<string, string>[] fields)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/sites/site-a/cart") { Content = new FormUrlEncodedContent(fields) };
+        request.Headers.Add("Prefer", "return=representation");
+        using var response = await host.Client.SendAsync(request, TestContext.Current.CancellationToken);
+        return (await response.Content.ReadFromJsonAsync<CartOutcome>(TestContext.Current.CancellationToken))!;
+    }
+
+    private static string Strip(string page) => page[page.IndexOf("id=\"outbox\"", StringComparison.Ordinal)..];
+}
