@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Formatting and common mistakes: C# by dotnet format, JavaScript by ESLint and tsc, Python by Ruff and mypy, scripts by ShellCheck.
+# Formatting and common mistakes: C# by dotnet format, JavaScript and CSS by ESLint and tsc, Python by Ruff and mypy, scripts by ShellCheck.
 # older.txt lists C# and Python files from before their check: they are exempt until somebody cleans them up
 # (for C#: dotnet format whitespace . --folder --include FILE).
 # Usage: run.sh [csharp|javascript|types|python|scripts]... Without arguments it runs all of them.
@@ -22,7 +22,8 @@ restore() {
 
 javascript() {
   restore || return
-  git ls-files -z '*.js' '*.mjs' | xargs -0 node "$here/node_modules/eslint/bin/eslint.js" -c "$here/eslint.config.mjs" --no-warn-ignored
+  git ls-files -z '*.js' '*.mjs' 'wwwroot/*.css' \
+    | xargs -0 node "$here/node_modules/eslint/bin/eslint.js" -c "$here/eslint.config.mjs" --no-warn-ignored
 }
 
 # Checks the JSDoc types of the browser modules that start with "// @ts-check", and of the Node.js example.

@@ -1,0 +1,63 @@
+// Holds wwwroot to the oldest browsers of docs/limits.md. The plugins for browser APIs and for CSS use MDN's compatibility data.
+import { readFileSync } from "node:fs";
+import { posix } from "node:path";
+import css from "@eslint/css";
+import compat from "eslint-plugin-compat";
+import es from "eslint-plugin-es-x";
+
+const ATTENDEE_ENTRIES = ["js/shop/shop.js", "js/shop/failure.js", "js/shop/away-page.js", "js/shared/live-worker.js", "service-worker.js"];
+const ATTENDEE_SCRIPTS = [...withImports(ATTENDEE_ENTRIES.map((path) => `wwwroot/${path}`))];
+const ATTENDEE_STYLES = ["tokens", "base", "shop", "failure", "away"].map((name) => `wwwroot/css/${name}.css`);
+
+/** A shared module counts as the attendees' as soon as one of their pages imports it. */
+function withImports(paths, found = new Set()) {
+  for (const path of paths.filter((one) => !found.has(one))) {
+    found.add(path);
+    const imports = readFileSync(new URL(`../../${path}`, import.meta.url), "utf8").matchAll(/^import [^;]*?["'](\.[^"']+)["'];/gm);
+    withImports(Array.from(imports, ([, name]) => posix.join(path, "..", name)), found);
+  }
+  return found;
+}
+
+function scripts(files, browsers, edition, rules = {}) {
+  // Without types, "aggressive" takes every use of a name such as findLast for the standard method. These names are too common for that.
+  const isAmbiguous = (rule) => /no-iterator-prototype-|-prototype-at$/.test(rule);
+  const editionRules = Object.entries(es.configs[`flat/restrict-to-${edition}`].rules).filter(([rule]) => !isAmbiguous(rule));
+  return {
+    files,
+    plugins: { compat, "es-x": es },
+    // The code tests for the "polyfills" before it uses them.
+    settings: { browsers, lintAllEsApis: true, polyfills: ["trustedTypes", "SharedWorker"], "es-x": { aggressive: true } },
+    rules: { "compat/compat": "error", ...Object.fromEntries(editionRules), ...rules },
+  };
+}
+
+function styles(files, available) {
+  return { files, language: "css/css", plugins: { css }, rules: { "css/use-baseline": ["error", { available, ...ALLOWED_CSS }] } };
+}
+
+/** Baseline knows only years. The oldest browsers either have these features, or show a usable page without them. */
+const ALLOWED_CSS = {
+  allowAtRules: ["page"],
+  allowFunctions: ["color-mix"],
+  allowProperties: [
+    "accent-color", "color-scheme", "forced-color-adjust", "inset", "margin-inline", "outline", "padding-block", "padding-inline",
+    "paint-order", "print-color-adjust", "scroll-behavior", "scroll-margin-top", "scroll-padding-bottom", "scrollbar-width",
+    "text-size-adjust", "text-wrap",
+  ],
+  allowPropertyValues: {
+    "align-content": ["safe"], "align-self": ["start"], "break-after": ["avoid"], height: ["fit-content"], "overflow-wrap": ["anywhere"],
+  },
+  allowSelectors: ["backdrop", "focus-visible", "is", "popover-open"],
+  allowUnits: ["dvh"],
+};
+
+export default [
+  scripts(["wwwroot/**/*.js"], ["chrome 120", "firefox 128", "safari 17.4"], "es2023"),
+  scripts(ATTENDEE_SCRIPTS, ["chrome 90", "ios_saf 15"], "es2021", {
+    "es-x/no-regexp-lookbehind-assertions": "error",
+    "no-restricted-syntax": ["error", { selector: "CallExpression[callee.property.name='at']", message: "at() needs iOS 15.4." }],
+  }),
+  styles(["wwwroot/css/*.css"], 2023),
+  styles(ATTENDEE_STYLES, 2020),
+];
