@@ -128,6 +128,9 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need chromium chromium
   need chromium-headless-shell chromium-headless-shell >/dev/null # faster, but the tests fall back to chromium
   need firefox-esr firefox-esr
+  need WebKitWebDriver webkit2gtk-driver
+  need Xvfb xvfb
+  ldconfig -p 2>/dev/null | grep libnss_wrapper >/dev/null || need libnss-wrapper libnss-wrapper
   need redis-server redis-server
   need redis-cli redis-tools
   need curl curl
