@@ -31,6 +31,7 @@ esac
 need redis-server redis-server
 need redis-benchmark redis-tools
 need wrk wrk
+need chromium chromium
 need node nodejs
 need npm npm
 need kubectl

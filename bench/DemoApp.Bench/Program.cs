@@ -9,6 +9,7 @@ var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Fi
     ["outage"] = OutageLatency.MeasureAsync,
     ["survival"] = WriteSurvival.MeasureAsync,
     ["page"] = PageThroughput.MeasureAsync,
+    ["phone"] = PhoneLoadTime.MeasureAsync,
     ["live"] = LiveLatency.MeasureAsync,
     ["testdb"] = TestdbThroughput.MeasureAsync,
     ["cost"] = CommandCost.MeasureAsync,

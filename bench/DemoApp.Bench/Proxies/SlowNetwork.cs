@@ -1,0 +1,95 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Threading.Channels;
+
+namespace DemoApp.Bench.Proxies;
+
+/// <summary>
+/// A crowded Wi-Fi between one phone and an HTTP server. A round trip takes 150 ms, a new connection takes one more, and all downloads
+/// share 1.6 Mbit/s. It counts the requests, which includes those of workers.
+/// </summary>
+internal sealed class SlowNetwork : IDisposable
+{
+    private const double BytesPerSecond = 200_000;
+    private static readonly TimeSpan RoundTrip = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeProvider Time = TimeProvider.System;
+
+    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly Lock gate = new();
+    private DateTimeOffset downloadsEndAt;
+    private int requests;
+
+    public SlowNetwork(int serverPort)
+    {
+        listener.Start();
+        _ = AcceptAsync(serverPort);
+    }
+
+    public int Port => ((IPEndPoint)listener.LocalEndpoint).Port;
+
+    /// <summary>Returns the number of requests since the last call.</summary>
+    public int TakeRequests() => Interlocked.Exchange(ref requests, 0);
+
+    public void Dispose() => listener.Dispose();
+
+    /// <param name="arrival">Returns when the bytes reach the other side.</param>
+    private static async Task CopyAsync(Stream from, Stream to, Func<byte[], DateTimeOffset> arrival)
+    {
+        var underway = Channel.CreateUnbounded<(byte[] Bytes, DateTimeOffset At)>();
+        _ = ReadAsync().ContinueWith(_ => underway.Writer.Complete(), TaskScheduler.Default);
+        await foreach (var (bytes, at) in underway.Reader.ReadAllAsync())
+        {
+            var now = Time.GetUtcNow();
+            await Task.Delay(Later(at, now) - now, Time);
+            await to.WriteAsync(bytes);
+        }
+
+        async Task ReadAsync()
+        {
+            var buffer = new byte[64 * 1024];
+            while (await from.ReadAsync(buffer) is > 0 and var length)
+            {
+                var bytes = buffer[..length];
+                underway.Writer.TryWrite((bytes, arrival(bytes)));
+            }
+        }
+    }
+
+    private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
+
+    private async Task AcceptAsync(int serverPort)
+    {
+        while (true)
+        {
+            _ = ForwardAsync(await listener.AcceptTcpClientAsync(), serverPort);
+        }
+    }
+
+    private async Task ForwardAsync(TcpClient accepted, int serverPort)
+    {
+        var connectedAt = Time.GetUtcNow() + RoundTrip;
+        using var phone = accepted;
+        using var server = new TcpClient("127.0.0.1", serverPort);
+        phone.NoDelay = server.NoDelay = true;
+        await Task.WhenAny(
+            CopyAsync(phone.GetStream(), server.GetStream(), Upload), CopyAsync(server.GetStream(), phone.GetStream(), Download));
+
+        DateTimeOffset Upload(byte[] bytes)
+        {
+            if (bytes.AsSpan().StartsWith("GET "u8) || bytes.AsSpan().StartsWith("POST "u8))
+            {
+                Interlocked.Increment(ref requests);
+            }
+            return Later(connectedAt, Time.GetUtcNow()) + (RoundTrip / 2);
+        }
+    }
+
+    private DateTimeOffset Download(byte[] bytes)
+    {
+        lock (gate)
+        {
+            downloadsEndAt = Later(downloadsEndAt, Time.GetUtcNow()) + TimeSpan.FromSeconds(bytes.Length / BytesPerSecond);
+            return downloadsEndAt + (RoundTrip / 2);
+        }
+    }
+}
