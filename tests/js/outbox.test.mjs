@@ -183,6 +183,15 @@ test("a refused order stays through a reload and a quick tap, and goes with a la
   assert.equal(world.message().text, "");
 });
 
+test("a press that came too soon is no longer mentioned once it has been repeated", () => {
+  const fields = { action: "remove", product: "mug" };
+  const taps = [
+    { fields, at: 0, endedAt: 0, outcome: { done: false, text: "Press again." } },
+    { fields, at: 900, endedAt: 950, outcome: { done: true, text: "Mug removed." } },
+  ];
+  assert.deepEqual(summarize(taps, 1000), { text: "Mug removed.", isTrouble: false });
+});
+
 test("the taps of an earlier workshop are neither sent nor mentioned", () => {
   const world = createWorld();
   world.tapAdd(0);

@@ -3,8 +3,8 @@ using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Operations.Stories;
 using DemoApp.Features.Operations.Lessons;
+using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using Xunit;
 

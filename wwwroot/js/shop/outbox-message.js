@@ -7,7 +7,7 @@ import { MAX_AGE_MINUTES } from "./outbox.js";
 /** A healthy shop answers within this time, and "Waiting" would only flicker. */
 export const GRACE_MS = 300;
 const CHANGE_MS = 10_000, ORDER_MS = 60_000;
-/** A tap does not replace bad news that is younger than this, because the attendee has not read it yet. */
+/** Only a repetition replaces bad news that is younger than this, because the attendee has not read it yet. */
 const READING_MS = 5000;
 
 /**
@@ -43,7 +43,7 @@ function isOutdated(tap, taps, now) {
   if (endedAt === undefined) return false;
   if (done && now - endedAt > (isOrder(tap) ? ORDER_MS : CHANGE_MS)) return true;
   const later = taps.filter((other) => other.at > tap.at && other.at >= endedAt);
-  return later.some((other) => done || other.at - endedAt > READING_MS || (isOrder(other) && isOrder(tap)));
+  return later.some((other) => done || other.at - endedAt > READING_MS || isSameWish(other, tap));
 }
 
 /** @param {Tap[]} taps */
@@ -75,6 +75,11 @@ function describeWaiting(taps, hasRoom) {
 function name(taps) {
   const { label } = taps.find(isOrder) ?? taps[0];
   return taps.length === 1 ? label : `${label} and ${taps.length - 1} more`;
+}
+
+/** @param {Tap} one @param {Tap} other */
+function isSameWish(one, other) {
+  return one.fields.action === other.fields.action && one.fields.product === other.fields.product;
 }
 
 /** @param {Tap} tap */

@@ -6,6 +6,10 @@ import { GRACE_MS, summarize } from "./outbox-message.js";
 /** It is null if the browser stores nothing. The browser then submits the forms itself. */
 export const outbox = openOutbox();
 
+/** A form that the browser submitted before this script ran has only the message in the page. That stays for this long. */
+const READING_MS = 10_000;
+let showsServersMessage = true;
+
 /** The message depends on the time, and on what other tabs do. */
 export function followOutbox() {
   showOutbox();
@@ -13,7 +17,10 @@ export function followOutbox() {
 }
 
 export function showOutbox() {
-  if (outbox) showMessage(summarize(outbox.taps(), Date.now()));
+  if (!outbox) return;
+  const message = summarize(outbox.taps(), Date.now());
+  showsServersMessage &&= message.text === "" && performance.now() < READING_MS;
+  if (!showsServersMessage) showMessage(message);
 }
 
 /** @param {{ text: string, isTrouble: boolean }} message */

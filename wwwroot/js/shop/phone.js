@@ -6,6 +6,9 @@ export const isSupported = "replaceChildren" in Element.prototype && CSS.support
 
 const RETRY_MS = 2000;
 
+/** After location.reload(), WebKit revalidates even immutable files unless they came by https. */
+export const loadAgain = () => location.replace(location.pathname + location.search);
+
 /**
  * Marks the page as unchecked while nobody sees it, which hides what it claims. When it returns, it is checked first.
  * That includes Back, where Safari restores even a no-store page.
