@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
 using k8s;
@@ -163,6 +164,8 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
     private void OutcomeFitsTheMishap(Task<OperationView> start, Saboteur saboteur)
     {
         var mayFail = saboteur.StoppedIn is not null || perturbation is { HasPeer: true } or { Mishap: Mishap.Fails or Mishap.AllRepliesLost };
+        // A lesson is never resumed, because no replica may continue into a failure without a person.
+        mayFail |= scenario.Request is LessonRequest && perturbation?.Mishap is Mishap.ReplicaDies;
         var mayBeLost = perturbation?.Mishap is Mishap.CallerLeaves or Mishap.ReplicaDies;
         var isRefused = start.Exception?.InnerException is OperationRefusedException;
         Assert.True(start.IsCompletedSuccessfully || mayBeLost || (isRefused && mayFail), $"The start failed. {start.Exception}");
