@@ -42,7 +42,8 @@ export function createOtherActions({ onSignedOut, explanations }) {
   }
 
   function render() {
-    if (form === null) return;
+    // The controls can be ready before the first snapshot.
+    if (form === null || feed === undefined) return;
     form.show(feed);
     // Break explains its own button. The remedies explain what is going on.
     const failure = selected === "break" ? requestedFailure(form.request(), feed.clusters) : observedFailure(feed);

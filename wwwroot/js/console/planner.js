@@ -17,7 +17,7 @@ import { createGuard } from "./act-guard.js";
  * @property {string | null} [confirm] the name to type, if only that is missing
  */
 
-const DEBOUNCE_MS = 150;
+const DEBOUNCE_MS = 150, RETRY_MS = 3000;
 
 /**
  * @param {string} name Tells the panel's fields from those of other panels.
@@ -70,6 +70,8 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     if (response.status === 401) return onSignedOut();
     plannedRequest = JSON.stringify(body);
     showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
+    // A refusal can come from a call that timed out, and no change in the feed would follow to lift it.
+    if (!plan?.allowed && !plan?.confirm) timer = setTimeout(() => { if (reasons.isConnected) replan(); }, RETRY_MS);
   }
 
   /** @param {Plan} next */
