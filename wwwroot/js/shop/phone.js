@@ -10,29 +10,24 @@ const RETRY_MS = 2000;
 export const loadAgain = () => location.replace(location.pathname + location.search);
 
 /**
- * Marks the page as unchecked while nobody sees it, which hides what it claims. When it returns, it is checked first.
- * That includes Back, where Safari restores even a no-store page.
+ * Hides what a page claims from its return until it is up to date. That includes Back, where Safari restores even a no-store page.
  * @param {() => Promise<boolean>} check Brings the page up to date, and returns whether it could.
  */
 export function checkOnReturn(check) {
-  const { classList } = document.body;
   let isChecking = false;
 
   async function wake() {
-    if (isChecking || document.hidden || !classList.contains("unchecked")) return;
+    if (isChecking || document.hidden) return;
+    document.body.classList.add("unchecked");
     isChecking = true;
     const isCurrent = await check();
     isChecking = false;
-    if (!isCurrent) setTimeout(wake, RETRY_MS * (0.5 + Math.random()));
-    else if (!document.hidden) classList.remove("unchecked");
+    if (isCurrent) document.body.classList.remove("unchecked");
+    else setTimeout(wake, RETRY_MS * (0.5 + Math.random()));
   }
 
-  const sleep = () => classList.add("unchecked");
-  addEventListener("pagehide", sleep);
-  addEventListener("pageshow", wake);
-  document.addEventListener("visibilitychange", () => (document.hidden ? sleep() : void wake()));
-  if (document.hidden || isFromHttpCache()) sleep();
-  void wake();
+  addEventListener("pageshow", (event) => { if (event.persisted || isFromHttpCache()) void wake(); });
+  document.addEventListener("visibilitychange", wake);
 }
 
 function isFromHttpCache() {
