@@ -1,9 +1,12 @@
 // Holds wwwroot to the oldest browsers of docs/limits.md. The plugins for browser APIs and for CSS use MDN's compatibility data.
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { posix } from "node:path";
 import css from "@eslint/css";
 import compat from "eslint-plugin-compat";
 import es from "eslint-plugin-es-x";
+
+const mdn = createRequire(import.meta.url)("@mdn/browser-compat-data");
 
 const ATTENDEE_ENTRIES = ["js/shop/shop.js", "js/shop/failure.js", "js/shop/away-page.js", "js/shared/live-worker.js", "service-worker.js"];
 const ATTENDEE_SCRIPTS = [...withImports(ATTENDEE_ENTRIES.map((path) => `wwwroot/${path}`))];
@@ -19,6 +22,17 @@ function withImports(paths, found = new Set()) {
   return found;
 }
 
+/** eslint-plugin-compat misses static methods, such as AbortSignal.timeout. */
+function newerStatics(browsers) {
+  const lacks = (support, browser) => {
+    const [name, version] = browser.replace("ios_saf", "safari_ios").split(" ");
+    return ![support[name]].flat().some(({ version_added: added, flags }) => !flags && parseFloat(added) <= parseFloat(version));
+  };
+  return Object.entries(mdn.api).flatMap(([object, members]) => Object.entries(members)
+    .filter(([name, member]) => name.endsWith("_static") && browsers.some((browser) => lacks(member.__compat.support, browser)))
+    .map(([name]) => ({ object, property: name.replace("_static", ""), message: `It is not in all of ${browsers.join(", ")}.` })));
+}
+
 function scripts(files, browsers, edition, rules = {}) {
   // Without types, "aggressive" takes every use of a name such as findLast for the standard method. These names are too common for that.
   const isAmbiguous = (rule) => /no-iterator-prototype-|-prototype-at$/.test(rule);
@@ -28,7 +42,12 @@ function scripts(files, browsers, edition, rules = {}) {
     plugins: { compat, "es-x": es },
     // The code tests for the "polyfills" before it uses them.
     settings: { browsers, lintAllEsApis: true, polyfills: ["trustedTypes", "SharedWorker"], "es-x": { aggressive: true } },
-    rules: { "compat/compat": "error", ...Object.fromEntries(editionRules), ...rules },
+    rules: {
+      "compat/compat": "error",
+      "no-restricted-properties": ["error", ...newerStatics(browsers)],
+      ...Object.fromEntries(editionRules),
+      ...rules,
+    },
   };
 }
 
