@@ -36,7 +36,7 @@ public sealed class CartOutcomeTests
         await host.PostAsync("/sites/site-a/cart", ("action", "order"));
         var order = Assert.Single((await host.ShopAsync()).GetProperty("orders").EnumerateArray()).GetProperty("number").GetString();
         var page = (await host.GetAsync("/")).Body;
-        Assert.Contains($"Order {order} placed", Strip(page), StringComparison.Ordinal);
+        Assert.Contains($"Order <code>{order}</code> placed", Strip(page), StringComparison.Ordinal);
         Assert.Matches($"""<code>{order}</code>\s*<b class="yours">Your order</b>""", page);
         using var other = new HttpClient { BaseAddress = host.Client.BaseAddress };
         var theirs = await other.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
