@@ -5,7 +5,7 @@ import { abortAfter } from './network.js';
 import { showStop } from './notice.js';
 import { guardAgainstTheNetwork } from './offline.js';
 import { fieldsOf, followOutbox, outbox } from './outbox-view.js';
-import { checkOnReturn, isSupported, loadAgain } from './phone.js';
+import { checkOnReturn, isSupported } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
 import { subscribe } from '../shared/live.js';
 import { rooted } from '../shared/root.js';
@@ -80,7 +80,7 @@ function show() {
 function turn() {
   if (leaving || form || !told || performance.now() - loaded < GIVEN_MS) return;
   leaving = true;
-  setTimeout(loadAgain, Math.random() * 400);
+  setTimeout(() => location.reload(), Math.random() * 400);
 }
 
 function leave() {
@@ -88,7 +88,7 @@ function leave() {
   leaving = true;
   next.textContent = form ? 'Redis is back. Press the button above to resend your request.' : 'Redis is back. Returning to the shop.';
   // Three hundred pages that return do so within half a second, not at the same instant.
-  if (!form) setTimeout(loadAgain, Math.random() * 400);
+  if (!form) setTimeout(() => location.reload(), Math.random() * 400);
 }
 
 /** This page answers a form that the browser submitted itself, as a page of an earlier release does. */

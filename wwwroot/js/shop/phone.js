@@ -6,9 +6,6 @@ export const isSupported = "replaceChildren" in Element.prototype && CSS.support
 
 const RETRY_MS = 2000;
 
-/** After location.reload(), WebKit revalidates even immutable files unless they came by https. */
-export const loadAgain = () => location.replace(location.pathname + location.search);
-
 /**
  * Hides what a page claims from its return until it is up to date. That includes Back, where Safari restores even a no-store page.
  * @param {() => Promise<boolean>} check Brings the page up to date, and returns whether it could.

@@ -1,7 +1,6 @@
 // Refreshes the open shop page in place, and loads the fail page when the shop is down.
 import { afterRefresh, cartVersion } from "./click-guard.js";
 import { askForPage, exchange, overlapsForm, PATIENCE_MS } from "./page-parts.js";
-import { loadAgain } from "./phone.js";
 
 let left = -Infinity;
 
@@ -33,7 +32,7 @@ export async function refresh(onFailed) {
   // Another page than the shop: the browser shows it whole. Who is only told to wait has a shop to look at.
   if (![429, 503].includes(answer.status) && performance.now() - left > PATIENCE_MS) {
     scrollTo(0, 0);
-    loadAgain();
+    location.reload();
   }
   return false;
 }
