@@ -14,7 +14,7 @@ const ATTENDEE_STYLES = ["tokens", "base", "shop", "failure", "away"].map((name)
 
 /** A shared module counts as the attendees' as soon as one of their pages imports it. */
 function withImports(paths, found = new Set()) {
-  for (const path of paths.filter((one) => !found.has(one))) {
+  for (const path of paths.filter((candidate) => !found.has(candidate))) {
     found.add(path);
     const imports = readFileSync(new URL(`../../${path}`, import.meta.url), "utf8").matchAll(/^import [^;]*?["'](\.[^"']+)["'];/gm);
     withImports(Array.from(imports, ([, name]) => posix.join(path, "..", name)), found);

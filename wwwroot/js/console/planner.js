@@ -17,7 +17,7 @@ import { createGuard } from "./act-guard.js";
  * @property {string | null} [confirm] the name to type, if only that is missing
  */
 
-const DEBOUNCE_MS = 150, RETRY_MS = 3000;
+const DEBOUNCE_MS = 150;
 
 /**
  * @param {string} name Tells the panel's fields from those of other panels.
@@ -37,7 +37,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     const state = JSON.stringify([
       feed.clusters.map((cluster) => [
         cluster.name, cluster.state, cluster.rec?.state, cluster.rec?.nodes, cluster.connected, cluster.stale?.length, cluster.route?.service,
-        cluster.federated, cluster.faults, cluster.faultKinds,
+        cluster.federated?.map(({ address, status }) => [address, status]), cluster.faults, cluster.faultKinds,
       ]),
       feed.operations.map(({ id, status }) => [id, status]), feed.stop]);
     if (state === observed) return render();
@@ -70,8 +70,6 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     if (response.status === 401) return onSignedOut();
     plannedRequest = JSON.stringify(body);
     showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
-    // A refusal can come from a call that timed out, and no change in the feed would follow to lift it.
-    if (!plan?.allowed && !plan?.confirm) timer = setTimeout(() => { if (reasons.isConnected) replan(); }, RETRY_MS);
   }
 
   /** @param {Plan} next */

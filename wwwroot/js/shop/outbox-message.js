@@ -77,9 +77,9 @@ function name(taps) {
   return taps.length === 1 ? label : `${label} and ${taps.length - 1} more`;
 }
 
-/** @param {Tap} one @param {Tap} other */
-function isSameWish(one, other) {
-  return one.fields.action === other.fields.action && one.fields.product === other.fields.product;
+/** @param {Tap} tap @param {Tap} other */
+function isSameWish(tap, other) {
+  return tap.fields.action === other.fields.action && tap.fields.product === other.fields.product;
 }
 
 /** @param {Tap} tap */

@@ -38,7 +38,7 @@ export function createOutbox(storage, now) {
   /** @returns {Tap[]} in the order in which they were made */
   function read() {
     const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? "").filter((key) => key.startsWith(PREFIX));
-    return keys.map((key) => JSON.parse(storage.getItem(key) ?? "null")).filter(Boolean).sort((one, other) => one.at - other.at);
+    return keys.map((key) => JSON.parse(storage.getItem(key) ?? "null")).filter(Boolean).sort((tap, other) => tap.at - other.at);
   }
 
   const firstWaiting = () => read().find((tap) => tap.endedAt === undefined);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Kubernetes;
 
@@ -15,6 +16,7 @@ internal sealed record ClusterChange(ClusterView Before, ClusterView After)
         {
             ObservedAt = null,
             Database = view.Database with { ObservedAt = default, LatencyMs = null },
+            Federated = view.Federated?.Select(endpoint => endpoint with { LatencyMs = null }).ToImmutableArray(),
             RecTable = WithoutAge(view.RecTable),
             Pods = [.. view.Pods.Select(pod => pod with { Age = "" })],
         };

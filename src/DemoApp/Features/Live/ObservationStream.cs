@@ -70,14 +70,11 @@ internal sealed class ObservationStream(
     {
         lock (gate)
         {
-            if (current.Clusters.Any(views.IsOutdated) || HasEndingChanged())
+            if (current.Clusters.Any(views.IsOutdated) || current.Outage is { Ending: not null } or { Lesson: not null })
             {
                 ObserveClusters();
             }
         }
-
-        bool HasEndingChanged() =>
-            current.Outage is { Ending: not null } or { Lesson: not null } && Serialize(current.Outage) != Serialize(views.Read().Outage);
     }
 
     private void ObserveOperation(OperationView operation)

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
+using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -22,6 +23,18 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
         var after = before with { RecTable = before.RecTable with { Rows = [[state, "7s"]] } };
 
         Assert.Equal(hasChanged, new ClusterChange(before, after).IsVisibleIn(LiveMessage.Options));
+    }
+
+    [Fact]
+    public void FederatedEndpoint_WithAnotherLatency_HasNotChanged()
+    {
+        var endpoint = new EndpointView("10.0.0.1:11069", "a-0", Ready: true, TestdbStatus.Serving, LatencyMs: 1, null);
+        var before = program.Services.GetRequiredService<ClusterViews>().Current[0] with { Federated = [endpoint] };
+
+        Assert.False(IsVisible(endpoint with { LatencyMs = 2 }));
+        Assert.True(IsVisible(endpoint with { Status = TestdbStatus.Silent }));
+
+        bool IsVisible(EndpointView next) => new ClusterChange(before, before with { Federated = [next] }).IsVisibleIn(LiveMessage.Options);
     }
 
     [Fact]
