@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using DemoApp.Common;
 using DemoApp.Tester.Requests;
-using DemoApp.Tester.Servers;
 
 namespace DemoApp.Tester;
 

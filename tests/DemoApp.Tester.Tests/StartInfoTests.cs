@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using DemoApp.Common;
 using DemoApp.Tester.Processes;
 using Xunit;
 
@@ -30,9 +31,9 @@ public sealed class StartInfoTests : IDisposable
     {
         File.WriteAllText(PathOf("az.cmd"), "");
         var path = $"{PathOf("missing")};{folder.FullName}";
-        Assert.Equal(PathOf("az.cmd"), StartInfo.FindOnWindows("az", path, ".exe;.cmd"));
-        Assert.Equal(PathOf("az.cmd"), StartInfo.FindOnWindows(PathOf("az"), "", null));
-        Assert.Equal("az", StartInfo.FindOnWindows("az", path, ".exe"));
+        Assert.Equal(PathOf("az.cmd"), ProgramPath.FindOnWindows("az", path, ".exe;.cmd"));
+        Assert.Equal(PathOf("az.cmd"), ProgramPath.FindOnWindows(PathOf("az"), "", null));
+        Assert.Equal("az", ProgramPath.FindOnWindows("az", path, ".exe"));
     }
 
     private static async Task<string[]> RunAsync(ProcessStartInfo start)

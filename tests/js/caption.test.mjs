@@ -41,7 +41,6 @@ test("One killed pod teaches the quorum, and is never called a repair", () => {
     "Pod lost: a lost 1 of 3 Redis pods. The other 2 keep the quorum, so the database is serving.",
     "Recovered: Kubernetes replaced the lost pod in a. The quorum held, so nothing had to be repaired.",
   ]);
-  assert.match(caption(history, 60), /^Healthy/);
 });
 
 test("Two killed pods lose the quorum", () => {

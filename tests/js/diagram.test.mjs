@@ -86,7 +86,7 @@ test("The bands follow the cluster with the outage, and widen to hold it", () =>
 test("The bands end where the feed went stale", () => assert.deepEqual(spans(bandsAt(story, 9, 4).shop), ["Serving 0-4"]));
 
 test("A trimmed history still knows the state at its start", () => {
-  assert.equal(spans(bandsAt(trimHistory(story, at(35)), 45).database).at(0), "Silent 30-45");
+  assert.equal(feedOf(trimHistory(story, at(35)), 0).clusters[0].database.status, "Silent");
 });
 
 test("The bands of a run mark each step at its time, and count from the break", () => {

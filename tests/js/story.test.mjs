@@ -42,11 +42,11 @@ test("Cues_ClaimAnOutcome_OnlyOnceItWasObserved", () => {
   const cues = ["healthy", "break", "watch", "watch", "federate", "reset"].map((act, i) => ({ act, say: i }));
   const cuesAt = (act, change) => [cueOf(cues, act, told(change)).say, upcomingCue(cues, act, told(change))?.say];
   assert.deepEqual(cuesAt("healthy", {}), [0, 1]);
-  assert.deepEqual(cuesAt("break", { begunAt: AT }), [1, 2]);
+  assert.deepEqual(cuesAt("break", { begunAt: AT }), [0, 1]);
   assert.deepEqual(cuesAt("break", { act: "break", next: "watch", begunAt: AT }), [1, 2]);
   assert.deepEqual(cuesAt("watch", { act: "break", next: "watch", begunAt: AT }), [2, 3]);
   assert.deepEqual(cuesAt("watch", { act: "watch", next: "federate" }), [3, 4]);
-  assert.deepEqual(cuesAt("reset", { act: "repair", next: "reset", begunAt: AT }), [5, undefined]);
+  assert.deepEqual(cuesAt("reset", { act: "federate", next: "reset", begunAt: AT }), [4, 5]);
 });
 
 test("Lines_FitThePhonesAndTheNumberOfClusters", () => {
@@ -68,13 +68,6 @@ test("Headline_IsTheTakeawayOfWhatWasObserved", () => {
 test("Clusters_WhoseNamesDifferInOneLetter_ShowThatLetter", () => {
   assert.deepEqual(lettersOf(["demo-clustera", "demo-clusterb"]), ["A", "B"]);
   assert.deepEqual(lettersOf(["east", "west"]), ["", ""]);
-});
-
-test("Bands_BeforeARestart_ShowWhatTheVisitorGot", () => {
-  const history = record("starting");
-  history.samples = [{ at: at(-30), until: at(-5), sites: { a: { visitor: 504 } } }];
-  const { shop } = bandsOf(feedOf(history, 5), at(5), history);
-  assert.deepEqual(shop, [{ state: "Silent", from: at(-30), to: at(-5) }, { state: "Down", from: at(0), to: at(5) }]);
 });
 
 test("Bands_OfATalk_LeaveOutTheOutageOfItsRehearsal", () => {

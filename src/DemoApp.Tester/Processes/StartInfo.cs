@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using DemoApp.Common;
 
 namespace DemoApp.Tester.Processes;
 
@@ -13,7 +14,7 @@ internal static class StartInfo
         {
             // As in cmd, the current folder comes first.
             var path = $"{Environment.CurrentDirectory};{Environment.GetEnvironmentVariable("PATH")}";
-            program = FindOnWindows(program, path, Environment.GetEnvironmentVariable("PATHEXT"));
+            program = ProgramPath.FindOnWindows(program, path, Environment.GetEnvironmentVariable("PATHEXT"));
         }
         return new(program, command.Skip(1));
     }
@@ -23,13 +24,4 @@ internal static class StartInfo
     /// </summary>
     public static ProcessStartInfo ForShell(string command) =>
         OperatingSystem.IsWindows() ? new("cmd", $"/d /s /c \"{command}\"") : new("/bin/sh", ["-c", command]);
-
-    /// <summary>Finds scripts such as <c>npm.cmd</c> too. <see cref="Process"/> tries only <c>.exe</c>.</summary>
-    /// <param name="command">A name, or a path.</param>
-    /// <param name="path">The value of PATH.</param>
-    /// <param name="extensions">The value of PATHEXT.</param>
-    public static string FindOnWindows(string command, string? path, string? extensions) => (
-        from directory in Path.IsPathRooted(command) ? [""] : (path ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries)
-        from extension in (extensions ?? ".com;.exe;.bat;.cmd").Split(';', StringSplitOptions.RemoveEmptyEntries)
-        select Path.GetFullPath(Path.Combine(directory.Trim('"'), command + extension))).FirstOrDefault(File.Exists) ?? command;
 }

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Text.RegularExpressions;
+using DemoApp.Common;
 using DemoApp.Tester.Wire;
 
 namespace DemoApp.Tester.Servers;

@@ -1,6 +1,6 @@
 using System.CommandLine;
+using DemoApp.Common;
 using DemoApp.Platform.Settings;
-using DemoApp.Tester.Servers;
 
 namespace DemoApp.Cli;
 

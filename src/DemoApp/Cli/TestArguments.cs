@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using DemoApp.Common;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
 using DemoApp.Tester;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using DemoApp.Common;
 using DemoApp.Tester;
 using DemoApp.Tester.Output;
-using DemoApp.Tester.Servers;
 using static DemoApp.Cli.TestArguments;
 
 namespace DemoApp.Cli;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using DemoApp.Cli;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Setup;
 using DemoApp.Kubernetes;
@@ -23,7 +24,7 @@ internal static class CheckHost
     private static readonly Type[] Observers =
     [
         typeof(ClusterWatchers), typeof(TestdbSites), typeof(DatabaseTunnels), typeof(DatabaseFollower), typeof(ClusterFollower),
-        typeof(ClusterHistories),
+        typeof(DiagnosisService),
     ];
 
     public static async Task RunAsync(StartOptions start, Func<StartOptions, WebApplication> build)

@@ -1,5 +1,5 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
@@ -40,9 +40,9 @@ internal static class ExitNotice
         var repair = $"  {DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}";
         return world.Diagnose(cluster.Name) switch
         {
-            { InRecovery: true } => [$"{cluster.Name} is still in recovery. Once its rec is Running, repair its database:", repair],
-            { Incident: { EndedAt: null, Recovery: true }, Facts.IsDatabaseDown: true } =>
-                [$"{cluster.Name} is still broken. To repair its database:", repair],
+            { Phase: ClusterPhase.Recovering } =>
+                [$"{cluster.Name} is still in recovery. Once its rec is Running, repair its database:", repair],
+            { IsUnrepaired: true } => [$"{cluster.Name} is still broken. To repair its database:", repair],
             _ when !cluster.Connected =>
                 [$"DemoApp cannot reach {cluster.Name}, so it does not know whether that is broken:", $"  {cluster.Line("get", "rec")}"],
             { Nodes.Quorum: false } =>
@@ -50,7 +50,7 @@ internal static class ExitNotice
                 $"{cluster.Name} has no quorum. If its pods do not return, recover it, and repair its database once its rec is Running:",
                 $"  {RecoverySteps.PatchLine(cluster)}", repair,
             ],
-            { Repair: RepairNeed.Unknown, Facts.IsBlocked: false } =>
+            { Phase: ClusterPhase.Down, Repair: RepairNeed.Unknown } =>
                 [$"The database in {cluster.Name} does not answer. If it waits for a repair:", repair],
             _ => [],
         };

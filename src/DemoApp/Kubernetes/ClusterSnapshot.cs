@@ -199,6 +199,9 @@ internal sealed record PodSnapshot(string Name, string Ready, string Status, str
 
     public bool IsNode { get; init; }
 
+    /// <summary>The version of its StatefulSet's template.</summary>
+    public string? Revision { get; init; }
+
     public bool IsDeleting { get; init; }
 
     public ImmutableArray<string> Finalizers { get; init; } = [];

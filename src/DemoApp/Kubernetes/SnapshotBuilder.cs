@@ -104,6 +104,7 @@ internal static class SnapshotBuilder
         {
             Uid = pod.Uid(),
             IsNode = IsNode(pod),
+            Revision = pod.GetLabel("controller-revision-hash"),
             IsDeleting = pod.DeletionTimestamp() is not null,
             Finalizers = [.. (pod.Finalizers() ?? []).Take(PlainText.Most).Select(finalizer => PlainText.Of(finalizer))],
             UnreadySince = UnreadySince(pod)?.ToUniversalTime(),

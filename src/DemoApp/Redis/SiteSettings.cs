@@ -1,6 +1,6 @@
+using DemoApp.Common;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis.Connections;
-using DemoApp.Tester.Servers;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis;

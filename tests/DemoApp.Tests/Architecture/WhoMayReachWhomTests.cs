@@ -1,4 +1,5 @@
 using System.Reflection;
+using DemoApp.Common;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
@@ -82,7 +83,7 @@ public sealed class WhoMayReachWhomTests
     {
         var parts = Lab.SelectMany(assembly => assembly.GetTypes()).Select(type => type.Namespace?.Split('.'))
             .Where(names => names is ["DemoApp", "Lab", _, ..]).Select(names => $"Lab.{names![2]}").Distinct()
-            .Concat(SourceDependencies.Parts.Keys).Append("Tester");
+            .Concat(SourceDependencies.Parts.Keys).Append("Tester").Append("Common");
         Assert.Equal(parts.Order(StringComparer.Ordinal), Table.Keys.Order(StringComparer.Ordinal));
     }
 
@@ -129,7 +130,7 @@ public sealed class WhoMayReachWhomTests
     private static void Holds(string part, IEnumerable<string> never)
     {
         // The namespace itself and those below it, not those that merely begin with the same letters.
-        var types = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly]).That()
+        var types = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly, typeof(RedisUrl).Assembly]).That()
             .ResideInNamespaceMatching($@"^{part.Replace(".", @"\.", StringComparison.Ordinal)}(\.|$)");
         Assert.NotEmpty(types.GetTypes());
         var result = types.ShouldNot().HaveDependencyOnAny([.. never]).GetResult();

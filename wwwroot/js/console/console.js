@@ -75,7 +75,7 @@ function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
   byId("diagram").removeAttribute("aria-busy");
-  const { story, caption, closing, lesson } = follow(feed, live.now());
+  const { story, caption, closing, lesson } = follow(feed);
   byId("caption").classList.toggle("stale", lost);
   const endedRun = head.show(feed, caption, lesson);
   showLessonResult(lesson);

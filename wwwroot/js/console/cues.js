@@ -13,8 +13,8 @@
  * @param {Story} operation
  */
 export function cueOf(cues, act, operation) {
-  const ofAct = cues.filter((cue) => cue.act === act);
-  return ofAct[operation.story.act === act ? ofAct.length - 1 : 0];
+  const ofAct = cues.filter((cue) => cue.act === act), observed = operation.story.act;
+  return act === operation.story.next && ofAct.length > 1 ? ofAct[0] : cues.findLast((cue) => cue.act === observed);
 }
 
 /**

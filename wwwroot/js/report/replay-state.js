@@ -46,8 +46,7 @@ export function momentsOf(report, history) {
 
 /** Returns the stage's headline and caption at an offset. */
 export function captionAt(report, history, offset) {
-  const now = momentOf(report, offset);
-  return captionOf(feedAt(report, history, now), now);
+  return captionOf(feedAt(report, history, momentOf(report, offset)));
 }
 
 /**
@@ -90,10 +89,8 @@ export function stopsOf(report, history) {
  * @returns {{ act: string, end: number }[]}
  */
 function actsOf(report, history) {
-  // An operation changes the headline too, and its start or end may have no frame.
-  const operationTimes = (report.operations ?? []).flatMap(({ startedAt, finishedAt }) => [startedAt, finishedAt].filter(Boolean));
-  const times = new Set([...history.frames.map(({ at }) => at), ...operationTimes.map(Date.parse)]), { to } = spanOf(report);
-  const changes = [...times].map((at) => offsetOf(report, at)).filter((offset) => offset <= to).sort((a, b) => a - b);
+  const { to } = spanOf(report), times = new Set(history.frames.map(({ at }) => offsetOf(report, at)));
+  const changes = [...times].filter((offset) => offset <= to);
   const acts = changes.map((offset) => captionAt(report, history, offset).act);
   return changes.flatMap((offset, i) => {
     const act = acts[i], end = i + 1 < changes.length ? Math.max(offset, changes[i + 1] - MARGIN) : to;

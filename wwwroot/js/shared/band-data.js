@@ -1,8 +1,7 @@
 // @ts-check
-// The last minutes of one cluster as spans of state, for its shop and for its database. Pure.
+// Chooses the part of the server's bands that a screen shows. Pure.
 import { clockOf } from "./format.js";
 import { historyOf } from "./history.js";
-import { clusterState, pageState } from "./words.js";
 
 /** @typedef {{ state: string, from: number, to: number }} Span */
 /**
@@ -20,7 +19,6 @@ const MINUTE = 60_000, WINDOWS = [1, 2, 3, 4, 6, 10, 15].map((minutes) => minute
 /** The window starts at least this long before an outage. */
 const LEAD_MS = 10_000;
 const TICK_STEPS = [5, 15, 30, 60, 120, 300, 600, 1800].map((seconds) => seconds * 1000);
-const VISITOR_STATES = { 200: "Serving", 500: "Down", 504: "Silent" };
 
 /**
  * Returns the bands of the cluster that the outage is in, in a window that holds the outage.
@@ -59,24 +57,11 @@ export function bandsOfRun(report, cluster) {
  * @param {number} since Outages that were over by then are left out.
  */
 function spansOf(cluster, history, from, knownUntil, since) {
-  const observedFrom = history.frames[0]?.at ?? knownUntil;
-  const past = history.frames.filter((frame) => frame.at <= knownUntil);
-  const observed = (stateOf) => past.map((frame, i) => ({
-    state: stateOf(frame.clusters.find(({ name }) => name === cluster) ?? {}), from: frame.at, to: past[i + 1]?.at ?? knownUntil,
-  }));
-  // The recorded events do not always show how a federated route did, and none are from before a restart. The built-in visitor
-  // measured both.
-  const measured = history.samples.filter((sample) => sample.until > from && sample.at < knownUntil).flatMap((sample) => {
-    const state = VISITOR_STATES[sample.sites[cluster]?.visitor ?? 0];
-    return state ? [{ state, from: sample.at, to: Math.min(sample.until, knownUntil) }] : [];
-  });
-  const shop = [{ state: "Unknown", from, to: observedFrom }, ...observed(pageState)]
-    .flatMap((span) => (span.state === "Unknown" ? clip(measured, span.from, span.to) : [span]));
-  const database = merge(observed(clusterState));
+  const { shop, database } = history.bands.find(({ site }) => site === cluster) ?? { shop: [], database: [] };
   const start = Math.max(from, database.findLast((span) => span.state !== "Serving" && span.to <= since)?.to ?? from);
-  const steps = past.flatMap(({ at, step }) =>
+  const steps = history.frames.filter(({ at }) => at <= knownUntil).flatMap(({ at, step }) =>
     (step && at >= Math.max(from, since) && (step.cluster ?? cluster) === cluster ? [{ name: step.name, at }] : []));
-  return { cluster, from, steps, shop: merge(clip(shop, start, knownUntil)), database: clip(database, start, knownUntil) };
+  return { cluster, from, steps, shop: clip(shop, start, knownUntil), database: clip(database, start, knownUntil) };
 }
 
 /**
@@ -108,16 +93,4 @@ export function ticksOf({ from, to, beganAt }, maxTicks) {
 function clip(spans, from, to) {
   return spans.map((span) => ({ ...span, from: Math.max(span.from, from), to: Math.min(span.to, to) }))
     .filter((span) => span.to > span.from);
-}
-
-/** @param {Span[]} spans */
-function merge(spans) {
-  /** @type {Span[]} */
-  const merged = [];
-  for (const span of spans.filter(({ state }) => state !== "Unknown")) {
-    const last = merged.at(-1);
-    if (last?.state === span.state && last.to >= span.from) last.to = span.to;
-    else merged.push({ ...span });
-  }
-  return merged;
 }

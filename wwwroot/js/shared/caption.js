@@ -4,7 +4,7 @@ import { TITLES } from "./acts.js";
 import { connectionNews } from "./connection-caption.js";
 import { serversOf } from "./diagram/model.js";
 import { latency, listOf } from "./format.js";
-import { AFTERMATH_MS, endsAfter, repairOf, sinceEnd } from "./incidents.js";
+import { repairOf } from "./incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
 
 /** @typedef {import("./incidents.js").Incident} Incident */
@@ -14,10 +14,11 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
  */
 /**
  * What one cluster has to tell. A `title` replaces that of the act.
- * @typedef {{ text: string, title?: string, headline?: string }} News
+ * @typedef {{ text: string, title?: string, headline?: string, act?: string }} News
  */
 
-const FAULT = "Network fault";
+const FAULT = "Network fault", POD_LOST = "Pod lost";
+const INITIAL_STATE = "Everything is back in its initial state: every shop uses the database in its own cluster.";
 const HEADLINES = {
   healthy: "The shop depends on its database.",
   breaking: "The database is losing its pods.",
@@ -34,97 +35,105 @@ const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times ou
 
 /**
  * @param {{ clusters: any[], operations: any[], outage: any }} feed
- * @param {number} now
  * @returns {Caption}
  */
-export function captionOf(feed, now) {
+export function captionOf(feed) {
   /** @type {News} */
-  const news = connectionNews(feed.clusters) ?? newsOf(feed, now);
-  const { act } = feed.outage;
+  const news = connectionNews(feed.clusters) ?? newsOf(feed);
+  const act = news.act ?? feed.outage.act;
   return { title: news.title ?? TITLES[act], headline: news.headline, text: news.text, act: news.title ? null : act };
 }
 
 /** @returns {News} */
-function newsOf({ clusters, operations, outage: { act, cluster: name, ended } }, now) {
-  if (operations.some(({ kind, status }) => kind === "reset" && status === "running")) {
+function newsOf({ clusters, operations, outage: { phase, cluster: name } }) {
+  if (phase === "Resetting") {
     return { headline: HEADLINES.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
   }
-
   const cluster = clusters.find((candidate) => candidate.name === name), incident = cluster?.diagnosis.incident;
   if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
-    const news = outage(cluster, clusters, incident, operations);
+    const news = outage(cluster, clusters, phase);
     if (!news.title && isFailing(clusterState(cluster))) news.headline ??= HEADLINES.outage;
     const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
   if (incident?.endedAt === null) return degraded(cluster, incident);
 
-  const unknown = clusters.filter((one) => clusterState(one) !== "Serving").map((other) => other.name);
+  const unknown = clusters.filter((other) => clusterState(other) !== "Serving").map((other) => other.name);
   if (unknown.length > 0) return { title: "Connecting", text: `Waiting for the first probe of the database in ${listOf(unknown)}.` };
-  const [inactive] = clusters.flatMap((one) => one.faults ?? []);
+  const [inactive] = clusters.flatMap((other) => other.faults ?? []);
   if (inactive) return { title: FAULT, text: inactive.caption };
-  const ending = incident && (ended || act === "repair") ? aftermath(name, incident, operations, now, act) : null;
-  // A restart loses the incident, but a story still knows that it was repaired.
-  return ending ?? (act === "repair" ? { ...routing(clusters, act), headline: HEADLINES.repair } : routing(clusters, act));
+  switch (phase) {
+    case "Repaired": return repaired(name, incident && repairOf(name, incident, operations));
+    case "Recovered": return { title: "Recovered", text: recovered(name, incident) };
+    case "Closed": return { act: "reset", headline: HEADLINES.reset, text: INITIAL_STATE };
+    default: return routing(clusters);
+  }
 }
 
-/**
- * @param {Incident} incident
- * @returns {News}
- */
-function outage(cluster, clusters, incident, operations) {
-  const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes, shop = pageState(cluster), fault = blockingFault(cluster);
-  const service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
+/** @param {any} cluster @param {any[]} clusters @param {string} phase The outage's. @returns {News} */
+function outage(cluster, clusters, phase) {
+  const { name } = cluster, shop = pageState(cluster), service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
   const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
   const effect = isFailedOver ? ` The shop works via ${target}.` : EFFECTS[shop] ?? "";
 
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
-  if (operations.some((one) => one.kind === "repair" && one.status === "running" && one.clusters?.includes(name))) {
-    return { headline: HEADLINES.repair, text: `rladmin is recovering the database in ${name}.` };
-  }
-  // A route is news only if it changed during the outage. In the second round it did not, and the caption tells the takeaways instead.
-  if (isFailedOver && incident.failedOver) {
+  if (phase === "Repairing") return { headline: HEADLINES.repair, text: `rladmin is recovering the database in ${name}.` };
+  if (phase === "FailingOver" && isFailedOver) {
     const router = service === GROUP ? "the Redis client" : service;
     const text = `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.`;
     return { headline: HEADLINES.failover, text };
   }
-  if (fault) {
-    const what = fault.latencyMs ? `delay of ${latency(fault.latencyMs)} holds up` : "partition cuts off";
-    const pods = quorum && ready === total ? " Its pods are fine." : "";
-    return { title: FAULT, text: `A network ${what} the database in ${name}.${pods}${effect}` };
-  }
-  const reachesOthers = (cluster.federated ?? []).some((endpoint) => endpoint.ready && endpoint.status === "Serving");
-  if (service === OWN && reachesOthers && !incident.wasFederated) {
+  if (phase === "FailingOver" && service === OWN && cluster.federated?.some(({ ready, status }) => ready && status === "Serving")) {
     return { text: `testdb-federated now reaches the other clusters, but the shop in ${name} does not use it yet.` };
   }
-  // The operator never recovers a database, so the room must not expect that while it is still rebuilding the cluster.
-  if (cluster.diagnosis.repair === "Needed" || (cluster.diagnosis.inRecovery && quorum && incident.lostQuorum)) {
-    if (cluster.lesson !== "PodsBack" && ready < total) {
-      return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.${effect}` };
-    }
-    return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.${effect}` };
+  const news = (CAUSES[cluster.diagnosis.phase] ?? down)(cluster);
+  // A takeover is over before the room could read what it does to the shop.
+  return news.title === POD_LOST ? news : { ...news, text: `${news.text}${effect}` };
+}
+
+/** @type {Record<string, (cluster: any) => News>} */
+const CAUSES = { Faulted: faulted, Recovering: recovering, AwaitingRepair: podsBack };
+
+/** @returns {News} */
+function faulted(cluster) {
+  const { ready, total, quorum } = cluster.diagnosis.nodes, delayMs = blockingFault(cluster)?.latencyMs;
+  const what = delayMs ? `delay of ${latency(delayMs)} holds up` : "partition cuts off";
+  return { title: FAULT,
+    text: `A network ${what} the database in ${cluster.name}.${quorum && ready === total ? " Its pods are fine." : ""}` };
+}
+
+/** @returns {News} */
+function recovering(cluster) {
+  const { name, diagnosis: { nodes: { ready, total, quorum }, incident } } = cluster;
+  if (quorum && incident.lostQuorum) return podsBack(cluster);
+  if (quorum !== false) return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.` };
+  if (ready === 0 || incident.lostPods < total) return down(cluster);
+  return { headline: HEADLINES.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.` };
+}
+
+/** @returns {News} */
+function podsBack({ name, diagnosis: { nodes: { ready, total, quorum } } }) {
+  if (quorum && ready < total) {
+    return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.` };
   }
-  if (quorum === false && incident.recovery && incident.lostPods === total && ready > 0) {
-    const text = `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.${effect}`;
-    return { headline: HEADLINES.podsReturning, text };
-  }
+  return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.` };
+}
+
+/** @returns {News} */
+function down(cluster) {
+  const { name, diagnosis: { nodes: { ready, total, quorum }, incident } } = cluster;
+  const lostPods = incident?.endedAt === null ? incident.lostPods : 0;
   if (quorum === false) {
-    const lost = incident.lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(incident.lostPods, total)}`;
-    const headline = ready === 0 ? HEADLINES.noPods : HEADLINES.noQuorum;
-    return { headline, text: `${name} ${lost}.${effect}` };
+    const lost = lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(lostPods, total)}`;
+    return { headline: ready === 0 ? HEADLINES.noPods : HEADLINES.noQuorum, text: `${name} ${lost}.` };
   }
-  if (cluster.diagnosis.inRecovery) {
-    return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.${effect}` };
-  }
-  if (incident.lostQuorum && incident.lostPods > 0) {
-    return { text: `${name} has its quorum back, but its database is not serving yet.${effect}` };
-  }
-  if (incident.lostPods > 0) {
-    const lost = podCount(incident.lostPods, total);
-    return { title: "Pod lost", text: `${name} lost ${lost} but keeps its quorum. The database is failing over to another pod.` };
+  if (lostPods > 0 && incident.lostQuorum) return { text: `${name} has its quorum back, but its database is not serving yet.` };
+  if (lostPods > 0) {
+    const text = `${name} lost ${podCount(lostPods, total)} but keeps its quorum. The database is failing over to another pod.`;
+    return { title: POD_LOST, text };
   }
   const symptom = clusterState(cluster) === "Down" ? "rejects the shop's requests" : "accepts connections but does not respond";
-  return { text: `The database in ${name} ${symptom}.${effect}` };
+  return { text: `The database in ${name} ${symptom}.` };
 }
 
 /**
@@ -134,53 +143,40 @@ function outage(cluster, clusters, incident, operations) {
  */
 function degraded(cluster, incident) {
   const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes, [fault] = activeFaults(cluster);
-  if (cluster.diagnosis.inRecovery) {
+  if (cluster.diagnosis.phase === "Recovering") {
     const text = `Cluster recovery has started in ${name}: the operator deletes all its Redis pods.`;
     return { headline: HEADLINES.breaking, text };
   }
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
   if (fault) return { title: FAULT, text: fault.caption };
+  if (ready === total) return { title: "Degraded", text: `The Redis cluster in ${name} is in state ${cluster.rec?.state}, but serves.` };
   if (quorum === false) return { text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
   if (incident.lostPods === 0 || incident.recovery || incident.lostQuorum) {
     const text = `${ready} of ${total} Redis pods are ready in ${name}. That is a quorum, so the database is serving.`;
     return { title: "Pods starting", text };
   }
-  const title = cluster.rec?.state === "RunningRollingUpdate" ? "Rolling update" : "Pod lost";
+  const title = cluster.rec?.state === "RunningRollingUpdate" ? "Rolling update" : POD_LOST;
   const lost = podCount(incident.lostPods, total);
   return { title, text: `${name} lost ${lost}. The other ${ready} keep the quorum, so the database is serving.` };
 }
 
-/**
- * Tells how the incident ended, unless a reset or a change of route has come since.
- * @param {Incident} last
- * @returns {News | null}
- */
-function aftermath(name, last, operations, now, act) {
-  const isSuperseded = sinceEnd(last, now) > AFTERMATH_MS
-    || operations.some((operation) => ["Route", "Everything"].includes(operation.subject) && endsAfter(operation, last.endedAt ?? ""));
-  if (isSuperseded && act !== "repair") return null;
+/** @param {string} name @param {ReturnType<typeof repairOf>} repair @returns {News} */
+function repaired(name, repair) {
+  if (!repair?.source) return { headline: HEADLINES.repair, text: `The database in ${name} was repaired and is serving again.` };
+  const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
+  return { headline: HEADLINES.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
+}
 
-  const repair = repairOf(name, last, operations);
-  if (repair?.source) {
-    const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
-    return { headline: HEADLINES.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
-  }
-  if (repair || (last.recovery && act === "repair")) {
-    return { headline: HEADLINES.repair, text: `The database in ${name} was repaired and is serving again.` };
-  }
-  if (last.recovery) return null;
-  const title = "Recovered";
-  if (last.faults.length > 0) return { title, text: `The network fault in ${name} has ended. Nothing had to be repaired.` };
-  if (last.lostQuorum) return { title, text: `${name} has its pods and its quorum back, and the database is serving again.` };
-  if (last.lostPods > 0) {
-    const pods = last.lostPods > 1 ? "pods" : "pod";
-    return { title, text: `Kubernetes replaced the lost ${pods} in ${name}. The quorum held, so nothing had to be repaired.` };
-  }
-  return last.downtime ? { title, text: `The database in ${name} is serving again.` } : null;
+/** @param {string} name @param {Incident} incident */
+function recovered(name, { faults, lostQuorum, lostPods }) {
+  if (faults.length > 0) return `The network fault in ${name} has ended. Nothing had to be repaired.`;
+  if (lostQuorum) return `${name} has its pods and its quorum back, and the database is serving again.`;
+  if (lostPods === 0) return `The database in ${name} is serving again.`;
+  return `Kubernetes replaced the lost ${lostPods > 1 ? "pods" : "pod"} in ${name}. The quorum held, so nothing had to be repaired.`;
 }
 
 /** @returns {News} */
-function routing(clusters, act) {
+function routing(clusters) {
   const routed = clusters.filter((one) => (one.route?.service ?? OWN) !== OWN);
   if (routed.length > 0) {
     const shops = routed.length === 1 ? `The shop in ${routed[0].name} uses` : `${routed.length} shops use`;
@@ -190,9 +186,6 @@ function routing(clusters, act) {
   }
   if (clusters.some((one) => one.federated)) {
     return { text: "Every database is serving. testdb-federated reaches them all, but no shop uses it yet." };
-  }
-  if (act === "reset") {
-    return { headline: HEADLINES.reset, text: "Everything is back in its initial state: every shop uses the database in its own cluster." };
   }
   const where = clusters.length > 1 ? " in the shop's own cluster" : "";
   return { headline: HEADLINES.healthy, text: `Every page view reads and writes the Redis database${where}.` };

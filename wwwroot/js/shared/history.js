@@ -8,13 +8,14 @@ import { OWN } from "./words.js";
  * @typedef {{ at: number, values: Record<string, any>, clusters: any[], outage: any, step?: Step }} Frame
  */
 /**
- * One second, or several in a report that was shortened. `visitor` is the status code that the built-in visitor got.
- * @typedef {{ at: number, until: number, sites: Record<string, { lagMs: number | null, visitor: number | null }> }} Sample
+ * One second, or several in a report that was shortened.
+ * @typedef {{ at: number, until: number, sites: Record<string, { lagMs: number | null }> }} Sample
  */
-/** @typedef {{ frames: Frame[], samples: Sample[] }} History */
+/** @import { Span } from "./band-data.js" */
+/** @typedef {{ frames: Frame[], samples: Sample[], bands: { site: string, shop: Span[], database: Span[] }[] }} History */
 
 /** @type {History} */
-export const emptyHistory = { frames: [], samples: [] };
+export const emptyHistory = { frames: [], samples: [], bands: [] };
 
 /**
  * @param {any} record A report, or a first answer of /api/v1/timeline.
@@ -23,7 +24,7 @@ export const emptyHistory = { frames: [], samples: [] };
  */
 export function historyOf(record, from) {
   const start = (record.start ?? []).map(({ name, values, lesson, diagnosis }) => [name, { ...values, lesson, diagnosis }]);
-  return extendHistory({ frames: [frameOf(Object.fromEntries(start), from, record.outageAtStart)], samples: [] }, record);
+  return extendHistory({ ...emptyHistory, frames: [frameOf(Object.fromEntries(start), from, record.outageAtStart)] }, record);
 }
 
 /**
@@ -31,7 +32,7 @@ export function historyOf(record, from) {
  * @param {any} record The events and seconds that follow.
  * @returns {History}
  */
-export function extendHistory(history, { events, seconds }) {
+export function extendHistory(history, { at: answeredAt, events, seconds, bands }) {
   const frames = [...history.frames];
   for (const { at, cluster, kind, value, lesson, diagnoses = {}, outage, step } of events) {
     const last = frames[frames.length - 1], values = { ...last.values };
@@ -41,9 +42,13 @@ export function extendHistory(history, { events, seconds }) {
   }
   const samples = seconds.at.map((second, i) => ({
     at: second * 1000, until: (second + seconds.step) * 1000,
-    sites: Object.fromEntries(seconds.sites.map((one) => [one.site, { lagMs: one.lagMs?.[i] ?? null, visitor: one.visitor?.[i] ?? null }])),
+    sites: Object.fromEntries(seconds.sites.map(({ site, lagMs }) => [site, { lagMs: lagMs?.[i] ?? null }])),
   }));
-  return { frames, samples: [...history.samples, ...samples] };
+  // A span that reaches the time of a live answer goes on until the next one.
+  const toSpans = (spans) => spans.map(({ state, from, to }, i) =>
+    ({ state, from: from * 1000, to: i === spans.length - 1 && to * 1000 >= Date.parse(answeredAt) ? Infinity : to * 1000 }));
+  const spans = bands.map(({ site, shop, database }) => ({ site, shop: toSpans(shop), database: toSpans(database) }));
+  return { frames, samples: [...history.samples, ...samples], bands: spans };
 }
 
 /**
@@ -52,9 +57,9 @@ export function extendHistory(history, { events, seconds }) {
  * @param {number} from
  * @returns {History}
  */
-export function trimHistory({ frames, samples }, from) {
+export function trimHistory({ frames, samples, bands }, from) {
   const first = Math.max(0, frames.findLastIndex((frame) => frame.at <= from));
-  return { frames: frames.slice(first), samples: samples.filter((sample) => sample.until > from) };
+  return { frames: frames.slice(first), samples: samples.filter((sample) => sample.until > from), bands };
 }
 
 /**

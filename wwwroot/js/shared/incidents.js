@@ -7,19 +7,11 @@
  */
 /** @typedef {{ name: string, state: "ready" | "starting" | "gone" | "unknown" }} Pod */
 /** @typedef {{ pods: Pod[], ready: number, total: number, needed: number, quorum: boolean | null }} Nodes */
-/** @typedef {{ nodes: Nodes, inRecovery: boolean, repair: string, incident: Incident | null, failure: string | null }} Diagnosis */
-
-/** The end of an incident stays on the screen this long. */
-export const AFTERMATH_MS = 30_000;
+/** @typedef {{ phase: string, nodes: Nodes, incident: Incident | null, failure: string | null }} Diagnosis */
 
 /** Returns the milliseconds since the incident ended, and 0 while it goes on. @param {Incident} incident @param {number} now */
 export function sinceEnd({ endedAt }, now) {
   return endedAt === null ? 0 : now - Date.parse(endedAt);
-}
-
-/** Returns whether the operation was still running at that time, or began later. @param {any} operation @param {string} time */
-export function endsAfter({ finishedAt }, time) {
-  return !finishedAt || Date.parse(finishedAt) >= Date.parse(time);
 }
 
 /**
@@ -30,8 +22,8 @@ export function endsAfter({ finishedAt }, time) {
  * @returns {{ source: "peers" | "disk" | null, peers: string } | null} Null if there was none, as after a repair with kubectl.
  */
 export function repairOf(name, incident, operations) {
-  const repair = operations.find((one) => one.kind === "repair" && one.clusters?.includes(name)
-    && ["running", "succeeded"].includes(one.status) && endsAfter(one, incident.beganAt));
+  const repair = operations.find(({ kind, clusters, status, finishedAt }) => kind === "repair" && clusters?.includes(name)
+    && (status === "running" || (status === "succeeded" && Date.parse(finishedAt) >= Date.parse(incident.beganAt))));
   if (!repair) return null;
   const peers = (repair.steps ?? []).map((step) => step.facts?.resyncedFrom).find(Boolean);
   if (!peers?.length) return { source: peers ? "disk" : null, peers: "" };

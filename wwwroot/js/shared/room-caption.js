@@ -6,10 +6,9 @@ import { followStory } from "./story.js";
 
 export function followCaption() {
   const latestStory = followStory();
-  /** @param {any} feed @param {number} now The server's time in milliseconds. */
-  return (feed, now) => {
-    const lesson = lessonOf(feed), closing = lesson === null && Boolean(feed.outage.ending?.story);
-    const act = closing ? "reset" : feed.outage.act;
-    return { story: latestStory(feed), act, caption: captionOf({ ...feed, outage: { ...feed.outage, act } }, now), closing, lesson };
+  /** @param {any} feed */
+  return (feed) => {
+    const caption = captionOf(feed), lesson = lessonOf(feed), closing = lesson === null && feed.outage.phase === "Closed";
+    return { story: latestStory(feed), act: caption.act ?? feed.outage.act, caption, closing, lesson };
   };
 }

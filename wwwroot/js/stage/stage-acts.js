@@ -108,7 +108,7 @@ export function createStageActs(head) {
     show(feed, nowMs) {
       const statusBefore = story?.status, screenBefore = screen;
       let act;
-      ({ story, act, caption, closing, lesson } = follow(feed, nowMs));
+      ({ story, act, caption, closing, lesson } = follow(feed));
       screen = clicker.show(feed);
       if (screen === dismissed) [closing, lesson] = [false, null];
       shownAt = nowMs;

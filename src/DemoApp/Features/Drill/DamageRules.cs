@@ -1,5 +1,5 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Drill;

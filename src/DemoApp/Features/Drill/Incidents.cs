@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 

@@ -1,5 +1,4 @@
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
@@ -29,17 +28,14 @@ internal sealed class LabReadiness(ObservedStates states, DrillSteps steps, Time
 
     private async Task<string?> FindProblemAsync(CancellationToken ct)
     {
-        if (StateDrift.Of(states.Current) is [var drift, ..])
+        if ((StateDrift.Of(states.Current).FirstOrDefault() ?? states.Current.FindUnsettled()) is { } problem)
         {
-            return drift;
+            return problem;
         }
+
+        // The drill also judges the replication and the shop's pods, which are no part of a cluster's phase.
         foreach (var cluster in states.Current.Clusters)
         {
-            var nodes = Quorum.Of(cluster);
-            if (nodes.Ready < nodes.Size || nodes.Pods.Any(pod => pod.IsDeleting))
-            {
-                return $"Not all database pods in {cluster.Name} are ready.";
-            }
             if (cluster.Databases.Any(database => database.IsReplicationDown))
             {
                 return $"The replication of {cluster.Name} is down.";

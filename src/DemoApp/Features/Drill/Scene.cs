@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using DemoApp.Auth;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Storage;
 using Microsoft.AspNetCore.Mvc;

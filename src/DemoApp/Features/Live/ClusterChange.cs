@@ -7,6 +7,14 @@ namespace DemoApp.Features.Live;
 /// <summary>Two consecutive views of one cluster.</summary>
 internal sealed record ClusterChange(ClusterView Before, ClusterView After)
 {
+    /// <summary>When the diagnosis saw an incident begin or end with this change; otherwise null.</summary>
+    public DateTimeOffset? IncidentAt => (Before.Diagnosis.OpenIncident, After.Diagnosis.Incident) switch
+    {
+        (null, { EndedAt: null } begun) when After.Diagnosis.HasBeenHealthy => begun.BeganAt,
+        (not null, { EndedAt: { } end }) => end,
+        _ => null,
+    };
+
     /// <summary>Returns whether a client that gets this JSON would see a difference, apart from what changes every second.</summary>
     public bool IsVisibleIn(JsonSerializerOptions json) => !Serialize(Before, json).SequenceEqual(Serialize(After, json));
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Lessons;
 using DemoApp.Kubernetes;
@@ -13,7 +14,7 @@ namespace DemoApp.Features.Live;
 /// <summary>Joins what Kubernetes and Redis say about each cluster.</summary>
 internal sealed class ClusterViews(
     ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, EndpointProbes probes, ObservedStates states,
-    ClusterHistories histories, OperationLog operations, HiddenStory story, TimeProvider time)
+    DiagnosisService diagnoses, OperationLog operations, HiddenStory story, TimeProvider time)
 {
     public ImmutableArray<ClusterView> Current => Read().Clusters;
 
@@ -26,7 +27,7 @@ internal sealed class ClusterViews(
     /// <summary>Builds all views from one snapshot.</summary>
     public (ImmutableArray<ClusterView> Clusters, OutageStatus Outage) Read()
     {
-        histories.Update();
+        diagnoses.Update();
         var world = states.Current with { AllOperations = operations.Current };
         var outage = LessonMenu.AddTo(OutageStatus.Find(world), world, operations.Stop);
         return ([.. world.Clusters.Select(cluster => Create(cluster, world, outage))], outage);
@@ -35,12 +36,21 @@ internal sealed class ClusterViews(
     /// <summary>Returns whether a probe, a route or a stored report has changed what the view says.</summary>
     public bool IsOutdated(ClusterView view)
     {
-        var health = testdb[view.Name];
+        var (health, diagnosis) = (testdb[view.Name], diagnoses.Diagnoses[view.Name]);
         return (health.Status, health.Since, RouteOf(view.Name)) != (view.Database.Status, view.Database.Since, view.Route)
-            || histories.Diagnoses[view.Name].Repair != view.Diagnosis.Repair;
+            || (diagnosis.Phase, diagnosis.Incident?.BeganAt) != (view.Diagnosis.Phase, view.Diagnosis.Incident?.BeganAt);
     }
 
     public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);
+
+    private static ClusterState StateOf(ClusterDiagnosis cluster) => cluster.Facts.Database switch
+    {
+        _ when cluster is { Phase: ClusterPhase.Recovering, Facts.IsCurrent: true } => ClusterState.Recovering,
+        TestdbStatus.Serving => ClusterState.Serving,
+        TestdbStatus.Refused => ClusterState.Down,
+        TestdbStatus.Silent => ClusterState.Silent,
+        _ => ClusterState.Unknown,
+    };
 
     private RouteView RouteOf(string cluster)
     {
@@ -54,11 +64,10 @@ internal sealed class ClusterViews(
 
     private ClusterView Create(ClusterSnapshot cluster, ObservedState world, OutageStatus outage)
     {
-        var (health, all) = (world.Health(cluster.Name)!, world.Clusters);
+        var (health, diagnosis, all) = (world.Health(cluster.Name)!, world.Diagnose(cluster.Name), world.Clusters);
         var home = cluster.Name == all[0].Name;
         return new(
-            cluster.Name, cluster.Kubectl, home, ClusterStates.Of(cluster, health.Status), cluster.Connected, cluster.ObservedAt,
-            cluster.Error,
+            cluster.Name, cluster.Kubectl, home, StateOf(diagnosis), cluster.Connected, cluster.ObservedAt, cluster.Error,
             cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(Pod)],
             new(cluster.Database, health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
                 health.ObservedAt)
@@ -67,12 +76,12 @@ internal sealed class ClusterViews(
                 TunnelBroken = health.TunnelError is not null,
                 NeverAnswered = health.NeverAnswered,
             },
-            RouteOf(cluster.Name), FederatedOf(cluster, world), ClusterHealth.From(cluster, health.Status), world.Diagnose(cluster.Name))
+            RouteOf(cluster.Name), FederatedOf(cluster, world), diagnosis)
         {
             Stale = cluster.Stale,
             Kubernetes = cluster.HasKubernetes,
             Next = new Guide(cluster, world, operations.Stop).Next(outage),
-            FailPage = FailPages.Describe(world.Diagnose(cluster.Name), operations.Current, story.IsOn),
+            FailPage = FailPages.Describe(diagnosis, operations.Current, story.IsOn),
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],
             MissingRights = [.. cluster.NotAllowed.Select(MissingRight.From)],
             Faults = FaultView.List(cluster, all, health.Status == TestdbStatus.Serving),

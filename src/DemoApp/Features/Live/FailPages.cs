@@ -1,5 +1,5 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Platform.Errors;
 
@@ -39,11 +39,11 @@ internal static class FailPages
         {
             { Facts.IsDatabaseDown: false } or { Facts.HasAccessProblem: true } => "",
             _ when isBeingRepaired => "The database is being repaired.",
-            { Facts.IsBlocked: true } => "A network fault is blocking the database. The presenter has to end it.",
-            { Repair: RepairNeed.Needed } =>
+            { Phase: ClusterPhase.Faulted } => "A network fault is blocking the database. The presenter has to end it.",
+            { Phase: ClusterPhase.AwaitingRepair } =>
                 $"The pods are {(areAllReady ? "back" : "coming back")}, but the database is not: a person has to repair it.",
             { Nodes.Quorum: false } => "Without a quorum there is no database.",
-            { InRecovery: true } => "The Redis cluster is in recovery. Its database is out until a person repairs it.",
+            { Phase: ClusterPhase.Recovering } => "The Redis cluster is in recovery. Its database is out until a person repairs it.",
             { Repair: RepairNeed.Unknown } when areAllReady => "The pods are ready, but the database does not answer.",
             _ => "",
         };

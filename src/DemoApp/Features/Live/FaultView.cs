@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
+using DemoApp.Platform;
 
 namespace DemoApp.Features.Live;
 
@@ -26,7 +28,7 @@ internal sealed record FaultView(
     public bool Active => Phase is FaultPhase.Injected or FaultPhase.Ending;
 
     /// <summary>Whether it keeps the database's responses from reaching the shop. A repair cannot help then.</summary>
-    public bool Blocks => Active && Type?.Blocks(LatencyMs) == true;
+    public bool Blocks => Active && NetworkFaults.Blocks(Kind, LatencyMs);
 
     /// <summary>Whether it is meant to stop replication to its peers.</summary>
     public bool CutsLink => Active && Type?.TargetsPeers == true;
@@ -50,7 +52,7 @@ internal sealed record FaultView(
 
     /// <summary>A fault of no known type may cause one too, unless it is on the replication link or adds only a short delay.</summary>
     [JsonIgnore]
-    public bool CanCauseOutage => Peers.IsDefaultOrEmpty && LatencyMs is null or >= FaultType.TimeoutLatencyMs;
+    public bool CanCauseOutage => Peers.IsDefaultOrEmpty && LatencyMs is null or >= NetworkFaults.TimeoutLatencyMs;
 
     private FaultType? Type => FaultTypes.Find(Kind);
 

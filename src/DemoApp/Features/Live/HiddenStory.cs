@@ -3,8 +3,9 @@ using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using DemoApp.Auth;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 
@@ -30,7 +31,7 @@ internal sealed class HiddenStory(StoryOptions options, OperationLog operations)
     public JsonSerializerOptions JsonFor(ClaimsPrincipal? caller) => IsFrom(caller) ? JsonWithoutCause : LiveMessage.Options;
 
     public static OutageStatus OutageWithoutCause(IEnumerable<ClusterView> clusters) =>
-        OutageStatus.Find([.. clusters.Select(cluster => cluster.Diagnosis.WithoutCause())], []);
+        OutageStatus.From(OutageState.Find([.. clusters.Select(cluster => cluster.Diagnosis.WithoutCause())], [], default));
 
     /// <summary>Omits the faults, clusterRecovery and what follows from them. The rec's state still shows a recovery.</summary>
     private static void LeaveOut(JsonTypeInfo type)
@@ -45,7 +46,8 @@ internal sealed class HiddenStory(StoryOptions options, OperationLog operations)
             type.Properties.Single(property => property.Name == "needsRepair").Get = _ => false;
             type.Properties.Single(property => property.Name == "next").Get = _ => NextStep.None;
             type.Properties.Single(property => property.Name == "diagnosis").Get = view => ((ClusterView)view).Diagnosis.WithoutCause();
-            type.Properties.Single(property => property.Name == "lesson").Get = view => ((ClusterView)view).Diagnosis.WithoutCause().Lesson;
+            type.Properties.Single(property => property.Name == "lesson").Get =
+                view => Projections.LessonOf(((ClusterView)view).Diagnosis.WithoutCause());
         }
     }
 }

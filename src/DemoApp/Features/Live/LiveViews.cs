@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
@@ -23,13 +23,13 @@ namespace DemoApp.Features.Live;
 internal sealed record ClusterView(
     string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
-    ImmutableArray<EndpointView>? Federated, [property: JsonIgnore] ClusterHealth Condition, ClusterDiagnosis Diagnosis)
+    ImmutableArray<EndpointView>? Federated, ClusterDiagnosis Diagnosis)
 {
     /// <summary>Read this to know whether the cluster is well. To know whether its shop works, read route.status.</summary>
-    public Health Health { get; init; } = Condition.Health;
+    public Health Health { get; init; } = Projections.HealthOf(Diagnosis);
 
     /// <summary>Which of the story's two states it shows now, if any.</summary>
-    public Lesson? Lesson { get; init; } = Diagnosis.Lesson;
+    public Lesson? Lesson { get; init; } = Projections.LessonOf(Diagnosis);
 
     /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
     public bool Kubernetes { get; init; } = true;
@@ -38,7 +38,7 @@ internal sealed record ClusterView(
     public ImmutableArray<StaleResource> Stale { get; init; } = [];
 
     /// <summary>Whether the operator is done, and the database waits for a person. It is false while the cause is hidden.</summary>
-    public bool NeedsRepair { get; init; } = Diagnosis.Repair == RepairNeed.Needed;
+    public bool NeedsRepair { get; init; } = Diagnosis.Phase == ClusterPhase.AwaitingRepair;
 
     /// <summary>What to do next. It is empty while the cause is hidden.</summary>
     public NextStep Next { get; init; } = NextStep.None;

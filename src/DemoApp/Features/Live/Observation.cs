@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 
 namespace DemoApp.Features.Live;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
@@ -118,7 +118,9 @@ internal sealed class ObservationStream(
         current = next;
         if (!changes.IsEmpty)
         {
-            PublishLocked(new ClustersChanged(time.GetUtcNow(), next.Clusters, changes, next.Outage));
+            // With the time of the diagnosis, a report has the same beginning and end as its incident.
+            var at = changes.Max(change => change.IncidentAt) ?? time.GetUtcNow();
+            PublishLocked(new ClustersChanged(at, next.Clusters, changes, next.Outage));
         }
     }
 

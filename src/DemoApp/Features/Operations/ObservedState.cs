@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
@@ -18,6 +18,9 @@ internal sealed record ObservedState(
 
     public ImmutableArray<OperationView> Running => [.. AllOperations.Where(operation => operation.IsRunning)];
 
+    public Intervention[] Interventions =>
+        [.. AllOperations.Select(view => new Intervention(view.Kind.Intent, view.Clusters, view.StartedAt, view.FinishedAt))];
+
     public Inventory Inventory { get; init; } = Inventory.Empty;
 
     /// <summary>The factor by which the lab scales its delays; 1 for real clusters.</summary>
@@ -28,9 +31,6 @@ internal sealed record ObservedState(
 
     /// <summary>Whether the clusters are the lab's. Those heal from more failures than real ones, and hold no valuable data.</summary>
     public bool IsLab { get; init; }
-
-    /// <summary>What was observed earlier in each cluster, by its name.</summary>
-    public ImmutableDictionary<string, ClusterHistory> Histories { get; init; } = ImmutableDictionary<string, ClusterHistory>.Empty;
 
     /// <summary>Whether nodes of a cluster may be removed; see <see cref="OperationOptions"/>.</summary>
     public bool CanRemoveNodes { get; init; }
@@ -44,9 +44,6 @@ internal sealed record ObservedState(
     /// <summary>Whether <c>Story:Hidden</c> is set, so that the room has to find the cause of each outage.</summary>
     public bool IsCauseHidden { get; init; }
 
-    /// <inheritdoc cref="ClusterHistories.StoredEnding"/>
-    public Ending? StoredEnding { get; init; }
-
     public DateTimeOffset Now { get; init; }
 
     public IEnumerable<string> Names => Clusters.Select(cluster => cluster.Name);
@@ -57,7 +54,7 @@ internal sealed record ObservedState(
 
     public SiteRoute Route(string cluster) => Routes.First(route => route.Site == cluster);
 
-    public ClusterHistory History(string cluster) => Histories.GetValueOrDefault(cluster, ClusterHistory.Unknown);
+    public ClusterHistory History(string cluster) => Diagnoses.GetValueOrDefault(cluster)?.History ?? ClusterHistory.Unknown;
 
     public ClusterDiagnosis Diagnose(string cluster)
     {
@@ -65,6 +62,8 @@ internal sealed record ObservedState(
         var facts = ClusterFacts.From(Cluster(cluster), Health(cluster), route.Service, route.Status);
         return ClusterDiagnosis.Next(Diagnoses.GetValueOrDefault(cluster), facts, Now);
     }
+
+    public ClusterDiagnosis[] DiagnoseAll() => [.. Names.Select(Diagnose)];
 
     /// <summary>Returns the last probe result of the cluster's local database.</summary>
     public TestdbHealth? Health(string cluster) => Testdb.FirstOrDefault(health => health.Site == cluster);
@@ -90,11 +89,17 @@ internal sealed record ObservedState(
     /// <summary>Returns whether the local database serves and no accepted operation is breaking it.</summary>
     public bool KeepsServing(string cluster) => Serves(cluster) && !Breaking.Contains(cluster);
 
-    /// <summary>Returns whether the cluster is healthy or only degraded, and no accepted operation is breaking it.</summary>
-    public bool IsHealthy(ClusterSnapshot cluster) =>
-        ClusterHealth.From(cluster, Health(cluster.Name)?.Status ?? TestdbStatus.Unknown).Health
-            is Operations.Health.Healthy or Operations.Health.Degraded
-        && !Breaking.Contains(cluster.Name);
+    /// <summary>Returns whether the cluster is available, and no accepted operation is breaking it.</summary>
+    public bool IsAvailable(ClusterSnapshot cluster) => Diagnose(cluster.Name).IsAvailable && !Breaking.Contains(cluster.Name);
+
+    /// <summary>Names a cluster that is not settled, as a sentence, or returns null.</summary>
+    public string? FindUnsettled() => DiagnoseAll().FirstOrDefault(cluster => !cluster.IsSettled) switch
+    {
+        null => null,
+        { Phase: ClusterPhase.Healthy } cluster => $"The database pods in {cluster.Facts.Name} are still being replaced.",
+        { Phase: ClusterPhase.Degraded, Facts.LacksPods: true } cluster => $"Not all database pods in {cluster.Facts.Name} are ready yet.",
+        var cluster => $"{cluster.Facts.Name} is not known to be healthy.",
+    };
 }
 
 /// <param name="Service">The service that the site's requests currently use.</param>

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Threading.Channels;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
@@ -10,22 +12,23 @@ namespace DemoApp.Features.Operations;
 /// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
 internal sealed class ObservedStates(
     ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
-    ClusterHistories histories, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
+    DiagnosisService diagnosis, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
     Target target, double labPace = 1, StoryOptions? story = null)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => target.IsLab;
 
-    public ObservedState Current => new(
+    public ObservedState Current => Read(diagnosis.Diagnoses);
+
+    /// <summary>The diagnoses are read first, because facts that are older than they are would look like a new incident.</summary>
+    private ObservedState Read(ImmutableDictionary<string, ClusterDiagnosis> diagnoses) => new(
         clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
     {
         IsLab = target.IsLab,
         Pace = target.IsLab ? labPace : 1,
         MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
         Now = time.GetUtcNow(),
-        Diagnoses = histories.Diagnoses,
-        Histories = histories.Current,
-        StoredEnding = histories.StoredEnding,
+        Diagnoses = diagnoses,
         IsCauseHidden = story is { Hidden: true },
         CanRemoveNodes = options.RemoveNodes,
         Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
@@ -49,41 +52,26 @@ internal sealed class ObservedStates(
     }
 
     /// <summary>Subscribes to all later states. None is dropped, so the subscriber also sees short-lived ones.</summary>
-    public Subscription Follow() => new(this);
+    public Subscription Follow() => new(this, diagnosis);
 
     internal sealed class Subscription : IDisposable
     {
         private readonly Channel<ObservedState> seen = Channel.CreateUnbounded<ObservedState>(new() { SingleReader = true });
         private readonly ObservedStates states;
+        private readonly DiagnosisService source;
 
-        public Subscription(ObservedStates states)
+        public Subscription(ObservedStates states, DiagnosisService source)
         {
-            this.states = states;
-            states.Changed(OnCluster, OnTestdb, follow: true);
-            seen.Writer.TryWrite(states.Current);
+            (this.states, this.source) = (states, source);
+            source.Changed += OnChanged;
+            OnChanged();
         }
 
         public ChannelReader<ObservedState> Seen => seen.Reader;
 
-        public void Dispose() => states.Changed(OnCluster, OnTestdb, follow: false);
+        public void Dispose() => source.Changed -= OnChanged;
 
-        private void OnCluster(ClusterSnapshot cluster) => OnTestdb();
-
-        private void OnTestdb() => seen.Writer.TryWrite(states.Current);
-    }
-
-    private void Changed(Action<ClusterSnapshot> onCluster, Action onTestdb, bool follow)
-    {
-        if (follow)
-        {
-            clusters.Changed += onCluster;
-            testdb.Changed += onTestdb;
-        }
-        else
-        {
-            clusters.Changed -= onCluster;
-            testdb.Changed -= onTestdb;
-        }
+        private void OnChanged() => seen.Writer.TryWrite(states.Current);
     }
 
     private SiteRoute RouteOf(TestdbSite site)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations;
@@ -31,6 +32,17 @@ internal abstract record OperationKind(string Name)
 
     /// <summary>Whether the kind brings the clusters closer to their initial state.</summary>
     public virtual bool Reverts => Heals;
+
+    /// <summary>What the kind means for the phase of an outage.</summary>
+    public Intent Intent => this switch
+    {
+        { Cause: not null } => Intent.Fail,
+        { Subject: OperationSubject.Route } => Intent.Reroute,
+        { Subject: OperationSubject.Story } => Intent.Present,
+        { Subject: OperationSubject.Everything } => Intent.Reset,
+        { Heals: true } => Subject == OperationSubject.Database ? Intent.Repair : Intent.Heal,
+        _ => Intent.Other,
+    };
 
     /// <summary>Whether <see cref="Undo"/> can succeed.</summary>
     public virtual bool CanUndo => false;

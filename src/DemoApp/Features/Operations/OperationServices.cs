@@ -1,4 +1,6 @@
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Setup;
@@ -24,7 +26,9 @@ internal static class OperationServices
             options.OperationFilter<OperationExamplesFilter>();
         });
         services.AddSingleton<OperationLog>();
-        services.AddShared<ClusterHistories>();
+        services.AddSingleton<FindUnhealedBreak>(s => cluster =>
+            BreakKind.FindUnhealed(s.GetRequiredService<OperationLog>().Current, cluster));
+        services.AddShared<DiagnosisService>();
         var pace = double.TryParse(configuration["Lab:Pace"], CultureInfo.InvariantCulture, out var factor) ? factor : 1;
         services.AddSingleton(s => ActivatorUtilities.CreateInstance<ObservedStates>(s, pace));
         services.AddSingleton<OperationGuards>();

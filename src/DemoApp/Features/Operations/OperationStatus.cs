@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DemoApp.Platform;
 
 namespace DemoApp.Features.Operations;
 
@@ -74,9 +75,6 @@ internal enum TimeLimitStatus
     /// <summary>The failure ended in another way, for example by a reset.</summary>
     [JsonStringEnumMemberName("not needed")] NotNeeded,
 }
-
-/// <summary>Refuses numbers, which could stand for no member.</summary>
-internal sealed class EnumNameConverter<T>() : JsonStringEnumConverter<T>(allowIntegerValues: false) where T : struct, Enum;
 
 internal static class StatusNames
 {

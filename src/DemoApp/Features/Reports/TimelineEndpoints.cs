@@ -18,7 +18,9 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
 {
     private const int FewestMinutes = 1;
     private const int MostMinutes = SecondLog.Kept / 60;
+    private static readonly TimeSpan BandLength = TimeSpan.FromMinutes(15);
     private volatile Written? last;
+    private volatile Replayed? replayed;
 
     /// <param name="minutes">How far back, without <paramref name="after"/>.</param>
     /// <param name="after">Begin of the last second the caller has; only what came later is answered.</param>
@@ -41,12 +43,29 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
                 DateTimeOffset.FromUnixTimeSeconds(now), SecondColumns.Of(names, seconds.Between(from)),
                 [.. EventsAfter(seen, isHidden).Where(e => after is not null || e.At >= begin)], key.Sequence)
             {
+                Bands = ReadBands(names, time.GetUtcNow()),
                 Start = after is null ? StartAt(begin, isHidden) : null,
                 StartAt = after is null ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(from, seconds.FirstRecorded ?? now)) : null,
             },
             LiveMessage.Options);
         last = new(key, bytes);
         return bytes;
+    }
+
+    private ImmutableArray<SiteBands> ReadBands(ImmutableArray<string> names, DateTimeOffset now)
+    {
+        var (sequence, current) = (events.Sequence, replayed);
+        if (current?.Sequence != sequence)
+        {
+            var (clusters, kept) = ReadLog(isHidden: false);
+            replayed = current = new(sequence, ClusterPeriod.List(clusters, kept, 0, double.MaxValue));
+        }
+
+        var columns = SecondColumns.Of(names, seconds.Between((now - BandLength).ToUnixTimeSeconds()));
+        var (from, to) = (Math.Max(TimeAxis.Seconds(now - BandLength), seconds.FirstRecorded ?? double.MaxValue), TimeAxis.Seconds(now));
+        return [.. columns.Sites.Select(site => SiteBands.Of(site, columns, current.Periods[site.Site].Select(Clip), default))];
+
+        ClusterPeriod Clip(ClusterPeriod period) => period with { From = Math.Max(period.From, from), To = Math.Min(period.To, to) };
     }
 
     /// <summary>An annotation depends on the earlier events too, so it starts from the oldest one.</summary>
@@ -80,12 +99,17 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
         return (new(start, kept.FirstOrDefault()?.At ?? time.GetUtcNow()), kept);
     }
 
+    private sealed record Replayed(long Sequence, ILookup<string, ClusterPeriod> Periods);
+
     private sealed record Written((long, long, long, long, bool, bool) Key, byte[] Bytes);
 }
 
 /// <param name="LastEvent">Number of the last event; smaller than one the caller has: the application has started anew.</param>
 internal sealed record TimelineAnswer(DateTimeOffset At, SecondColumns Seconds, ImmutableArray<TimelineEvent> Events, long LastEvent)
 {
+    /// <summary>The last 15 minutes of each cluster, also in an answer that continues an earlier one.</summary>
+    public ImmutableArray<SiteBands> Bands { get; init; }
+
     /// <summary>The clusters before the first event, as in a report. Null in an answer that continues an earlier one.</summary>
     public ImmutableArray<ClusterStart>? Start { get; init; }
 

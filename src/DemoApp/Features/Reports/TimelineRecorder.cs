@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -39,10 +38,7 @@ internal sealed class TimelineRecorder(
             seconds.Close(time.GetUtcNow(), runs.Add, stoppingToken);
             lock (gate)
             {
-                if (runs.AwaitsTime)
-                {
-                    runs.Step(new RunInput.Looked(HealthAt(time.GetUtcNow()), log.Sequence), AsRunStart(clusters));
-                }
+                runs.Step(Observe(time.GetUtcNow(), log.Sequence), AsRunStart(clusters));
             }
         }
     }
@@ -80,7 +76,7 @@ internal sealed class TimelineRecorder(
             }
         }
 
-        runs.Step(new RunInput.Looked(HealthAt(changed.At), lastEvent), AsRunStart(previous));
+        runs.Step(Observe(changed.At, lastEvent), AsRunStart(previous));
     }
 
     private void RecordOperation(OperationView operation, bool isNew, DateTimeOffset at)
@@ -115,19 +111,16 @@ internal sealed class TimelineRecorder(
         }
     }
 
-    private WorldHealth HealthAt(DateTimeOffset at)
+    private RunInput.Looked Observe(DateTimeOffset at, long lastEvent)
     {
         // The replay of a story is the fallback for a talk, so its run includes the last act.
         // A lesson does not count, because it waits for the end of the run.
         var isBusy = operations.Current.Any(operation => operation
             is { Status: OperationStatus.Running, Lesson: null } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
-        return new(at, [.. clusters.Select(cluster => cluster.Condition)], isBusy)
-        {
-            IsShopFailing = seconds.IsShopFailing,
-            CutOff = clusters.FirstOrDefault(cluster => cluster.Diagnosis.Facts.Faults.Contains(FaultTypes.LinkCut))?.Name,
-        };
+        return new(at, [.. clusters.Select(cluster => cluster.Diagnosis)], isBusy, seconds.IsShopFailing, lastEvent);
     }
 
     private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>
-        views.OrderBy(view => view.Name, StringComparer.Ordinal).Select(view => new ClusterStart(view.Name, ClusterValues.Of(view)));
+        views.OrderBy(view => view.Name, StringComparer.Ordinal)
+            .Select(view => new ClusterStart(view.Name, ClusterValues.Of(view)) { Health = view.Health });
 }

@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using DemoApp.Tester.Processes;
+using DemoApp.Common;
 using k8s.KubeConfigModels;
 
 namespace DemoApp.Kubernetes.Kubeconfigs;
@@ -86,7 +86,7 @@ internal sealed class PluginProcess(KubeconfigPlugin source, string folder, Kube
         if (OperatingSystem.IsWindows())
         {
             var path = Environment.GetEnvironmentVariable("PATH");
-            command = StartInfo.FindOnWindows(command, path, Environment.GetEnvironmentVariable("PATHEXT"));
+            command = ProgramPath.FindOnWindows(command, path, Environment.GetEnvironmentVariable("PATHEXT"));
         }
         var start = new ProcessStartInfo(command, plugin.Arguments ?? [])
         {

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
-using DemoApp.Tester.Servers;
+using DemoApp.Common;
 using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;

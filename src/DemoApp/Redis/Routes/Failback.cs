@@ -1,4 +1,3 @@
-
 namespace DemoApp.Redis.Routes;
 
 /// <summary>

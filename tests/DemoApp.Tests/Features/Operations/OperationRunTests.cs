@@ -85,7 +85,7 @@ public sealed class OperationRunTests
         using var sites = new TestdbSites(options, monitor, time, loggers);
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
         var states = new ObservedStates(
-            clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, new(), time), new(), options, time,
+            clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, _ => null, time), new(), options, time,
             services: null!, new(TargetKind.Lab, []));
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Redis;
+using DemoApp.Tests.Features.Diagnosis;
 
 namespace DemoApp.Tests.Features.Operations;
 
@@ -15,7 +17,10 @@ internal static class Worlds
         clusters, [.. clusters.Select(c => Health(c.Name, TestdbStatus.Serving))],
         [.. clusters.Select(c => new SiteRoute(c.Name, "testdb", ["testdb", "testdb-federated"]))])
     {
-        Histories = clusters.ToImmutableDictionary(c => c.Name, _ => ClusterHistory.Unknown with { WasReplicating = true }),
+        Diagnoses = clusters.ToImmutableDictionary(c => c.Name, c => ClusterDiagnosis.Next(null, Facts.Parse("blind", c.Name), Now) with
+        {
+            History = new(null, WasReplicating: true),
+        }),
     };
 
     public static ClusterSnapshot Cluster(string name, string state = "Running", bool recovery = false) =>

@@ -1,5 +1,5 @@
+using DemoApp.Common;
 using DemoApp.Redis.Connections;
-using DemoApp.Tester.Servers;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Access;

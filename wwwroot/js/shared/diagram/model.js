@@ -1,7 +1,7 @@
 // @ts-check
 // What the diagram shows of each cluster, as states and words. Pure.
 import { duration, listOf } from "../format.js";
-import { AFTERMATH_MS, endsAfter, repairOf, sinceEnd } from "../incidents.js";
+import { repairOf, sinceEnd } from "../incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
 
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
@@ -26,13 +26,14 @@ const STATUS = { Serving: ["200 OK"], Down: ["500 Error", "500"], Silent: ["504 
 const BEHIND_MS = 1000, SAMPLE_MAX_AGE_MS = 5000;
 
 /**
- * @param {{ clusters: any[], operations: any[] }} feed
+ * @param {{ clusters: any[], operations: any[], outage: any }} feed
  * @param {number} now
  * @param {import("../history.js").History} history
  * @returns {Site[]}
  */
-export function sitesOf({ clusters, operations }, now, history) {
-  const replication = replicationOf(clusters, operations, now, history.samples);
+export function sitesOf({ clusters, operations, outage }, now, history) {
+  const repaired = outage.phase === "Repaired" ? outage.cluster : null;
+  const replication = replicationOf(clusters, { repaired, operations }, now, history.samples);
   return clusters.map((cluster, i) => {
     const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
@@ -42,7 +43,7 @@ export function sitesOf({ clusters, operations }, now, history) {
         ? { name: "Redis client", kind: "" }
         : { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
       fault: faultOf(cluster),
-      database: databaseOf(cluster, cluster.diagnosis.incident, operations, now),
+      database: databaseOf(cluster, cluster.name === repaired, now),
       pods: cluster.diagnosis.nodes, rec: cluster.rec?.state ?? null, replication: replication[i],
     };
   });
@@ -113,21 +114,14 @@ function failureOf(cluster) {
   return state === "Silent" ? ["no response", "no reply"] : [];
 }
 
-function databaseOf(cluster, incident, operations, now) {
+function databaseOf(cluster, isRepaired, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
-  if (state === "Serving" && recentRepair(cluster, incident, operations, now)) return { state, status: ["repaired, serving", "repaired"] };
+  if (state === "Serving" && isRepaired) return { state, status: ["repaired, serving", "repaired"] };
   if (!isFailing(state)) return { state: state === "Serving" ? state : "Unknown", status: [word] };
   if (cluster.database?.tunnelBroken) return { state: "Unknown", status: ["unknown"] };
   if (cluster.database?.rejects) return { state, status: ["returns errors", "errors"], rejects: true };
-  if (cluster.diagnosis.repair === "Needed") return { state, status: [`${word}, needs repair`, "needs repair"] };
+  if (cluster.diagnosis.phase === "AwaitingRepair") return { state, status: [`${word}, needs repair`, "needs repair"] };
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
-}
-
-/** Returns the repair that has just brought the database back, or null. A reset clears it from the screen. */
-function recentRepair(cluster, incident, operations, now) {
-  if (!incident?.endedAt || sinceEnd(incident, now) > AFTERMATH_MS) return null;
-  if (operations.some((one) => one.kind === "reset" && endsAfter(one, incident.endedAt))) return null;
-  return repairOf(cluster.name, incident, operations) ?? (incident.recovery ? { source: null } : null);
 }
 
 function ageOf(observed, now) {
@@ -145,7 +139,7 @@ function faultOf(cluster) {
  * @param {import("../history.js").Sample[]} samples
  * @returns {(Replication | null)[]}
  */
-function replicationOf(clusters, operations, now, samples) {
+function replicationOf(clusters, { repaired, operations }, now, samples) {
   const cuts = clusters.flatMap((one) => (one.faults ?? []).filter((fault) => fault.cutsLink)
     .flatMap((fault) => (fault.peers ?? []).map((peer) => [one.name, peer])));
   const hasPeers = cuts.length > 0 || samples.some((one) => Object.values(one.sites).some(({ lagMs }) => lagMs !== null));
@@ -164,7 +158,8 @@ function replicationOf(clusters, operations, now, samples) {
     if (isFailing(state) && isStopped) return { state: "paused", text: "paused", cutFrom };
     // A database that is only cut off from its clients keeps replicating.
     if (state !== "Serving" && !blockingFault(cluster)) return { state: "unknown", text: "unknown", cutFrom };
-    if (recentRepair(cluster, incident, operations, now)?.source === "peers") return { state: "resynced", text: "resynced", cutFrom };
+    const repair = cluster.name === repaired && incident ? repairOf(repaired, incident, operations) : null;
+    if (repair?.source === "peers") return { state: "resynced", text: "resynced", cutFrom };
     if (isInterrupted || lagMs === null) return { state: "active", text: "active", cutFrom };
     // The gap between two clusters has room for one unit of time.
     if (lagMs >= BEHIND_MS) return { state: "behind", text: `lag ${duration(lagMs).split(" ", 2).join(" ")}`, cutFrom };

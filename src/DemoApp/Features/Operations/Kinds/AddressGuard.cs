@@ -25,7 +25,7 @@ internal static class AddressGuard
     /// </summary>
     public static string? NeverAnswered(ClusterSnapshot cluster, ObservedState world)
     {
-        var isBroken = cluster.Rec is not null && world.History(cluster.Name).IsInOutage;
+        var isBroken = cluster.Rec is not null && world.Diagnose(cluster.Name).HasLostNodes;
         if (isBroken || world.Health(cluster.Name) is not { NeverAnswered: true, IsDown: true, TunnelError: null } health)
         {
             return null;

@@ -62,7 +62,7 @@ internal static class BreakGuard
     /// <summary>Asks for a name before the last healthy cluster goes down. Without a healthy one, the last that serves counts.</summary>
     public static OperationRefusal? UnconfirmedLast(string[] asked, string? confirm, ObservedState world)
     {
-        var healthy = world.Clusters.Where(world.IsHealthy).ToArray();
+        var healthy = world.Clusters.Where(world.IsAvailable).ToArray();
         var (left, what) = healthy.Length > 0 ? (healthy, "healthy cluster") : (ImpactSummary.Left([], world), "cluster that serves");
         if (left.LastOrDefault(cluster => asked.Contains(cluster.Name)) is not { } last
             || left.Any(cluster => !ImpactSummary.IsHit(cluster, asked, world)))

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Features.Operations.Storage;
@@ -69,8 +69,19 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         };
     }
 
+    /// <inheritdoc cref="FindUnhealedBreak"/>
+    public static DateTimeOffset? FindUnhealed(ImmutableArray<OperationView> operations, string cluster)
+    {
+        // A running story also remembers a break with kubectl.
+        var story = operations.FirstOrDefault(operation => operation.IsRunning && operation.Story?.Cluster == cluster
+            && operation.Story is { IsTentative: false, Next: StoryActs.Federate or StoryActs.Repair });
+        var last = operations.FirstOrDefault(operation =>
+            operation.Subject is OperationSubject.Database or OperationSubject.Everything && operation.Clusters.Contains(cluster));
+        return story?.Story!.BrokenAt ?? (last?.Kind is BreakKind ? last.StartedAt : null);
+    }
+
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
-        view.Clusters.Any(cluster => !world.IsHealthy(world.Cluster(cluster)));
+        view.Clusters.Any(cluster => !world.IsAvailable(world.Cluster(cluster)));
 
     /// <summary>A repair changes nothing else, but only a reset heals several clusters, or a rec that is not up.</summary>
     public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -43,15 +43,14 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         return shops;
     }
 
-    /// <summary>Lists the requests that can fail a shop over, the preferred one first.</summary>
+    /// <summary>Lists the requests that can fail a shop over now, the preferred one first.</summary>
     public static IEnumerable<OperationRequest> Failovers(string shop, ObservedState world)
     {
         var known = world.Clusters.Length > 1 ? world.Route(shop).Known : [];
-        if (known.Contains(ClusterConfig.Federated) && FederationProviders.Of(world) is not null)
+        if (known.Contains(ClusterConfig.Federated) && new FederateRequest([shop]) is var federate && federate.Draft(world).Refusal is null)
         {
-            yield return new FederateRequest([shop]);
+            yield return federate;
         }
-
         if (known.Contains(TestdbRoute.Group))
         {
             yield return new RouteRequest(TestdbRoute.Group, shop);

@@ -19,7 +19,7 @@ internal static class ImpactSummary
     public static PlanLine Of(IEnumerable<string> broken, ObservedState world)
     {
         var left = Left(broken, world);
-        var healthy = left.Where(world.IsHealthy).ToArray();
+        var healthy = left.Where(world.IsAvailable).ToArray();
         return (left, healthy) switch
         {
             ([], _) => PlanLine.Warning("no cluster will be left. Everyone will see errors."),

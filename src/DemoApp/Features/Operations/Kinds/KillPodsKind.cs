@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;

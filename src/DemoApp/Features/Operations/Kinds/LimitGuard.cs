@@ -21,7 +21,7 @@ internal static class LimitGuard
                     $"The shop in {routeless.Name} has no address for {ClusterConfig.Federated}. Use \"then\":\"repair\".")
             : FederationProviders.Of(world) is null
                 ? OperationRefusal.NotPossible("The clusters have no federation product in common. Use \"then\":\"repair\".")
-            : !world.Clusters.Any(cluster => !ImpactSummary.IsHit(cluster, names, world) && world.IsHealthy(cluster))
+            : !world.Clusters.Any(cluster => !ImpactSummary.IsHit(cluster, names, world) && world.IsAvailable(cluster))
                 ? OperationRefusal.NotPossible("No healthy cluster would be left to fail over to. Use \"then\":\"repair\".")
             : null;
     }

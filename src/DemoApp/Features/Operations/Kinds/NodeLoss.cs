@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
@@ -21,9 +21,7 @@ internal static class NodeLoss
 
     /// <summary>Returns whether the quorum is missing but may still return by itself.</summary>
     public static bool IsInGrace(ClusterSnapshot cluster, ObservedState world) =>
-        MissingFor(cluster, world) < Grace && !IsLost(cluster, world)
-        // A database that responds without any node pod runs on pods that DemoApp does not recognize.
-        && !(world.Answers(cluster.Name) && Quorum.Of(cluster).Pods.IsEmpty);
+        MissingFor(cluster, world) < Grace && !IsLost(cluster, world) && world.Diagnose(cluster.Name).Nodes.Quorum == false;
 
     /// <returns>Null if the cluster has its quorum, or if its operator is already working on it.</returns>
     public static TimeSpan? MissingFor(ClusterSnapshot cluster, ObservedState world)

@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

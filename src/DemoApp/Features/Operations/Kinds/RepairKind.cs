@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Operations.Stories;
@@ -134,10 +135,16 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
         { Rec: null } => BreakGuard.NoRec(cluster),
         _ when NodeLoss.IsLost(cluster, world) => OperationRefusal.Conflict(
             "Too early", $"{cluster.Name} has lost its quorum and needs a cluster recovery first. Reset does both."),
-        { Rec: { IsUp: true, ClusterRecovery: false } } => FaultAdvice.RepairRefusal(cluster),
-        { Rec.IsUp: true } => OperationRefusal.Conflict("Too early", $"{cluster.Name} is still in recovery. Repair once that has ended."),
-        _ => OperationRefusal.Conflict(
+        { Rec.IsUp: false } => OperationRefusal.Conflict(
             "Too early", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Repair once it is Running."),
+        _ => world.Diagnose(cluster.Name) switch
+        {
+            { Phase: ClusterPhase.Recovering } =>
+                OperationRefusal.Conflict("Too early", $"{cluster.Name} is still in recovery. Repair once that has ended."),
+            { Phase: ClusterPhase.Faulted } => FaultAdvice.RepairRefusal(cluster),
+            { Repair: RepairNeed.None } => OperationRefusal.Conflict("Too early", $"{cluster.Name} has no quorum. Wait for its pods."),
+            _ => null,
+        },
     };
 }
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Storage;
@@ -63,7 +63,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         var recover = RepairKind.Recover(cluster, world) with
         {
             IsIdle = !PlansRepair(cluster, world),
-            IsConditional = CanRepair(cluster, world) && (!world.IsHealthy(cluster) || NodeLoss.IsInGrace(cluster, world)),
+            IsConditional = CanRepair(cluster, world) && (!world.IsAvailable(cluster) || NodeLoss.IsInGrace(cluster, world)),
         };
         return
         [
@@ -134,11 +134,13 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
     /// A reset also plans for a repair that is not due yet, or that may be needless. It leaves out only a database that is down because of
     /// a network fault or a brief loss of quorum.
     /// </summary>
-    private static bool PlansRepair(ClusterSnapshot cluster, ObservedState world) =>
-        world.Diagnose(cluster.Name) is { InRecovery: true } or { Repair: RepairNeed.Needed }
-        || (CanRepair(cluster, world)
-            && !world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world)
-            && (FaultAdvice.Blocking(cluster) is null || world.History(cluster.Name).IsInOutage));
+    private static bool PlansRepair(ClusterSnapshot cluster, ObservedState world) => world.Diagnose(cluster.Name) switch
+    {
+        { Phase: ClusterPhase.Recovering or ClusterPhase.AwaitingRepair } => true,
+        { Phase: ClusterPhase.Faulted, HasLostNodes: false } => false,
+        _ => CanRepair(cluster, world)
+            && !world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world),
+    };
 
     private static bool CanRepair(ClusterSnapshot cluster, ObservedState world) =>
         !HasNoRec(cluster) && AddressGuard.BrokenTunnel(cluster, world) is null;
@@ -158,8 +160,8 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     private static OperationStep WaitForResponse(ClusterSnapshot cluster, ObservedState world)
     {
-        var step = RepairKind.WaitForResponse(cluster) with { IsIdle = world.IsHealthy(cluster) };
-        if (OutOfReach(cluster, world) is { } problem && FaultAdvice.Blocking(cluster) is null)
+        var step = RepairKind.WaitForResponse(cluster) with { IsIdle = world.IsAvailable(cluster) };
+        if (OutOfReach(cluster, world) is { } problem && NetworkFaults.FindBlocking(cluster) is null)
         {
             return step with { Check = (now, _) => now.Serves(cluster.Name) ? StepProgress.Seen : StepProgress.Failed(problem) };
         }

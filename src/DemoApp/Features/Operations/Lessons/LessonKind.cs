@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 
@@ -106,8 +106,7 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
             return OperationGuards.Busy(running, running.Id).Detail;
         }
 
-        return world.Names.FirstOrDefault(name => !world.IsSeen(name) || world.Diagnose(name).OpenIncident is not null) is { } name
-            ? $"A lesson needs healthy clusters, and {name} is not known to be healthy." : null;
+        return world.FindUnsettled() is { } why ? $"A lesson needs healthy clusters. {why}" : null;
     }
 
     /// <summary>A lesson is about a failure that the shop survives, so it takes no confirmation for one that it may not.</summary>

@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations.Lessons;
@@ -147,7 +147,7 @@ internal sealed class LessonRunner(
         var visits = await Task.WhenAll(shops.Select(shop => meter.VisitAsync(shop, ct)));
         var counts = await meter.ReadCountsAsync(ct);
         var seconds = Math.Round((time.GetUtcNow() - log.Find(id)!.StartedAt).TotalSeconds, 2);
-        var isCut = world.Diagnose(cluster).Facts.Faults.Contains(FaultTypes.LinkCut);
+        var isCut = world.Diagnose(cluster).Facts.Faults.Contains(NetworkFaults.LinkCut);
         Change(id, lesson => lesson with
         {
             OwnVisits = lesson.OwnVisits + visits.Length,

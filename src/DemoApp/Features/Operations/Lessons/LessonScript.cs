@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
@@ -112,7 +112,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 },
                 new(FailureStep, "cut the replication link", StepGoal.Operation)
                 {
-                    Request = (cluster, world) => new FaultRequest(EndsOfLink(cluster, world), FaultTypes.LinkCut, TimeLimit: "120"),
+                    Request = (cluster, world) => new FaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut, TimeLimit: "120"),
                     Counting = Counting.Read,
                 },
                 new(ApartStep, "count visits while the link is cut", StepGoal.Hold)
@@ -124,16 +124,17 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new("end-fault", "restore the link", StepGoal.Operation)
                 {
                     Caption = ("The link returns.", "Each database now sends what the others have missed."),
-                    Request = (cluster, world) => new EndFaultRequest(EndsOfLink(cluster, world), FaultTypes.LinkCut),
+                    Request = (cluster, world) => new EndFaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut),
                     Counting = Counting.Read,
                 },
                 new("meet", "wait until the counts meet", StepGoal.CountsMeet) { Counting = Counting.Read },
                 new("hold", "let the room look", StepGoal.Hold) { Seconds = 5, Counting = Counting.Read },
             ],
             WhyNever = (cluster, world) => world.Clusters.Length < 2
-                ? "It needs a second cluster." : FaultTypes.Find(FaultTypes.LinkCut)!.WhyUnavailable(cluster, world.Clusters, world.IsLab),
+                ? "It needs a second cluster." : FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(
+                    cluster, world.Clusters, world.IsLab),
             Targets = EndsOfLink,
-            Explains = incident => incident is { Recovery: false, LostPods: 0, Faults: [] or [FaultTypes.LinkCut] },
+            Explains = incident => incident is { Recovery: false, LostPods: 0, Faults: [] or [NetworkFaults.LinkCut] },
             Judge = LessonVerdict.OfCutLink,
         };
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using DemoApp.Platform;
 
 namespace DemoApp.Features.Operations.Setup;
 

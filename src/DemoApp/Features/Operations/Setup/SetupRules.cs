@@ -125,7 +125,6 @@ internal static class SetupRules
     public static SetupCheck Failover(OperationRequest? request, ObservedState world) => request switch
     {
         null => new(null, "failover", Warn, "Act 4 is skipped.", "A failover needs a second cluster. Add another --context."),
-        _ when request.Draft(world).Refusal is { } refusal => new(null, "failover", Fail, "Act 4 would be refused.", refusal.Detail),
         FederateRequest => new(null, "failover", Pass, $"Act 4 federates the database with {FederationProviders.Of(world)!.Name}."),
         _ => new(null, "failover", Pass, $"Act 4 uses the route group, because {FederateKind.WhyNot(world.Clusters[0].Name, world)}."),
     };

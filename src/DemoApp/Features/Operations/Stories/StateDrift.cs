@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Kubernetes;
 
@@ -26,10 +27,13 @@ internal static class StateDrift
             .Select(route => $"The shop in {route.Site} uses {route.Service}."),
     ];
 
-    private static string? Of(ClusterSnapshot cluster, ObservedState world) =>
-        !cluster.Connected ? $"The API server in {cluster.Name} is unreachable."
-        : !world.Serves(cluster.Name) ? $"The database in {cluster.Name} is down."
-        : world.Breaking.Contains(cluster.Name) || cluster.Rec is { ClusterRecovery: true } ? $"{cluster.Name} is about to go down."
-        : cluster.Rec is { IsUp: false } rec ? $"{cluster.Name} is in state {rec.State}."
-        : null;
+    private static string? Of(ClusterSnapshot cluster, ObservedState world) => world.Diagnose(cluster.Name) switch
+    {
+        _ when !cluster.Connected => $"The API server in {cluster.Name} is unreachable.",
+        { Facts.IsDatabaseServing: false } => $"The database in {cluster.Name} is down.",
+        { Phase: var phase } when phase == ClusterPhase.Recovering || world.Breaking.Contains(cluster.Name) =>
+            $"{cluster.Name} is about to go down.",
+        { Phase: ClusterPhase.Degraded, Facts.Rec: { IsUp: false } rec } => $"{cluster.Name} is in state {rec.State}.",
+        _ => null,
+    };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 
 namespace DemoApp.Features.Operations.Stories;
 
@@ -17,6 +18,16 @@ internal static class StoryActs
 
     /// <summary>Returns the next act, or null after the last one.</summary>
     public static string? After(string act) => All.IndexOf(act) is var index && index + 1 < All.Length ? All[index + 1] : null;
+
+    public static string Of(OutageState outage) => outage.Phase switch
+    {
+        OutagePhase.Breaking => Break,
+        OutagePhase.Watching => Watch,
+        OutagePhase.FailingOver => Federate,
+        OutagePhase.Repairing or OutagePhase.Repaired => Repair,
+        OutagePhase.Resetting or OutagePhase.Closed => Reset,
+        _ => outage.HasFailover ? Federate : Healthy,
+    };
 
     public static string Title(string act) => act == Federate ? StepNames.FailOver : char.ToUpperInvariant(act[0]) + act[1..];
 }

@@ -89,8 +89,11 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
                 return OperationRefusal.Conflict("Never reached", $"{problem} If it was broken before DemoApp started, reset instead.");
             }
         }
-        return StateDrift.Obstacles(world) is [var left, ..]
-            ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.")
-            : null;
+        if (StateDrift.Obstacles(world) is [var left, ..])
+        {
+            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.");
+        }
+        return world.FindUnsettled() is { } why
+            ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {why}") : null;
     }
 }

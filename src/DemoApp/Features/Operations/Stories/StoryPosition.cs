@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Stories;
@@ -24,7 +24,22 @@ internal static class StoryPosition
         (view, var start) = StoryMachine.Step(view, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);
 
         view = Follow(view, settings, world, now);
-        return (view with { Story = view.Story! with { Position = Locate(view.Story, settings.Cluster, world) } }, start);
+        return (view with { Story = view.Story! with { Position = StoryActs.Of(Locate(view.Story, settings.Cluster, world)) } }, start);
+    }
+
+    /// <summary>The room is where the cluster's outage is. A story adds only that it is yet to begin, or is over.</summary>
+    public static OutageState Locate(StoryView story, string cluster, ObservedState world)
+    {
+        var diagnosis = world.Diagnose(cluster);
+        var observed = OutageState.Find([diagnosis], world.Interventions, world.Now);
+        return story.Act switch
+        {
+            _ when observed.Phase == OutagePhase.Resetting => observed,
+            StoryActs.Healthy => new(OutagePhase.Healthy, cluster, HasFailover: false),
+            StoryActs.Repair when diagnosis.OpenIncident is null => observed with { Phase = OutagePhase.Repaired },
+            StoryActs.Reset => observed with { Phase = OutagePhase.Closed },
+            _ => observed,
+        };
     }
 
     /// <summary>If the presenter of a talk breaks another cluster than the planned one, the talk is about that cluster.</summary>
@@ -86,8 +101,4 @@ internal static class StoryPosition
 
         bool IsOver(string act) => StoryScript.Look(act, settings, world, null, now).IsOver;
     }
-
-    /// <summary>The room is in the last act whose outcome was observed. Only Watch shows earlier, when 500 turns into 504.</summary>
-    private static string Locate(StoryView story, string cluster, ObservedState world) =>
-        story.Next == StoryActs.Watch && world.Diagnose(cluster).TimesOut ? StoryActs.Watch : story.Act;
 }

@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
@@ -29,33 +29,39 @@ internal static class StoryScript
     private static StoryContext WaitForOperation(StoryContext context, OperationView? started) =>
         context.HasOutcome && started is { IsRunning: true } ? StoryContext.Waits(context.Detail) : context;
 
-    private static StoryContext Healthy(ObservedState world) => StateDrift.Obstacles(world) is [var first, ..]
-        ? StoryContext.Wants(ResetKind.Request, first) : StoryContext.Seen("Every shop uses its local database.");
+    private static StoryContext Healthy(ObservedState world)
+    {
+        if (StateDrift.Obstacles(world) is [var first, ..])
+        {
+            return StoryContext.Wants(ResetKind.Request, first);
+        }
+        return world.FindUnsettled() is { } why ? StoryContext.Waits(why) : StoryContext.Seen("Every shop uses its local database.");
+    }
 
     private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now)
     {
-        if (world.Health(story.Cluster) is { Status: TestdbStatus.Refused or TestdbStatus.Silent } health
-            && (started is not null || now - health.Since >= OutageStatus.MinOutage))
+        var diagnosis = world.Diagnose(story.Cluster);
+        if (started is null ? diagnosis.IsInOutage(now) : diagnosis.Facts.IsDatabaseDown)
         {
             return StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.");
         }
-        return started is null && world.Diagnose(story.Cluster).InRecovery
+
+        return started is null && diagnosis.InRecovery
             ? StoryContext.Seen($"{story.Cluster} was already in recovery.")
             : StoryContext.Wants(story.Break, $"Waiting for the database in {story.Cluster} to go down.");
     }
 
-    private static StoryContext Watch(string cluster, ObservedState world) => world.Health(cluster)?.Status switch
+    private static StoryContext Watch(string cluster, ObservedState world) => world.Diagnose(cluster) switch
     {
-        TestdbStatus.Serving when world.Diagnose(cluster).InRecovery =>
+        { Phase: ClusterPhase.Recovering, Facts.IsDatabaseServing: true } =>
             StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
-        TestdbStatus.Serving => StoryContext.Needless($"The database in {cluster} is back."),
-        TestdbStatus.Silent when world.Diagnose(cluster).Repair != RepairNeed.None =>
+        { Facts.IsDatabaseServing: true } => StoryContext.Needless($"The database in {cluster} is back."),
+        { Phase: ClusterPhase.AwaitingRepair } or { Repair: RepairNeed.Unknown, Facts.Database: TestdbStatus.Silent } =>
             StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),
         _ when world.Route(cluster) is { Service: not ClusterConfig.Own, Answers: true } =>
             StoryContext.Needless($"The shop in {cluster} has failed over already."),
         _ when NodeLoss.IsLost(world.Cluster(cluster), world) => StoryContext.Needless($"The pods in {cluster} will not come back."),
-        _ when Quorum.Of(world.Cluster(cluster)) is { Size: > 0 } nodes && nodes.Ready == nodes.Size =>
-            StoryContext.Waits($"Waiting for the operator to finish in {cluster}."),
+        { Nodes.Quorum: true, Facts.LacksPods: false } => StoryContext.Waits($"Waiting for the operator to finish in {cluster}."),
         _ => StoryContext.Waits($"Waiting for the pods in {cluster} to come back."),
     };
 

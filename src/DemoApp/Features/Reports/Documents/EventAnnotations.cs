@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Reports.Events;
@@ -16,7 +17,7 @@ internal static class EventAnnotations
 {
     public static Report Add(Report report)
     {
-        var clusters = new RecordedClusters(report.Start, report.BeganAt);
+        var clusters = RecordedClusters.AtStartOf(report);
         var (start, outageAtStart) = (clusters.Current, OutageAt(DateTimeOffset.MinValue));
         var events = ImmutableArray.CreateBuilder<TimelineEvent>();
         var now = DateTimeOffset.MinValue;
@@ -27,7 +28,7 @@ internal static class EventAnnotations
             events.Add(change with { Outage = OutageAt(now) });
         }
 
-        return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable() };
+        return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable(), Bands = SiteBands.Of(report) };
 
         OutageStatus OutageAt(DateTimeOffset at) => FindOutage(report, clusters, at) with { Ending = null };
     }
@@ -37,17 +38,15 @@ internal static class EventAnnotations
     {
         var started = (report.Operations.IsDefault ? [] : report.Operations)
             .Where(operation => operation.Kind is not null && operation.StartedAt <= at)
-            .Select(operation => new OperationFacts(
-                operation.Kind, operation.Clusters, operation.StartedAt, operation.FinishedAt is null || operation.FinishedAt > at));
-        return OutageStatus.Find([.. clusters.Diagnoses.Values], [.. started]);
+            .Select(operation => new Intervention(
+                operation.Kind.Intent, operation.Clusters, operation.StartedAt, operation.FinishedAt <= at ? operation.FinishedAt : null));
+        return OutageStatus.From(OutageState.Find([.. clusters.Diagnoses.Values], [.. started], at));
     }
 
     /// <param name="clusters">The clusters before the first event. Each event is applied to them as it is enumerated.</param>
     public static IEnumerable<TimelineEvent> Add(RecordedClusters clusters, ImmutableArray<TimelineEvent> events)
     {
-        var marks = clusters.Current
-            .SelectMany(cluster => ReportMarks.Of(cluster.Values, events.Where(seen => seen.Cluster == cluster.Name)))
-            .ToLookup(mark => mark.Seen.Sequence, mark => mark.Word);
+        var marks = new ReportMarks();
         var isResetting = false;
         foreach (var change in events)
         {
@@ -56,7 +55,7 @@ internal static class EventAnnotations
             yield return change with
             {
                 Label = EventText.Label(change),
-                Marks = marks.Contains(change.Sequence) ? [.. marks[change.Sequence]] : null,
+                Marks = after?.Diagnosis is { } diagnosis && marks.Find(change, diagnosis) is [_, ..] words ? words : null,
                 // What a reset changes is no step of its own.
                 Step = isResetting ? null : FindStep(change),
                 Health = after?.Health,

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -50,6 +50,10 @@ internal sealed record Report(
     /// <summary>Where the outage stood before the first event. It is derived when a report is read.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OutageStatus? OutageAtStart { get; init; }
+
+    /// <summary>The timeline of each cluster. It is derived when a report is read.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<SiteBands>? Bands { get; init; }
 
     /// <summary>The figures that the page leads with. It is absent if no cluster failed, as with a cut replication link.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -42,7 +42,17 @@ internal sealed class ReportBuilder(
             Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ReportApplications.Of(applications.Current, run.BeganAt, until),
         };
-        return page.BeforeRestart is { } earlier ? Join(earlier, report) : report;
+        return page.BeforeRestart is { } earlier ? Join(earlier, WithUnseenChanges(earlier, report)) : report;
+    }
+
+    /// <summary>The first observation after a restart is no event, so a flag that was cleared meanwhile would stay set.</summary>
+    private Report WithUnseenChanges(Report earlier, Report later)
+    {
+        var (before, after) = (RecordedClusters.AtEndOf(earlier).Current, log.GetBaseline());
+        var at = later.Events.FirstOrDefault(change => change.At > earlier.EndedAt)?.At ?? later.BeganAt;
+        var unseen = before.SelectMany(cluster => ClusterEvents.Between(cluster.Name, cluster.Values, after[cluster.Name], at))
+            .Where(change => !later.Events.Any(seen => (seen.Cluster, seen.Kind) == (change.Cluster, change.Kind)));
+        return later with { Events = [.. unseen, .. later.Events] };
     }
 
     /// <summary>Adds what was recorded before a restart. The seconds of that time are already back in the log.</summary>

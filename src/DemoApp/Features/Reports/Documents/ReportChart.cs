@@ -141,8 +141,8 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
 
     private ImmutableArray<(string Word, double Place)> Marks(string site) =>
     [
-        .. ReportMarks.Of(report, site)
-            .Select(mark => (mark.Word, Share(TimeAxis.Seconds(mark.Seen.At)) / 100)),
+        .. report.Events.Where(change => change.Cluster == site)
+            .SelectMany(change => change.Marks ?? [], (change, word) => (word, Share(TimeAxis.Seconds(change.At)) / 100)),
     ];
 }
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Redis;
 
@@ -32,7 +32,7 @@ internal static class ReportHeadline
         var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
         return new(
             site.Site, Downtime(site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
-            Total(period => period.ReadyPods == period.Nodes && period.IsDatabaseDown), report.Writes?.Lost);
+            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.Writes?.Lost);
 
         double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
     }

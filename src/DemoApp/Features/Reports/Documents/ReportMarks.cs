@@ -1,65 +1,34 @@
-using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;
 
-/// <summary>A moment of an outage that a chart names, and the event that was it.</summary>
-internal sealed record ReportMark(string Word, TimelineEvent Seen);
-
-/// <summary>
-/// Finds break, 500, 504, back and repaired: each once in an outage, and in this order. All charts get their marks from here.
-/// </summary>
-internal static class ReportMarks
+/// <summary>Finds break, 500, 504, back and repaired among the events of an incident: each once, and in this order.</summary>
+internal sealed class ReportMarks
 {
-    public static ImmutableArray<ReportMark> Of(Report report, string site) =>
-        Of(report.Start.FirstOrDefault(cluster => cluster.Name == site)?.Values, report.Events.Where(seen => seen.Cluster == site));
+    private readonly HashSet<(string Cluster, string Word)> found = [];
 
-    /// <param name="start">The cluster's values before its first event.</param>
-    /// <param name="events">The events of one cluster.</param>
-    public static ImmutableArray<ReportMark> Of(IReadOnlyDictionary<EventKind, string>? start, IEnumerable<TimelineEvent> events)
+    /// <summary>Takes a cluster's events in their order, each with the diagnosis that follows it.</summary>
+    public string[] Find(TimelineEvent change, ClusterDiagnosis cluster)
     {
-        var route = start?.GetValueOrDefault(EventKind.Route) ?? TestdbRoute.Own;
-        var federated = start?.GetValueOrDefault(EventKind.Federated) ?? ClusterValues.None;
-
-        // A database that has never served is still starting, unless someone has intervened.
-        var hasStarted = start?.GetValueOrDefault(EventKind.Database) is null or nameof(TestdbStatus.Serving);
-        var marks = ImmutableArray.CreateBuilder<ReportMark>();
-        var told = new HashSet<string>();  // of the outage that goes on
-        foreach (var seen in events)
+        var (name, facts) = (cluster.Facts.Name, cluster.Facts);
+        var hasFailed = change.Kind == EventKind.Database && facts.IsDatabaseDown && cluster.OpenIncident is not null;
+        var isRepaired = change.Kind == EventKind.Database && facts.IsDatabaseServing;
+        var isServed = facts.Shop == TestdbStatus.Serving || change is { Kind: EventKind.Attendees, Value: "200" };
+        (string Word, bool IsNow)[] marks =
+        [
+            ("break", hasFailed || change is { Kind: EventKind.Recovery, Value: "true" }),
+            // Attendees see nothing of a database that fails while another one serves their shop.
+            (facts.Database == TestdbStatus.Refused ? "500" : "504", hasFailed && !facts.IsRerouted),
+            ("back", (isServed || isRepaired) && (found.Contains((name, "500")) || found.Contains((name, "504")))),
+            ("repaired", isRepaired && found.Contains((name, "break"))),
+        ];
+        string[] words = [.. marks.Where(mark => mark.IsNow && found.Add((name, mark.Word))).Select(mark => mark.Word)];
+        if (isRepaired || cluster.OpenIncident is null)
         {
-            route = seen.Kind == EventKind.Route ? seen.Value ?? route : route;
-            federated = seen.Kind == EventKind.Federated ? seen.Value ?? federated : federated;
-            var failure = (seen.Kind, seen.Value) switch
-            {
-                _ when !hasStarted => null,
-                (EventKind.Database, "Refused") => "500",
-                (EventKind.Database, "Silent") => "504",
-                _ => null,
-            };
-            Mark("break", failure is not null || seen is { Kind: EventKind.Recovery, Value: "true" });
-            // Of a database that fails attendees see nothing while their page is served by another one.
-            Mark(failure ?? "", failure is not null && route == TestdbRoute.Own);
-            var failed = told.Contains("500") || told.Contains("504");
-            var repaired = seen is { Kind: EventKind.Database, Value: "Serving" };
-            hasStarted |= repaired || seen.Kind is EventKind.Operation or EventKind.Faults or EventKind.Recovery;
-            var elsewhere = route == TestdbRoute.Group
-                || (route != TestdbRoute.Own && ClusterValues.Rows(federated).Any(row => row is [_, nameof(TestdbStatus.Serving)]));
-            Mark("back", failed && (elsewhere || repaired || seen is { Kind: EventKind.Attendees, Value: "200" }));
-            Mark("repaired", repaired && told.Count > 0);
-            if (repaired || (!failed && seen is { Kind: EventKind.Recovery, Value: "false" }))
-            {
-                told.Clear();
-            }
-
-            void Mark(string word, bool isNow)
-            {
-                if (isNow && told.Add(word))
-                {
-                    marks.Add(new(word, seen));
-                }
-            }
+            found.RemoveWhere(mark => mark.Cluster == name);
         }
-        return marks.ToImmutable();
+        return words;
     }
 }

@@ -62,12 +62,5 @@ internal static class ClusterValues
     public static TestdbStatus ParseStatus(string? text) =>
         Enum.TryParse<TestdbStatus>(text, out var status) ? status : TestdbStatus.Unknown;
 
-    public static ClusterHealth HealthOf(IReadOnlyDictionary<EventKind, string>? values) =>
-        values?.GetValueOrDefault(EventKind.Reach) switch
-        {
-            None => ClusterHealth.FromPlainRedis("", DatabaseOf(values)),
-            var reach => ClusterHealth.From("", reach != "no", RecOf("", values), PodsOf(values), DatabaseOf(values)),
-        };
-
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) is { Length: > 0 } text ? text : None;
 }

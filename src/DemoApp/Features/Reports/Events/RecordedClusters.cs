@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Redis;
 
@@ -25,11 +26,35 @@ internal sealed class RecordedClusters
         }
     }
 
+    /// <summary>Returns the clusters at the start of a run. One that is failing then has an incident, and is not merely starting.</summary>
+    public static RecordedClusters AtStartOf(Report report)
+    {
+        var clusters = new RecordedClusters(report.Start, report.BeganAt);
+        foreach (var (name, cluster) in clusters.diagnoses.ToArray())
+        {
+            clusters.diagnoses[name] = cluster.Resume(ClusterIncident.Begin(cluster.Facts, report.BeganAt), report.BeganAt);
+        }
+        return clusters;
+    }
+
+    public static RecordedClusters AtEndOf(Report report)
+    {
+        var clusters = AtStartOf(report);
+        foreach (var change in report.Events)
+        {
+            clusters.Apply(change);
+        }
+        return clusters;
+    }
+
     public IReadOnlyDictionary<string, ClusterDiagnosis> Diagnoses => diagnoses;
 
     public ImmutableArray<ClusterStart> Current => [.. values.Keys.Select(name => this[name])];
 
-    public ClusterStart this[string name] => new(name, values[name]) { Diagnosis = diagnoses[name], Lesson = diagnoses[name].Lesson };
+    public ClusterStart this[string name] => new(name, values[name])
+    {
+        Diagnosis = diagnoses[name], Health = Projections.HealthOf(diagnoses[name]), Lesson = Projections.LessonOf(diagnoses[name]),
+    };
 
     /// <returns>The clusters that were diagnosed again. A shop on the route group depends on the other clusters too.</returns>
     public string[] Apply(TimelineEvent change)
@@ -68,6 +93,8 @@ internal sealed class RecordedClusters
             name, ClusterValues.RecOf(name, recorded), FindQuorum(recorded, previous), database, route,
             BestFirst.FirstOrDefault(behindRoute.Contains))
         {
+            HasKubernetes = recorded.GetValueOrDefault(EventKind.Reach) != ClusterValues.None,
+            IsCurrent = recorded.GetValueOrDefault(EventKind.Reach) != "no",
             ArePodsVisible = recorded.GetValueOrDefault(EventKind.Reach) != "no",
             IsFederated = federated != ClusterValues.None,
             Faults = [.. faults.Select(fault => fault.Kind)],
@@ -88,7 +115,8 @@ internal sealed class RecordedClusters
 
         var slots = pods.Max(pod => ClusterValues.OrdinalOf(pod.Name) ?? 0) + 1;
         var size = Math.Max(MinNodes, int.IsOddInteger(slots) ? slots : slots + 1);
-        var isUp = ClusterValues.HealthOf(recorded).Health is Health.Healthy or Health.Degraded;
+        var isUp = ClusterValues.DatabaseOf(recorded) == TestdbStatus.Serving
+            && ClusterValues.RecOf("", recorded) is { IsUp: true, IsRecovering: false };
         return new(isUp ? size : Math.Max(size, sizeBefore), pods);
     }
 }

@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 
 namespace DemoApp.Features.Reports.Events;
 

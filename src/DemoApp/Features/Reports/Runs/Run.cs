@@ -9,7 +9,7 @@ namespace DemoApp.Features.Reports.Runs;
 internal sealed record Run(
     string Id, DateTimeOffset BeganAt, string Cause, string? By, long FirstEvent, ImmutableSortedDictionary<string, SiteMarks> Sites)
 {
-    /// <summary>Something was seen to be broken: an operation alone breaks nothing.</summary>
+    /// <summary>Whether it has an incident. An operation alone breaks nothing.</summary>
     public bool Hurt { get; init; }
 
     /// <inheritdoc cref="Documents.Report.CauseLabel"/>
@@ -23,7 +23,7 @@ internal sealed record Run(
 }
 
 /// <summary>Where the timeline is between outages.</summary>
-/// <param name="IsVerified">Everything was seen to be well for a moment. Until then only a deliberate break begins a run.</param>
+/// <param name="IsVerified">Every cluster has been healthy, and none has an incident.</param>
 /// <param name="WellSince">Since when all is well, while it is.</param>
 /// <param name="OverSince">Since when, besides, nothing is under way, while it is so.</param>
 /// <param name="Failing">
@@ -38,16 +38,17 @@ internal sealed record RunState(
     /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
     public DateTimeOffset? WatchingSince { get; init; }
 
-    /// <summary>The clusters whose testdb has answered at least once, which may be before their API server is first seen.</summary>
-    public ImmutableHashSet<string> SeenServing { get; init; } = [];
+    public bool IsStoreRead { get; init; }
+
+    /// <summary>When a run last reached its maximum length. The incidents that it had get no second report.</summary>
+    public DateTimeOffset? GaveUpAt { get; init; }
 
     /// <summary>The run that a restart interrupted, until it is known whether its outage is still going on.</summary>
     public InterruptedRun? Interrupted { get; init; }
 }
 
-/// <param name="CanContinue">Whether the same run goes on. Otherwise the rest of the outage gets a run of its own.</param>
-/// <param name="DownSince">Since when one of the run's databases has been seen down after the restart.</param>
-internal sealed record InterruptedRun(Run Run, bool CanContinue, DateTimeOffset? DownSince = null);
+/// <param name="Clusters">The clusters whose incident had not ended.</param>
+internal sealed record InterruptedRun(Run Run, string[] Clusters, Documents.Report? Report = null);
 
 /// <summary>A run that is over.</summary>
 internal sealed record RunEnd(Run Run, DateTimeOffset At, EndReason Reason)

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -13,9 +13,8 @@ namespace DemoApp.Features.Reports.Runs;
 internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
 {
     private readonly Lock gate = new();
-    private RunState state = RunState.Start;
-    private RunPage? page;
-    private Report? interrupted;
+    private volatile RunState state = RunState.Start;
+    private volatile RunPage? page;
 
     /// <summary>
     /// Raised inside the lock while the run is still current, so that a reader finds the run or its report. Handlers must be quick and must
@@ -23,47 +22,18 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     /// </summary>
     public event Action<RunPage, RunEnd>? Ended;
 
-    /// <summary>Everything was seen to be well since the start: any failure would begin a run.</summary>
-    public bool IsVerified
-    {
-        get
-        {
-            lock (gate)
-            {
-                return state.IsVerified;
-            }
-        }
-    }
-
-    /// <summary>Time alone may change it: a run is to end, or the world to be believed.</summary>
-    public bool AwaitsTime
-    {
-        get
-        {
-            lock (gate)
-            {
-                return state is { IsVerified: false } or { Run: not null };
-            }
-        }
-    }
+    /// <summary>Whether every cluster has been healthy, and none has an incident.</summary>
+    public bool IsVerified => state.IsVerified;
 
     /// <summary>The run that goes on; null: there is none.</summary>
-    public RunPage? Current
-    {
-        get
-        {
-            lock (gate)
-            {
-                return page;
-            }
-        }
-    }
+    public RunPage? Current => page;
 
     /// <param name="known">The clusters as they were before what the input tells of.</param>
     public void Step(RunInput input, IEnumerable<ClusterStart> known)
     {
         lock (gate)
         {
+            var interrupted = state.Interrupted?.Report;
             (state, var end) = RunMachine.Step(state, input);
             if (end is not null && page is not null)
             {
@@ -71,17 +41,7 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
             }
             page = state.Run is not { } run ? null
                 : page?.Run.Id == run.Id ? page with { Run = run }
-                : Open(run, known);
-            interrupted = state.Interrupted is null ? null : interrupted;
-        }
-    }
-
-    /// <summary>Continues the run of an unfinished report, if its outage turns out to be still going on.</summary>
-    public void Resume(Report report, InterruptedRun run)
-    {
-        lock (gate)
-        {
-            (state, interrupted) = (RunMachine.Step(state, new RunInput.Restarted(run)).State, report);
+                : Open(run, known, interrupted);
         }
     }
 
@@ -107,7 +67,7 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
         }
     }
 
-    private RunPage Open(Run run, IEnumerable<ClusterStart> known)
+    private RunPage Open(Run run, IEnumerable<ClusterStart> known, Report? interrupted)
     {
         ImmutableArray<LatencyHistogram> latencies = [.. tallies.All.Select(_ => new LatencyHistogram())];
         return interrupted?.Id == run.Id
@@ -127,7 +87,7 @@ internal sealed record RunPage(Run Run, ImmutableArray<ClusterStart> Start, Writ
 internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<EventKind, string> Values)
 {
     /// <summary>Its health at that time.</summary>
-    public Health Health => ClusterValues.HealthOf(Values).Health;
+    public Health Health { get; init; }
 
     /// <summary>Which of the story's two states it showed at that time, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

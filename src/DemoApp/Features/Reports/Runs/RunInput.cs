@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 
 namespace DemoApp.Features.Reports.Runs;
@@ -7,8 +8,14 @@ namespace DemoApp.Features.Reports.Runs;
 /// <param name="LastEvent">Number of the last event on the axis before it.</param>
 internal abstract record RunInput(DateTimeOffset At, long LastEvent)
 {
-    /// <summary>The world was looked at, after a change or a second.</summary>
-    public sealed record Looked(WorldHealth World, long LastEvent) : RunInput(World.At, LastEvent);
+    /// <summary>The clusters were diagnosed, after a change or a second.</summary>
+    /// <param name="Busy">Whether an operation is running, or a playing story has only its reset left.</param>
+    /// <param name="IsShopFailing">Whether the built-in visitor's latest result is an error. It can be seconds older than the rest.</param>
+    public sealed record Looked(DateTimeOffset At, ImmutableArray<ClusterDiagnosis> Clusters, bool Busy, bool IsShopFailing, long LastEvent)
+        : RunInput(At, LastEvent)
+    {
+        public bool HasIncident => Clusters.Any(cluster => cluster.OpenIncident is not null);
+    }
 
     /// <summary>An operation was started.</summary>
     /// <param name="Breaks">Whether it may take a database down.</param>
@@ -16,8 +23,9 @@ internal abstract record RunInput(DateTimeOffset At, long LastEvent)
         DateTimeOffset At, OperationKind Kind, bool Breaks, ImmutableArray<string> Clusters, string By, long LastEvent)
         : RunInput(At, LastEvent);
 
-    /// <summary>The last stored run turned out to be unfinished.</summary>
-    public sealed record Restarted(InterruptedRun Interrupted) : RunInput(Interrupted.Run.BeganAt, 0);
+    /// <summary>The last stored run was read.</summary>
+    /// <param name="Interrupted">Null unless it is unfinished, and can go on.</param>
+    public sealed record Restarted(InterruptedRun? Interrupted) : RunInput(default, 0);
 
     /// <summary>The answers of a site turned.</summary>
     public sealed record Turned(DateTimeOffset At, string Site, int Status, string Way, long LastEvent) : RunInput(At, LastEvent);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Documents;
@@ -8,9 +9,8 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Reports.Runs;
 
 /// <summary>
-/// When a run begins and ends, and what is noted in between. Pure: no clock, no side effects. A run begins with a deliberate break, or with
-/// any failure after everything was seen to be well: a cluster that is still starting is no outage. It ends when everything is well again
-/// and no operation is under way, whichever route the shops are on.
+/// Decides when a run begins and ends, and notes its marks. It is pure. A run holds whole incidents: it begins with the first one, or with
+/// the operation that causes it, and ends once none is left and no operation is under way.
 /// </summary>
 internal static class RunMachine
 {
@@ -27,7 +27,7 @@ internal static class RunMachine
         RunInput.Started started => Step(state, started),
         RunInput.Turned turned => (Step(state, turned), null),
         RunInput.Looked looked => Step(state, looked),
-        RunInput.Restarted restarted => (state with { Interrupted = restarted.Interrupted }, null),
+        RunInput.Restarted restarted => (state with { Interrupted = restarted.Interrupted, IsStoreRead = true }, null),
         _ => (state, null),
     };
 
@@ -54,7 +54,7 @@ internal static class RunMachine
         {
             (end, state) = (new(before, well, EndReason.NextBreak), state with { Run = null });
         }
-        if (state.Run is null && (state.IsVerified || started.At >= state.WatchingSince))
+        if (state.Run is null && started.At >= state.WatchingSince)
         {
             var clusters = string.Join(" and ", started.Clusters);
             var cause = ($"{started.Kind} of {clusters}", started.Kind.DescribeCause(clusters));
@@ -69,86 +69,78 @@ internal static class RunMachine
 
     private static (RunState, RunEnd?) Step(RunState state, RunInput.Looked looked)
     {
-        var world = looked.World;
-        state = Resume(state, looked);
         RunEnd? end = null;
-        if ((state.IsVerified ? world.FirstBroken : PutIntoRecovery(state, world)) is { } broken)
+        // An incident that DemoApp found at its start may belong to a stored run.
+        var failing = looked.Clusters.FirstOrDefault(cluster =>
+            cluster.OpenIncident is { } incident && !(incident.BeganAt < state.GaveUpAt) && (cluster.HasBeenHealthy || state.IsStoreRead));
+        if (failing is not null && state is { Run: { Hurt: true } before, WellSince: { } well } && looked.At - well >= Apart)
         {
-            if (state is { Run: { Hurt: true } before, WellSince: { } well } && world.At - well >= Apart)
-            {
-                (end, state) = (new(before, well, EndReason.NextBreak), state with { Run = null });
-            }
-            if (state.Run is null)
-            {
-                var cause = ($"{broken.Name}: {broken.Why}", $"{broken.Name}: {EventText.Describe(broken.Symptom, broken.Why)}");
-                state = Begin(state, world.At, broken.Name, cause, null, looked.LastEvent);
-            }
+            (end, state) = (new(before, well, EndReason.NextBreak), state with { Run = null });
         }
-        if (state is { Run: null, Interrupted: null } && world.FirstBroken is null && world.CutOff is { } cutOff)
+        if (failing is not null && state.Run is null)
         {
-            state = Begin(state, world.At, cutOff, ($"{cutOff}: replication link cut", null), null, looked.LastEvent);
+            state = Begin(state, failing, looked);
         }
 
-        var wellSince = world.IsWell ? state.WellSince ?? world.At : (DateTimeOffset?)null;
+        var isVerified = !looked.HasIncident && looked.Clusters.All(cluster => cluster.HasBeenHealthy);
         state = state with
         {
-            WellSince = wellSince,
-            IsVerified = state.IsVerified || world.At - wellSince >= Hold,
+            WellSince = looked.HasIncident ? null : state.WellSince ?? looked.At,
+            IsVerified = isVerified,
+            Interrupted = isVerified || state.Run is not null ? null : state.Interrupted,
             // An error that everything was well after is no sign of a later failure.
             Failing = state.Failing.RemoveRange(
-                state.Failing.Values.Where(failed => world.IsWell && world.At - failed.At >= Hold).Select(failed => failed.Site)),
-            WatchingSince = state.WatchingSince ?? world.At,
-            SeenServing = state.SeenServing.Union(world.Clusters.Where(one => one.Serves).Select(one => one.Name)),
+                state.Failing.Values.Where(failed => !looked.HasIncident && looked.At - failed.At >= Hold).Select(failed => failed.Site)),
+            WatchingSince = state.WatchingSince ?? looked.At,
         };
-        return state.Run is null ? (state, end) : Running(Noted(state, world), world, end);
+        return state.Run is { } run ? Running(state with { Run = Noted(run, looked) }, looked, end) : (state, end);
     }
 
-    /// <summary>Waits for <see cref="Hold"/>, because a healthy database may also look down right after a start.</summary>
-    private static RunState Resume(RunState state, RunInput.Looked looked)
+    private static Run Noted(Run run, RunInput.Looked looked)
     {
-        if (state is not { Interrupted: { } before, Run: null, IsVerified: false })
+        foreach (var cluster in looked.Clusters)
         {
-            return state with { Interrupted = null };
+            var symptom = cluster.OpenIncident is null ? null : Projections.SymptomOf(cluster.Facts);
+            if (symptom is not null || run.Sites.ContainsKey(cluster.Facts.Name))
+            {
+                run = run.With(cluster.Facts.Name, marks => marks.See(symptom, cluster.Facts.IsDatabaseServing, looked.At));
+            }
         }
-        var down = looked.World.Clusters.FirstOrDefault(
-            cluster => cluster is { IsImpaired: true, Serves: false } && before.Run.Sites.ContainsKey(cluster.Name));
-        var since = down is null ? (DateTimeOffset?)null : before.DownSince ?? looked.At;
-        if (down is null || looked.At - since < Hold)
-        {
-            return state with { Interrupted = before with { DownSince = since } };
-        }
-        state = state with { Interrupted = null };
-        return before.CanContinue
-            ? state with { Run = before.Run }
-            : Begin(state, since!.Value, down.Name, ($"{down.Name}: already down when DemoApp started", null), null, looked.LastEvent);
+        return run with { Hurt = run.Hurt || looked.HasIncident };
     }
 
-    private static ClusterHealth? PutIntoRecovery(RunState state, WorldHealth world) =>
-        world.Clusters.FirstOrDefault(cluster => cluster.Symptom == Symptom.RecoveryFlag && state.SeenServing.Contains(cluster.Name));
-
-    private static RunState Noted(RunState state, WorldHealth world) => state with
-    {
-        Run = world.Clusters.Aggregate(state.Run!, (run, cluster) =>
-            cluster.IsImpaired || run.Sites.ContainsKey(cluster.Name)
-                ? run.With(cluster.Name, marks => marks.See(cluster, world.At)) : run)
-            with { Hurt = state.Run!.Hurt || world.FirstBroken is not null || world.CutOff is not null },
-    };
-
-    private static (RunState, RunEnd?) Running(RunState state, WorldHealth world, RunEnd? end)
+    private static (RunState, RunEnd?) Running(RunState state, RunInput.Looked looked, RunEnd? end)
     {
         var run = state.Run!;
-        var isOver = world is { IsWell: true, Busy: false };
-        state = state with { OverSince = isOver ? state.OverSince ?? world.At : null };
+        state = state with { OverSince = looked.HasIncident || looked.Busy ? null : state.OverSince ?? looked.At };
         // The visitor's first success can arrive after the hold time, and a report without it says that the shop is still down.
-        var wait = world.IsShopFailing ? Apart : Hold;
-        if (state.OverSince is { } over && world.At - over >= wait)
+        var wait = looked.IsShopFailing ? Apart : Hold;
+        if (state.OverSince is { } over && looked.At - over >= wait)
         {
             var rest = state with { Run = null, OverSince = null };
             return (rest, run.Hurt ? new(run, over, run.LastOperation is ResetKind ? EndReason.Reset : EndReason.Healthy) : end);
         }
-        return world.At - run.BeganAt >= Longest
-            ? (RunState.Start, new(run, world.At, EndReason.TooLong))
+
+        return looked.At - run.BeganAt >= Longest
+            ? (state with { Run = null, GaveUpAt = looked.At }, new(run, looked.At, EndReason.TooLong))
             : (state, end);
+    }
+
+    private static RunState Begin(RunState state, ClusterDiagnosis cluster, RunInput.Looked looked)
+    {
+        var (name, symptom) = (cluster.Facts.Name, Projections.SymptomOf(cluster.Facts));
+        if (!cluster.HasBeenHealthy && state.Interrupted is { } interrupted && interrupted.Clusters.Contains(name))
+        {
+            return state with { Run = interrupted.Run };
+        }
+
+        var why = cluster switch
+        {
+            { HasBeenHealthy: false, Facts.IsDatabaseDown: true } => "already down when DemoApp started",
+            _ => symptom?.Text ?? (cluster.Facts.Faults.Contains(NetworkFaults.LinkCut) ? "replication link cut" : "network fault"),
+        };
+        var label = why == symptom?.Text ? EventText.Describe(symptom?.Kind, why) : why;
+        return Begin(state, looked.At, name, ($"{name}: {why}", $"{name}: {label}"), null, looked.LastEvent);
     }
 
     private static RunState Begin(

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Diagnosis;
 
 namespace DemoApp.Features.Reports.Runs;
 
@@ -43,20 +43,20 @@ internal sealed record SiteMarks
     /// <summary>Its own testdb answers again, and has since.</summary>
     public DateTimeOffset? RepairedAt { get; init; }
 
-    public SiteMarks See(ClusterHealth cluster, DateTimeOffset at)
+    public SiteMarks See((Symptom Kind, string Text)? symptom, bool serves, DateTimeOffset at)
     {
-        var marks = cluster.IsImpaired && NoticedAt is null
+        var marks = symptom is var (kind, text) && NoticedAt is null
             ? this with
             {
                 BrokenAt = BrokenAt ?? (FirstFailureAt < at ? FirstFailureAt : at),
                 NoticedAt = at,
-                NoticedAs = cluster.Why,
-                Symptom = cluster.Symptom,
+                NoticedAs = text,
+                Symptom = kind,
             }
             : this;
-        return (cluster.Serves, marks.StoppedAt, marks.RepairedAt) switch
+        return (serves, marks.StoppedAt, marks.RepairedAt) switch
         {
-            (false, null, _) when cluster.IsImpaired => marks with { StoppedAt = at },
+            (false, null, _) when symptom is not null => marks with { StoppedAt = at },
             (false, _, not null) => marks with { RepairedAt = null },
             (true, not null, null) => marks with { RepairedAt = at },
             _ => marks,

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;

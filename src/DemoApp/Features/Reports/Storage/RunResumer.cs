@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
@@ -16,7 +16,7 @@ namespace DemoApp.Features.Reports.Storage;
 /// the screens get its ending back.
 /// </summary>
 internal sealed class RunResumer(
-    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, ClusterHistories histories,
+    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, DiagnosisService diagnosis,
     ObservationStream observations, ReportOptions options, TimeProvider time) : BackgroundService
 {
     private const int MaxAttempts = 30;
@@ -27,73 +27,66 @@ internal sealed class RunResumer(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        for (var attempt = 0; attempt < MaxAttempts && !runs.IsVerified; attempt++)
+        var report = await ReadNewestAsync(stoppingToken);
+        if (report is null || !report.IsAbout(tallies.All.Select(tally => tally.Site), options.Mode))
+        {
+            runs.Step(new RunInput.Restarted(null), []);
+            return;
+        }
+
+        var clusters = RecordedClusters.AtEndOf(report);
+        // A lesson stores the ending that it has started from, so its own report does not count.
+        var hasEnding = report.Lesson is null && EventAnnotations.FindOutage(report, clusters, report.EndedAt ?? default).Ended;
+        var stored = clusters.Diagnoses.Where(cluster => hasEnding || cluster.Value.OpenIncident is not null).ToDictionary();
+        var interrupted = report.Status == "stopped" ? Continue(report, stored) : null;
+        foreach (var (name, cluster) in stored.Where(cluster => interrupted is null && cluster.Value.OpenIncident is not null).ToArray())
+        {
+            stored[name] = cluster with { Incident = cluster.Incident! with { BeganAt = time.GetUtcNow(), ReadyBefore = null } };
+        }
+
+        runs.Step(new RunInput.Restarted(interrupted), []);
+        diagnosis.Stored = stored;
+        observations.ObserveClusters();
+    }
+
+    private async Task<Report?> ReadNewestAsync(CancellationToken ct)
+    {
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             try
             {
-                if ((await store.IdsAsync(stoppingToken)).FirstOrDefault() is { } id
-                    && await store.FindAsync(id, stoppingToken) is { Start.IsDefault: false } report)
-                {
-                    RestoreEnding(report);
-                    if (report.Status == "stopped")
-                    {
-                        Resume(report);
-                    }
-                }
-                return;
+                return (await store.IdsAsync(ct)).FirstOrDefault() is { } id
+                    && await store.FindAsync(id, ct) is { Start.IsDefault: false } report
+                    ? report : null;
             }
             catch (ApiAnswerException)
             {
                 // The API server may still be starting.
-                await Task.Delay(RetryInterval, time, stoppingToken);
+                await Task.Delay(RetryInterval, time, ct);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or NewerFormatException)
             {
                 // The list of reports logs why this one cannot be read.
-                return;
+                break;
             }
         }
+        return null;
     }
 
-    /// <summary>A lesson stores the ending that it has started from, so its own report does not count.</summary>
-    private void RestoreEnding(Report report)
-    {
-        if (report.Lesson is null && report.IsAbout(tallies.All.Select(tally => tally.Site), options.Mode)
-            && EventAnnotations.FindOutage(report, Replay(report), DateTimeOffset.MaxValue).Ending is { } ending)
-        {
-            histories.StoredEnding = ending with { Report = report.Id };
-            observations.ObserveClusters();
-        }
-    }
-
-    private void Resume(Report report)
+    /// <returns>Null if the rest of the outage gets an incident and a run of its own.</returns>
+    private InterruptedRun? Continue(Report report, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var stored = report.Seconds;
-        var canContinue = time.GetUtcNow() - report.EndedAt < MaxPause && stored is { Step: 1, At.IsDefault: false, Sites.IsDefault: false }
-            && stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site));
-        if (canContinue)
+        if (!(time.GetUtcNow() - report.EndedAt < MaxPause) || stored is not { Step: 1, At.IsDefault: false, Sites.IsDefault: false }
+            || !stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site)))
         {
-            seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
+            return null;
         }
-        histories.LeftBroken = FindUnrepaired(report);
+
+        seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
         var marks = report.Sites.Where(site => site.Times.BrokenAt is not null)
             .ToImmutableSortedDictionary(site => site.Site, site => site.Times);
-        var run =
-            new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks) { Hurt = true, CauseLabel = report.CauseLabel };
-        runs.Resume(report, new(run, canContinue));
-    }
-
-    private static string[] FindUnrepaired(Report report) =>
-        [.. Replay(report).Diagnoses.Where(cluster => cluster.Value.OpenIncident is { Recovery: true }).Select(cluster => cluster.Key)];
-
-    private static RecordedClusters Replay(Report report)
-    {
-        var clusters = new RecordedClusters(report.Start, report.BeganAt);
-        foreach (var change in report.Events)
-        {
-            clusters.Apply(change);
-        }
-
-        return clusters;
+        var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks) { Hurt = true, CauseLabel = report.CauseLabel };
+        return new(run, [.. clusters.Keys.Where(name => clusters[name].OpenIncident is not null)], report);
     }
 }

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Targets;
@@ -55,11 +55,13 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>What the replicas take the lab for.</summary>
     private TargetKind Kind { get; init; }
 
+    private bool RecordsRuns { get; init; }
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public static async Task<TestLab> StartAsync(TargetKind kind = TargetKind.Lab)
+    public static async Task<TestLab> StartAsync(TargetKind kind = TargetKind.Lab, bool recordsRuns = false)
     {
-        var lab = new TestLab { Kind = kind };
+        var lab = new TestLab { Kind = kind, RecordsRuns = recordsRuns };
         await lab.host.StartAsync(CancellationToken.None);
         await lab.AddReplicaAsync();
         await lab.UntilHealthyAsync();
@@ -69,7 +71,7 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>Starts a replica. Without an interceptor, it waits until the replica has read the clusters and the records.</summary>
     public async Task<TestReplica> AddReplicaAsync(Interceptor? intercept = null)
     {
-        var replica = new TestReplica(addresses, Clock, Kind);
+        var replica = new TestReplica(addresses, Clock, Kind, RecordsRuns ? Path.Combine(folder, "reports") : null);
         replica.Intercept = intercept ?? replica.Intercept;
         replicas.Add(replica);
         await replica.StartAsync();
@@ -94,6 +96,8 @@ internal sealed class TestLab : IAsyncDisposable
     public async Task RestartAsync()
     {
         await RemoveAsync(Replica);
+        // A report tells the events of two processes apart by their time.
+        Clock.Advance(RecordsRuns ? Tick : TimeSpan.Zero);
         await AddReplicaAsync();
     }
 
@@ -128,7 +132,7 @@ internal sealed class TestLab : IAsyncDisposable
 
     /// <summary>Also waits for replication, because it decides whether the next repair resyncs or restores from disk.</summary>
     public Task UntilHealthyAsync() => UntilAsync("healthy clusters", () => Replica.State is var state && state.Clusters.All(cluster =>
-        ClusterHealth.From(cluster, state.Health(cluster.Name)!.Status).Health == Health.Healthy && Quorum.Of(cluster).Ready == 3
+        state.Diagnoses[cluster.Name].IsSettled && Quorum.Of(cluster).Ready == 3
         && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate && state.History(cluster.Name).WasReplicating));
 
     public Task UntilAsync(string what, Func<bool> holds, TimeSpan? within = null) =>

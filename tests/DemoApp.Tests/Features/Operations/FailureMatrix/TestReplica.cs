@@ -3,8 +3,13 @@ using System.Text.Json.Nodes;
 using DemoApp.Auth;
 using DemoApp.Composition;
 using DemoApp.Features.Applications;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Lessons;
+using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform;
@@ -31,7 +36,8 @@ internal sealed class TestReplica : IAsyncDisposable
     private int callsInFlight;
     private volatile bool isDead;
 
-    public TestReplica(LabAddresses lab, TimeProvider clock, TargetKind kind)
+    /// <param name="reports">The folder for the reports. Without one, the replica records no runs.</param>
+    public TestReplica(LabAddresses lab, TimeProvider clock, TargetKind kind, string? reports = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         var (services, settings) = (builder.Services, builder.Configuration);
@@ -56,6 +62,13 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddSingleton<ILessonMeter, ModelMeter>();
+        if (reports is not null)
+        {
+            settings["Report:Directory"] = reports;
+            services.AddSingleton(new StoryOptions()).AddSingleton<HiddenStory>().AddSingleton<ClusterViews>().AddAudience(settings);
+            services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
+            services.AddTimeline(settings, reports);
+        }
         host = builder.Build();
     }
 
@@ -93,6 +106,10 @@ internal sealed class TestReplica : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Kill();
+        if (host.Services.GetService<ReportWriter>() is { } writer)
+        {
+            await writer.StopAsync(CancellationToken.None);
+        }
         using var now = new CancellationTokenSource(TimeSpan.FromMilliseconds(50));
         await host.StopAsync(now.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         host.Dispose();

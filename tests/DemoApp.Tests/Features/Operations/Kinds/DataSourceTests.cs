@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
@@ -37,7 +38,7 @@ public sealed class DataSourceTests
     [Fact]
     public void Repair_UnlessReplicationWasSeenUpBeforeTheOutage_RestoresFromDisk()
     {
-        var world = World(Shared, "a") with { Histories = ImmutableDictionary<string, ClusterHistory>.Empty };
+        var world = World(Shared, "a") with { Diagnoses = [] };
 
         Assert.DoesNotContain("only_configuration", Repair(world).Steps[0].Command, StringComparison.Ordinal);
         Assert.Contains("a resync could lose writes", Repair(world).WillHappen[1], StringComparison.Ordinal);

@@ -96,7 +96,7 @@ public sealed class ResetKindTests
 
         Assert.Contains("recreated", wait(recreated, false).Detail, StringComparison.Ordinal);
         Assert.False(wait(Of(Federated("a") with { FederatedUid = "1" }), false).Over);
-        Assert.Null(new StoryKind().Draft(new StoryRequest(), recreated).Refusal);
+        Assert.Null(new StoryKind().Draft(new StoryRequest(), Of(Federated("a") with { IsListed = true }, Seen("b"))).Refusal);
     }
 
     private static ObservedState Complaining(string error) => Healthy with

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Lessons;
 using DemoApp.Features.Operations.Stories;
@@ -74,21 +74,6 @@ public sealed class WayThroughTests
         Pass(seconds);
 
         Assert.Equal(isShown, Outage.Ending is not null);
-    }
-
-    [Fact]
-    public void StoredEnding_HoldsUntilAResetOrForAnHour()
-    {
-        world = world with { StoredEnding = new("b", world.Now, world.Now, Downtime: true, Recovery: true) };
-        var before = world;
-        Assert.Equal(("b", true, "b"), (Outage.Cluster, Outage.Ended, Outage.Ending?.Cluster));
-
-        Pass(seconds: 3700);
-        Assert.Null(Outage.Ending);
-
-        world = before;
-        Add(ResetKind.Request);
-        Assert.Null(Outage.Ending);
     }
 
     [Fact]

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
@@ -8,7 +10,7 @@ using static DemoApp.Tests.Features.Operations.Worlds;
 
 namespace DemoApp.Tests.Features.Operations.Stories;
 
-internal enum OutagePhase
+internal enum OperatorStep
 {
     Serving,
     Patched,
@@ -23,6 +25,7 @@ internal sealed class SimulatedTalk(string cluster = "a")
 {
     private static readonly StoryRequest Request = new(Pause: "next");
     private readonly Dictionary<string, OperationView> operations = [];
+    private ImmutableDictionary<string, ClusterDiagnosis> diagnoses = [];
     private DateTimeOffset phaseSince = DateTimeOffset.UnixEpoch;
 
     public OperationView View { get; private set; } =
@@ -32,14 +35,16 @@ internal sealed class SimulatedTalk(string cluster = "a")
 
     public DateTimeOffset Now { get; private set; } = DateTimeOffset.UnixEpoch;
 
-    public OutagePhase Phase { get; private set; }
+    public OperatorStep Phase { get; private set; }
+
+    public ClusterIncident? Incident => diagnoses[cluster].Incident;
 
     public bool IsFailedOver { get; set; }
 
     /// <summary>The operations that the story has started.</summary>
     public List<OperationRequest> Started { get; } = [];
 
-    public void Enter(OutagePhase phase) => (Phase, phaseSince) = (phase, Now);
+    public void Enter(OperatorStep phase) => (Phase, phaseSince) = (phase, Now);
 
     public void Send(StoryCommand command) => View = StoryCommands.Obey(View, command, Now);
 
@@ -54,7 +59,7 @@ internal sealed class SimulatedTalk(string cluster = "a")
     public void RunOperator()
     {
         Now = Now.AddSeconds(1);
-        if (Phase is not (OutagePhase.Serving or OutagePhase.PodsBack) && Now - phaseSince >= TimeSpan.FromSeconds(3))
+        if (Phase is not (OperatorStep.Serving or OperatorStep.PodsBack) && Now - phaseSince >= TimeSpan.FromSeconds(3))
         {
             Enter(Phase + 1);
         }
@@ -79,7 +84,7 @@ internal sealed class SimulatedTalk(string cluster = "a")
         return start;
     }
 
-    private string? Refusal(OperationRequest request) => request is RepairRequest && Phase != OutagePhase.PodsBack ? "Too early." : null;
+    private string? Refusal(OperationRequest request) => request is RepairRequest && Phase != OperatorStep.PodsBack ? "Too early." : null;
 
     private void Start(OperationRequest request)
     {
@@ -97,7 +102,7 @@ internal sealed class SimulatedTalk(string cluster = "a")
         }
         if (request is not FederateRequest)
         {
-            Enter(request is BreakRequest ? OutagePhase.Patched : OutagePhase.Serving);
+            Enter(request is BreakRequest ? OperatorStep.Patched : OperatorStep.Serving);
         }
     }
 
@@ -105,26 +110,31 @@ internal sealed class SimulatedTalk(string cluster = "a")
     {
         var (state, recovery, status) = Phase switch
         {
-            OutagePhase.Serving => ("Running", false, TestdbStatus.Serving),
-            OutagePhase.Patched => ("Running", true, TestdbStatus.Serving),
-            OutagePhase.NoPods => ("RecoveringFirstPod", true, TestdbStatus.Refused),
-            OutagePhase.PodsReturning => ("Initializing", true, TestdbStatus.Silent),
+            OperatorStep.Serving => ("Running", false, TestdbStatus.Serving),
+            OperatorStep.Patched => ("Running", true, TestdbStatus.Serving),
+            OperatorStep.NoPods => ("RecoveringFirstPod", true, TestdbStatus.Refused),
+            OperatorStep.PodsReturning => ("Initializing", true, TestdbStatus.Silent),
             _ => ("Running", false, TestdbStatus.Silent),
         };
-        var pods = Enumerable.Range(0, Phase == OutagePhase.NoPods ? 0 : 3)
+        var pods = Enumerable.Range(0, Phase == OperatorStep.NoPods ? 0 : 3)
             .Select(n => new PodSnapshot($"{cluster}-{n}", "2/2", "Running", "0", "1m", null) { IsNode = true });
         var failing = Seen(cluster) with { Rec = new(cluster, state, "Valid", recovery), Pods = [.. pods] };
         var world = Of(failing, Seen(cluster == "a" ? "b" : "a"));
         var route = world.Routes[0] with
         {
             Service = IsFailedOver ? ClusterConfig.Federated : ClusterConfig.Own,
+            Status = IsFailedOver ? TestdbStatus.Serving : status,
             Answers = IsFailedOver || status == TestdbStatus.Serving,
         };
-        return world with
+        world = world with
         {
             Testdb = world.Testdb.SetItem(0, Health(cluster, status)),
             Routes = world.Routes.SetItem(0, route),
             AllOperations = [.. operations.Values],
+            Diagnoses = diagnoses,
+            Now = Now,
         };
+        diagnoses = world.Names.ToImmutableDictionary(name => name, world.Diagnose);
+        return world;
     }
 }

@@ -14,7 +14,7 @@ public sealed class StoryPositionTests
         ("forward", talk => talk.Send(StoryCommand.Next)),
         ("pause", talk => talk.Send(StoryCommand.Pause)),
         ("resume", talk => talk.Send(StoryCommand.Resume)),
-        ("kubectl patch", talk => talk.Enter(talk.Phase <= OutagePhase.Patched ? OutagePhase.Patched : OutagePhase.NoPods)),
+        ("kubectl patch", talk => talk.Enter(talk.Phase <= OperatorStep.Patched ? OperatorStep.Patched : OperatorStep.NoPods)),
         ("fail over", talk => talk.IsFailedOver = true),
         ("fail back", talk => talk.IsFailedOver = false),
         ("repair", RepairByHand),
@@ -60,7 +60,7 @@ public sealed class StoryPositionTests
     public void Talk_AfterAKubectlPatch_FollowsThatClusterWithoutAPress(string cluster)
     {
         var talk = InActOne(cluster);
-        talk.Enter(OutagePhase.Patched);
+        talk.Enter(OperatorStep.Patched);
         var seen = new List<(string?, string?)>();
         for (var second = 0; second < 20; second++)
         {
@@ -78,9 +78,9 @@ public sealed class StoryPositionTests
     public void Talk_AfterAStallInActOne_StillHasItsBreakAhead()
     {
         var talk = InActOne();
-        talk.Enter(OutagePhase.PodsBack);
+        talk.Enter(OperatorStep.PodsBack);
         talk.Tick(3);
-        talk.Enter(OutagePhase.Serving);
+        talk.Enter(OperatorStep.Serving);
         talk.Tick(3);
 
         Assert.Equal(("healthy", "break", null), (talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt));
@@ -110,9 +110,9 @@ public sealed class StoryPositionTests
 
     private static void RepairByHand(SimulatedTalk talk)
     {
-        if (talk.Phase == OutagePhase.PodsBack)
+        if (talk.Phase == OperatorStep.PodsBack)
         {
-            talk.Enter(OutagePhase.Serving);
+            talk.Enter(OperatorStep.Serving);
         }
     }
 
@@ -129,19 +129,19 @@ public sealed class StoryPositionTests
 
     private static bool NextIsStillToCome(SimulatedTalk talk) => talk.Story.Next switch
     {
-        "break" => talk.Phase == OutagePhase.Serving || (talk.Phase == OutagePhase.Patched && talk.Story.Operation is not null),
-        "watch" => talk.Phase is not (OutagePhase.Serving or OutagePhase.PodsBack),
-        "federate" => talk is { Phase: OutagePhase.PodsBack, IsFailedOver: false },
-        "repair" => talk is { Phase: >= OutagePhase.NoPods, IsFailedOver: true },
-        _ => talk.Phase == OutagePhase.Serving,
+        "break" => talk.Phase == OperatorStep.Serving || (talk.Phase == OperatorStep.Patched && talk.Story.Operation is not null),
+        "watch" => talk.Phase is not (OperatorStep.Serving or OperatorStep.PodsBack),
+        "federate" => talk is { Phase: OperatorStep.PodsBack, IsFailedOver: false },
+        "repair" => talk is { Phase: >= OperatorStep.NoPods, IsFailedOver: true },
+        _ => talk.Phase == OperatorStep.Serving,
     };
 
     private static bool PositionFits(SimulatedTalk talk) => talk.Phase switch
     {
-        OutagePhase.Serving => talk.Story.Position is "healthy" or "repair" or "reset",
-        OutagePhase.Patched => talk.Story.Position is "healthy" or "break",
-        _ when talk.IsFailedOver => talk.Story.Position == "federate",
-        OutagePhase.NoPods => talk.Story.Position == "break",
+        OperatorStep.Serving => talk.Story.Position is "healthy" or "repair" or "reset",
+        OperatorStep.Patched => talk.Story.Position is "healthy" or "break",
+        _ when talk.IsFailedOver && talk.Incident!.FailedOver => talk.Story.Position == "federate",
+        OperatorStep.NoPods => talk.Story.Position == "break",
         _ => talk.Story.Position == "watch",
     };
 }

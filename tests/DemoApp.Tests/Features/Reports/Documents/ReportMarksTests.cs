@@ -52,7 +52,7 @@ public sealed class ReportMarksTests
 
     [Fact]
     public void Marks_OfAnotherSite_AreNotThisOnes() =>
-        Assert.Empty(ReportMarks.Of(Samples.Report(events: Seen(1, EventKind.Database, "Silent")), "demo-clusterb"));
+        Assert.Empty(Of(Seen(1, EventKind.Database, "Silent") with { Cluster = "demo-clusterb" }));
 
     [Fact]
     public async Task Page_NamesTheMomentsOnItsChartsAndInItsTable()
@@ -69,8 +69,8 @@ public sealed class ReportMarksTests
         Assert.Equal([188, 224, 260], ChartLabels.Place([250, 290, 295], [30, 30, 40], 300));
     }
 
-    private static IEnumerable<string> Of(params TimelineEvent[] events) => ReportMarks.Of(Samples.Report(events: events), Site)
-        .Select(mark => $"{mark.Word} {(mark.Seen.At - Samples.Began).TotalSeconds:0}");
+    private static IEnumerable<string> Of(params TimelineEvent[] events) => EventAnnotations.Add(Samples.Report(events: events)).Events
+        .SelectMany(change => change.Marks ?? [], (change, word) => $"{word} {(change.At - Samples.Began).TotalSeconds:0}");
 
     private static TimelineEvent Seen(int second, EventKind kind, string value) =>
         new(second, Samples.Began.AddSeconds(second), kind, Site, value, value);

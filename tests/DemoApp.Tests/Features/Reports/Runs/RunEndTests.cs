@@ -1,10 +1,11 @@
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Redis;
+using DemoApp.Tests.Features.Diagnosis;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -18,6 +19,7 @@ public sealed class RunEndTests : IDisposable
     private readonly SecondLog seconds = new();
     private readonly RunBook runs;
     private readonly ReportBuilder builder;
+    private ClusterDiagnosis? cluster;
 
     public RunEndTests()
     {
@@ -27,10 +29,10 @@ public sealed class RunEndTests : IDisposable
         var (tallies, audience) = (new RequestTallies(sites, time), new AudienceView(new(new(), time), time));
         runs = new(tallies, audience);
         builder = new(new(), seconds, tallies, new(), audience, new(monitor, options, time), time, new());
-        Look(90, Health.Healthy);
-        Look(99, Health.Healthy);
-        Look(100, Health.Broken);
-        Look(105, Health.Healthy);
+        Look(90, "ok");
+        Look(99, "ok");
+        Look(100, "refused");
+        Look(105, "ok");
     }
 
     [Fact]
@@ -39,7 +41,7 @@ public sealed class RunEndTests : IDisposable
         RunPage? whileBuilding = null;
         runs.Ended += (_, _) => whileBuilding = runs.Current;
 
-        Look(107, Health.Healthy);
+        Look(107, "ok");
 
         Assert.Equal(At(100), whileBuilding?.Run.BeganAt);
         Assert.Null(runs.Current);
@@ -83,11 +85,9 @@ public sealed class RunEndTests : IDisposable
 
     private static DateTimeOffset At(int second) => DateTimeOffset.FromUnixTimeSeconds(second);
 
-    private void Look(int second, Health health)
+    private void Look(int second, string facts)
     {
-        var cluster = health is Health.Broken
-            ? new ClusterHealth("a", health, Symptom.RecState, "recovering", Serves: false)
-            : new ClusterHealth("a", health, null, null, Serves: true);
-        runs.Step(new RunInput.Looked(new(At(second), [cluster], Busy: false), 0), []);
+        cluster = ClusterDiagnosis.Next(cluster, Facts.Parse(facts), At(second));
+        runs.Step(new RunInput.Looked(At(second), [cluster], Busy: false, IsShopFailing: false, 0), []);
     }
 }

@@ -14,12 +14,12 @@ public sealed class RunMachineTests
     public void Run_OfTheWholeStory_HasEveryFigure() => Plays(
         """
         10 start break a
-        10.1 see a!recovering b busy
+        10.1 see a!RecoveryReset b busy
         12.5 turn a 500 testdb
-        12.6 see a!Refused b busy
+        12.6 see a!refused b busy
         20 turn a 504 testdb
-        20 see a!Silent b
-        30 see a!Silent b
+        20 see a!silent b
+        30 see a!silent b
         31 turn a 200 testdb-federated
         40 see a b
         44 see a b busy
@@ -30,7 +30,7 @@ public sealed class RunMachineTests
         """
         10 run 20260102-030415-a: break of a, presenter
         47 over at 45: healthy again
-          a: 2.50 s (500), 0.10 s (recovering), 18.5 s (via testdb-federated), 30.0 s, 18.5 s
+          a: 2.50 s (500), 0.10 s (rec RecoveryReset), 18.5 s (via testdb-federated), 30.0 s, 18.5 s
 
         """);
 
@@ -38,22 +38,22 @@ public sealed class RunMachineTests
     [InlineData("22 see a b failing\n23 see a b\n24 see a b", "23 over at 20: ")]
     [InlineData("29 see a b failing\n30 see a b failing\n31 see a b failing", "30 over at 20: ")]
     public void Run_WhoseVisitorStillFails_WaitsForItUpToTenSeconds(string script, string end) => Assert.Contains(
-        end, RunPlay.Play($"{Verified}10 see a!Silent b failing\n20 see a b failing\n{script}"), StringComparison.Ordinal);
+        end, RunPlay.Play($"{Verified}10 see a!silent b failing\n20 see a b failing\n{script}"), StringComparison.Ordinal);
 
     [Fact]
     public void Error_ThatEverythingWasWellAfter_IsNoPartOfALaterRun() => Assert.DoesNotContain(
-        "504", RunPlay.Play(Verified + "3 turn a 504 testdb\n6 see a b\n10 see a!recovering b\n15 see a b\n17 see a b"),
+        "504", RunPlay.Play(Verified + "3 turn a 504 testdb\n6 see a b\n10 see a!RecoveryReset b\n15 see a b\n17 see a b"),
         StringComparison.Ordinal);
 
     [Fact]
     public void Run_ThatNobodyVisits_SaysNotSeen() => Plays(
         """
-        10 see a!recovering b
+        10 see a!RecoveryReset b
         15 see a b
         17 see a b
         """,
         """
-        10 run 20260102-030415-a: a: recovering, observed
+        10 run 20260102-030415-a: a: rec RecoveryReset, observed
         17 over at 15: healthy again
           a: not seen, not seen, not seen, not seen, not seen
 
@@ -63,15 +63,15 @@ public sealed class RunMachineTests
     public void Break_AnAttendeeMetFirst_IsCountedFromThere() => Plays(
         """
         9 turn a 504 testdb
-        9.4 see a!Silent b
+        9.4 see a!silent b
         12 turn a 200 testdb
         12 see a b
         14 see a b
         """,
         """
-        9.4 run 20260102-030414-a: a: Silent, observed
+        9.4 run 20260102-030414-a: a: testdb Silent, observed
         14 over at 12: healthy again
-          a: not seen, 0.40 s (Silent), not seen, 3.00 s, 3.00 s
+          a: not seen, 0.40 s (testdb Silent), not seen, 3.00 s, 3.00 s
 
         """);
 
@@ -80,32 +80,36 @@ public sealed class RunMachineTests
         """
         8 turn a 500 testdb
         9 turn a 200 testdb
-        10 see a!Silent b
+        10 see a!silent b
         12 see a b
         14 see a b
         """,
         """
-        10 run 20260102-030415-a: a: Silent, observed
+        10 run 20260102-030415-a: a: testdb Silent, observed
         14 over at 12: healthy again
           a: not seen, not seen, not seen, 2.00 s, not seen
 
         """);
 
     [Fact]
-    public void Run_OfAStartingLab_OrOfABreakBeforeTheStart_DoesNotBegin() => Assert.Equal("", RunPlay.Play("""
-        10 see a!patched-down b
+    public void Run_OfAStartingLab_OrOfAStoredOperation_DoesNotBegin() => Assert.Equal("", RunPlay.Play("""
+        9 restart none
+        10 see a!Initializing,refused,0 b!blind
         1 start break a
-        12 see a!patched-down b!Silent
+        12 see a!silent b!silent
         13 turn a 504 testdb
+        20 see a b
         """));
 
     [Theory]
     [InlineData("0 see a b\n1 start break b", "break of b, presenter")]
-    [InlineData("0 see a!Silent b\n1 start break b", "break of b, presenter")]
-    [InlineData("0 see a b\n1 see a b!patched", "b: spec.clusterRecovery is set, observed")]
-    [InlineData("0 see a? b?\n1 see a b!patched-down", "b: spec.clusterRecovery is set, observed")]
-    [InlineData("0 see a!Silent b\n1 see a!Silent b!patched", "b: spec.clusterRecovery is set, observed")]
-    public void DeliberateBreak_BeforeAllWasWellForAWhile_BeginsARun(string script, string cause) =>
+    [InlineData("0 see a!silent b\n1 start break b", "break of b, presenter")]
+    [InlineData("0 see a b\n1 see a b!flag", "b: spec.clusterRecovery is set, observed")]
+    [InlineData("0 see a!silent b\n1 see a!silent b!flag", "b: spec.clusterRecovery is set, observed")]
+    [InlineData("0 see a b\n1 see a b!slow", "b: network fault, observed")]
+    [InlineData("0 see a b\n1 see a b!linkCut", "b: replication link cut, observed")]
+    [InlineData("0 see a b!flag,refused\n1 restart none\n1 see a b!flag,refused", "b: already down when DemoApp started, observed")]
+    public void Incident_OrTheOperationThatCausesIt_BeginsARun(string script, string cause) =>
         Assert.Equal($"1 run 20260102-030406-b: {cause}\n", RunPlay.Play(script));
 
     [Fact]
@@ -125,7 +129,7 @@ public sealed class RunMachineTests
     [Fact]
     public void Run_WhileAStoryKeepsItOpen_EndsWithTheReset() => Plays(
         """
-        10 see a!Silent b
+        10 see a!silent b
         20 see a b busy
         90 see a b busy
         91 start reset a b
@@ -134,7 +138,7 @@ public sealed class RunMachineTests
         95 see a b
         """,
         """
-        10 run 20260102-030415-a: a: Silent, observed
+        10 run 20260102-030415-a: a: testdb Silent, observed
         95 over at 93: reset to the initial state
           a: not seen, not seen, not seen, 10.0 s, not seen
 
@@ -143,13 +147,13 @@ public sealed class RunMachineTests
     [Fact]
     public void Break_BeforeAHealedRunHasEnded_BeginsAnotherRun() => Plays(
         """
-        10 see a!Silent b
+        10 see a!silent b
         20 see a b
         30 start break b
-        31 see a b!recovering
+        31 see a b!RecoveryReset
         """,
         """
-        10 run 20260102-030415-a: a: Silent, observed
+        10 run 20260102-030415-a: a: testdb Silent, observed
         30 over at 20: healthy; the next break started another run
           a: not seen, not seen, not seen, 10.0 s, not seen
         30 run 20260102-030435-b: break of b, presenter
@@ -159,51 +163,49 @@ public sealed class RunMachineTests
     [Fact]
     public void Database_ThatAnswersForAMoment_IsRepairedWhenItStays() => Plays(
         """
-        10 see a!Refused b
+        10 see a!refused b
         12 see a b
-        13 see a!Silent b
+        13 see a!silent b
         20 see a b
         22 see a b
         """,
         """
-        10 run 20260102-030415-a: a: Refused, observed
+        10 run 20260102-030415-a: a: testdb Refused, observed
         22 over at 20: healthy again
           a: not seen, not seen, not seen, 10.0 s, not seen
 
         """);
 
     [Fact]
-    public void Cluster_OutOfReach_IsNeitherBrokenNorWell() => Plays(
+    public void Run_OfAClusterWhoseApiServerIsGone_FollowsItsDatabase() => Plays(
         """
-        10 see a? b
-        11 see a!Silent b
-        12 see a? b
-        19 see a? b
-        20 see a b
-        22 see a b
+        10 see a!blind b
+        11 see a!blind,silent b
+        12 see a!blind b
+        14 see a!blind b
         """,
         """
-        11 run 20260102-030416-a: a: Silent, observed
-        22 over at 20: healthy again
+        11 run 20260102-030416-a: a: testdb Silent, observed
+        14 over at 12: healthy again
           a: not seen, not seen, not seen, 1.00 s, not seen
-
         """);
 
     [Fact]
-    public void Run_InterruptedByARestart_ContinuesWhileItsDatabaseIsDown() => Assert.Equal(
-        "12 run stored: break of a, presenter\n22 over at 20: healthy again\n  a: not seen, 12.0 s (Silent), not seen, 20.0 s, not seen\n",
-        RunPlay.Play("0 restart continue a\n10 see a!Silent b\n12 see a!Silent b\n20 see a b\n22 see a b"));
-
-    [Fact]
-    public void Run_InterruptedLongAgo_IsFollowedByANewOne() => Assert.Equal(
-        "12 run 20260102-030415-a: a: already down when DemoApp started, observed\n",
-        RunPlay.Play("0 restart anew a\n10 see a!Silent b\n12 see a!Silent b"));
+    public void Run_InterruptedByARestart_ContinuesWithItsIncident() => Assert.Equal(
+        "12 run stored: break of a, presenter\n22 over at 20: healthy again\n"
+            + "  a: not seen, 12.0 s (testdb Silent), not seen, 20.0 s, not seen\n",
+        RunPlay.Play("0 restart continue a\n12 see a!silent,left-broken b\n20 see a b\n22 see a b"));
 
     [Theory]
-    [InlineData("10 see a!Refused b\n11 see a b\n13 see a b\n20 see a b")]
-    [InlineData("10 see a b!Refused\n20 see a b!Refused")]
+    [InlineData("10 see a!refused b\n11 see a b\n13 see a b\n20 see a b")]
+    [InlineData("10 see a b!refused\n20 see a b!refused")]
     public void Run_WhoseOutageEndedBeforeTheRestart_StaysStopped(string script) =>
         Assert.Equal("", RunPlay.Play($"0 restart continue a\n{script}"));
+
+    [Fact]
+    public void Incident_ThatOutlastsTheLongestRun_GetsNoSecondOne() => Assert.Single(
+        RunPlay.Play($"{Verified}\n10 see a!silent b\n7300 see a!silent b\n7400 see a!silent b").Split('\n'),
+        line => line.Contains(" run 2", StringComparison.Ordinal));
 
     private static void Plays(string script, string told) => Assert.Equal(
         told.ReplaceLineEndings("\n").TrimEnd(), RunPlay.Play(Verified + script).TrimEnd());

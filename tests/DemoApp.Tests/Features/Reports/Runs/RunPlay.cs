@@ -1,17 +1,19 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Tests.Features.Diagnosis;
 
 namespace DemoApp.Tests.Features.Reports.Runs;
 
 /// <summary>
 /// Plays a script to the machine and writes down what came of it. Of a line the first word is the second, then: <c>see a b</c> (two sites
-/// well), <c>see a!Silent b</c> (a broken, by that), <c>see a? b</c> (a out of reach); <c>busy</c> and <c>failing</c>
-/// (the built-in visitor) at the end of the same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an
-/// unfinished run of a was stored).
+/// well), <c>see a!silent,flag b</c> (a has these <see cref="Facts"/>); <c>busy</c> and <c>failing</c> (the built-in visitor) at the end
+/// of the same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an unfinished run of a was stored) or
+/// <c>restart none</c>.
 /// </summary>
 internal static class RunPlay
 {
@@ -20,11 +22,12 @@ internal static class RunPlay
     public static string Play(string script)
     {
         var (state, told) = (RunState.Start, new StringBuilder());
+        var clusters = new Dictionary<string, ClusterDiagnosis>();
         foreach (var line in script.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
             var words = line.Split(' ');
             var before = state.Run;
-            (state, var end) = RunMachine.Step(state, Input(words));
+            (state, var end) = RunMachine.Step(state, Input(words, clusters));
             if (end is not null)
             {
                 told.Append(CultureInfo.InvariantCulture, $"{words[0]} over at {Second(end.At)}: {end.How}\n");
@@ -42,16 +45,18 @@ internal static class RunPlay
         return told.ToString();
     }
 
-    private static RunInput Input(string[] words)
+    private static RunInput Input(string[] words, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var at = Zero.AddSeconds(double.Parse(words[0], CultureInfo.InvariantCulture));
         return words[1] switch
         {
             "start" => new RunInput.Started(
                 at, OperationKinds.Named(words[2]), OperationKinds.Named(words[2]).Cause is not null, [.. words[3..]], "presenter", 0),
-            "restart" => new RunInput.Restarted(new(Stored(at, words[3]) with { Hurt = true }, words[2] == "continue")),
+            "restart" => new RunInput.Restarted(words[2] == "none" ? null : new(Stored(at, words[3]) with { Hurt = true }, [words[3]])),
             "turn" => new RunInput.Turned(at, words[2], int.Parse(words[3], CultureInfo.InvariantCulture), words[4], 0),
-            _ => new RunInput.Looked(World(at, words[2..]), 0),
+            _ => new RunInput.Looked(
+                at, [.. words[2..].TakeWhile(word => word is not ("busy" or "failing")).Select(word => Diagnose(word, clusters, at))],
+                words.Contains("busy"), words.Contains("failing"), 0),
         };
     }
 
@@ -59,23 +64,10 @@ internal static class RunPlay
         "stored", at, $"break of {site}", "presenter", 0,
         ImmutableSortedDictionary<string, SiteMarks>.Empty.Add(site, new() { BrokenAt = at, IsTold = true }));
 
-    private static WorldHealth World(DateTimeOffset at, string[] words)
+    private static ClusterDiagnosis Diagnose(string word, Dictionary<string, ClusterDiagnosis> clusters, DateTimeOffset at)
     {
-        return new(at, [.. words.TakeWhile(word => word is not ("busy" or "failing")).Select(Cluster)], words.Contains("busy"))
-        {
-            IsShopFailing = words.Contains("failing"),
-        };
-    }
-
-    private static ClusterHealth Cluster(string word)
-    {
-        var parts = word.Split('!');
-        var isPatched = parts is [_, "patched" or "patched-down"];
-        return parts is [var name, var why]
-            ? new(
-                name, Health.Broken, isPatched ? Symptom.RecoveryFlag : Symptom.RecState, isPatched ? "spec.clusterRecovery is set" : why,
-                Serves: why is not ("Silent" or "Refused" or "patched-down"))
-            : word.EndsWith('?') ? new(word[..^1], Health.Unknown, null, null, true) : new(word, Health.Healthy, null, null, true);
+        var (name, facts) = (word[..1], word[1..].TrimStart('!').Replace(',', ' '));
+        return clusters[name] = ClusterDiagnosis.Next(clusters.GetValueOrDefault(name), Facts.Parse(facts, name), at);
     }
 
     private static void Sites(StringBuilder told, Run run)

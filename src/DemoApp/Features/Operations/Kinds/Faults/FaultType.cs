@@ -6,14 +6,11 @@ using DemoApp.Kubernetes.Federation;
 
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
-/// <summary>One kind of network fault: how to create it, how to recognize it, and what users are told about it.</summary>
+/// <summary>One kind of network fault: how to create it, and what users are told about it.</summary>
 /// <param name="Kind">Its name in the API.</param>
 /// <param name="Name">The name of its NetworkChaos object, and of its manifest in k8s/chaos.</param>
 internal sealed record FaultType(string Kind, string Name, string Title, string Description)
 {
-    /// <summary>A delay of this length is indistinguishable from silence, because requests and probes time out first.</summary>
-    public const double TimeoutLatencyMs = 1000;
-
     /// <summary>
     /// Chaos Mesh counts from the creation, rounded down to a second, so a shorter experiment could end before it begins.
     /// </summary>
@@ -21,9 +18,6 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
 
     /// <summary>The fields of the object's spec as JSON, without the selector and the target.</summary>
     public required string Spec { get; init; }
-
-    /// <summary>Recognizes an observed object as this kind, whatever its name.</summary>
-    public required Func<NetworkChaos, bool> Matches { get; init; }
 
     /// <summary>Describes the effect on a cluster for the plan.</summary>
     public required Func<ClusterSnapshot, string> Effect { get; init; }
@@ -54,9 +48,6 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
 
     /// <summary>A sentence about what remains after the fault has ended; null if nothing does.</summary>
     public string? EndNote { get; init; }
-
-    /// <summary>Returns whether the fault keeps the database's responses from reaching DemoApp.</summary>
-    public bool Blocks(double? latencyMs) => !TargetsPeers && (StopsTestdb || latencyMs >= TimeoutLatencyMs);
 
     /// <summary>Returns why the fault cannot work in the cluster, or null if it can.</summary>
     public string? WhyUnavailable(ClusterSnapshot cluster, IReadOnlyCollection<ClusterSnapshot> all, bool isLab)

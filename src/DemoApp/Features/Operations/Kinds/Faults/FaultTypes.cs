@@ -1,24 +1,18 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
 
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
-/// <summary>The table of fault kinds. To add one, add a row here and its manifest to k8s/chaos.</summary>
+/// <summary>The table of fault kinds. To add one, add a row here, a rule to NetworkFaults, and its manifest to k8s/chaos.</summary>
 internal static class FaultTypes
 {
-    public const string LinkCut = "linkCut";
-
-    /// <summary>The kind of an observed fault that matches no row.</summary>
-    public const string Other = "other";
-
-    /// <summary>An observed fault has the kind of the first row that matches.</summary>
     public static ImmutableArray<FaultType> All { get; } =
     [
         new("silent", "testdb-silent", "Silent database", "Drops all traffic between the shop and its database, so requests time out.")
         {
             Spec = """{"action":"partition","direction":"both"}""",
-            Matches = chaos => chaos is { IsAtDatabase: true, ExternalTargets: [], DropsAll: true },
             Effect = cluster => $"{Wording.Database(cluster)} stops responding, and requests to it time out.",
             Caption = (cluster, _, _) => $"A network partition is cutting off the database in {cluster}.",
             Label = _ => "partition",
@@ -37,7 +31,6 @@ internal static class FaultTypes
         new("slow", "testdb-slow", "Slow database", "Adds 100 ms to every response from the database.")
         {
             Spec = """{"action":"delay","delay":{"latency":"100ms","jitter":"20ms"}}""",
-            Matches = chaos => chaos is { IsAtDatabase: true, ExternalTargets: [], Action: "delay" or "loss" or "bandwidth" or "netem" },
             Effect = cluster => $"Every response from {Wording.Database(cluster)} takes about 100 ms longer. The shop still works.",
             Caption = (cluster, _, delay) =>
                 $"The network delays every response of the database in {cluster}{(delay is null ? "" : $" by {delay}")}. "
@@ -52,10 +45,9 @@ internal static class FaultTypes
             },
             Verify = FaultEffects.Delay,
         },
-        new(LinkCut, "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
+        new(NetworkFaults.LinkCut, "link-cut", "Replication link cut", "Stops replication to the other clusters. Every shop keeps working.")
         {
             Spec = """{"action":"partition","direction":"to"}""",
-            Matches = chaos => chaos is { IsAtDatabase: true, ExternalTargets: not [], DropsAll: true },
             Effect = cluster => $"Writes made in {cluster.Name} stop reaching the other clusters, and catch up when the fault ends. "
                 + "On real clusters, replication stops in both directions.",
             Caption = (cluster, peers, _) => $"Replication between {cluster} and {peers} is cut. The shops work, but their data diverges.",
@@ -73,7 +65,6 @@ internal static class FaultTypes
         new("dead-connections", "testdb-dead-connections", "Dead connections", "Open connections hang and never close. New ones work.")
         {
             Spec = """{"action":"dead-connections"}""",
-            Matches = chaos => chaos is { IsAtDatabase: true, Action: "dead-connections" },
             Effect = cluster => $"The open connections to {Wording.Database(cluster)} stop answering and never close, as if its node "
                 + "had vanished. New connections work: the shop reconnects, but a client without a timeout hangs.",
             Caption = (cluster, _, _) =>
@@ -96,10 +87,10 @@ internal static class FaultTypes
     public static FaultType? Find(string? kind) => All.FirstOrDefault(type => type.Kind == kind);
 
     /// <summary>Until Chaos Mesh has selected pods, only the name tells what one of DemoApp's objects is.</summary>
-    public static FaultType? Classify(NetworkChaos chaos) => All.FirstOrDefault(type => type.Matches(chaos))
+    public static FaultType? Classify(NetworkChaos chaos) => Find(NetworkFaults.KindOf(chaos))
         ?? All.FirstOrDefault(type => chaos is { IsOwn: true, IsInjected: false } && type.Name == chaos.Name);
 
-    public static string KindOf(NetworkChaos chaos) => Classify(chaos)?.Kind ?? Other;
+    public static string KindOf(NetworkChaos chaos) => Classify(chaos)?.Kind ?? NetworkFaults.Other;
 
     /// <summary>Returns the kinds that can be started in the cluster.</summary>
     public static IEnumerable<FaultType> Offered(ClusterSnapshot cluster, IReadOnlyCollection<ClusterSnapshot> all, bool isLab) =>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
@@ -12,6 +13,7 @@ using DemoApp.Kubernetes.Chaos;
 using DemoApp.Platform.Files;
 using DemoApp.Redis;
 using k8s;
+using DemoApp.Tests.Features.Diagnosis;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.Worlds;
 
@@ -298,13 +300,14 @@ public sealed class FaultKindTests
     {
         var cut = new NetworkChaos("link-cut", "partition", true) { TouchesDatabase = true, ExternalTargets = [target] };
         ImmutableArray<ClusterSnapshot> all = [.. "abc".Select(name => $"{name}" == cluster ? With(cluster, cut) : With($"{name}"))];
-        var up = all[0] with { IsListed = false, Databases = [new("testdb", true, true) { IsReplicating = true }] };
+        var up = all[0] with { IsListed = true, Pods = Facts.Parse("ok")
+            .Quorum.Pods, Databases = [new("testdb", true, true) { IsReplicating = true }] };
         var down = up with { Rec = up.Rec! with { ClusterRecovery = true } };
 
-        var history = ClusterHistory.Unknown.Next(up, serves: true, FaultAdvice.IsLinkFaulty(up, all)).Next(down, serves: false);
+        var history = Observed.Nothing.Next(up, serves: true, NetworkFaults.IsLinkFaulty(up, all)).Next(down, serves: false);
 
         Assert.Equal(!counts, history.Next(up, serves: false).WasReplicating);
-        Assert.False(FaultAdvice.IsLinkFaulty(up, [With("a", Silent)]));
+        Assert.False(NetworkFaults.IsLinkFaulty(up, [With("a", Silent)]));
     }
 
     [Fact]

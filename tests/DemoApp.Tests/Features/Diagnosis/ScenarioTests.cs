@@ -2,15 +2,16 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
 using Xunit;
 
-namespace DemoApp.Tests.Features.Operations.Diagnosis;
+namespace DemoApp.Tests.Features.Diagnosis;
 
 /// <summary>Diagnoses tests/golden/diagnosis/scenarios.txt. The tests of the browser's modules draw the results.</summary>
 public sealed class ScenarioTests
@@ -93,7 +94,8 @@ public sealed class ScenarioTests
     public void BrowserTests_HaveTheCurrentDiagnoses()
     {
         var lines = Reports.Select(report => JsonSerializer.Serialize(
-            new { report.Id, report.BeganAt, report.Start, report.OutageAtStart, report.Operations, report.Events }, LiveMessage.Options));
+            new { report.Id, report.BeganAt, report.Start, report.OutageAtStart, report.Operations, report.Events, report.Bands },
+            LiveMessage.Options));
         if (Environment.GetEnvironmentVariable("REWRITE_TRANSCRIPTS") == "1")
         {
             File.WriteAllLines(Golden("reports.jsonl"), lines);
@@ -105,7 +107,7 @@ public sealed class ScenarioTests
     private static Report Find(string scenario) => Reports.Single(report => report.Id == scenario);
 
     private static string Golden(string file, [CallerFilePath] string here = "") =>
-        Path.Combine(Path.GetDirectoryName(here)!, "../../../../golden/diagnosis", file);
+        Path.Combine(Path.GetDirectoryName(here)!, "../../../golden/diagnosis", file);
 
     private static Report Parse(string block)
     {
@@ -131,7 +133,9 @@ public sealed class ScenarioTests
 
         return EventAnnotations.Add(new Report(
             lines[0][0], "lab", "ended", Zero, null, null, "", null, [], null, [.. operations], [Start("a", lines[0][1..]), Start("b", [])],
-            [.. events.OrderBy(change => change.At).Select((change, index) => change with { Sequence = index + 1 })], null!));
+            [.. events.OrderBy(change => change.At).Select((change, index) => change with { Sequence = index + 1 })],
+            SecondColumns.Of(
+                ["a", "b"], [.. Enumerable.Range(0, 600).Select(n => new Second(Zero.ToUnixTimeSeconds() + n, [default, default]))])));
     }
 
     private static ClusterStart Start(string name, string[] differences) => new(

@@ -1,10 +1,11 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Operations.Diagnosis;
+namespace DemoApp.Features.Operations.Guidance;
 
 /// <summary>Chooses the next step for one cluster. It asks the guards about every action, so it offers none that they refuse.</summary>
 internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, OperationStop? stop)
@@ -43,17 +44,16 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return FailOverOr(new($"DemoApp cannot see the state of {name} right now. {CheckSetup}"));
         }
 
-        if (cluster.Chaos.Faults.Any(chaos => chaos.IsShown) && diagnosis.Repair != RepairNeed.Needed)
+        return diagnosis.Phase switch
         {
-            return DuringFault();
-        }
-
-        if (diagnosis.InRecovery)
-        {
-            return DuringRecovery();
-        }
-
-        return world.Serves(name) ? WhileServing(hasEnded: outage.Ended && outage.Cluster == name) : WhileDown();
+            ClusterPhase.AwaitingRepair =>
+                FailOverOr(Offer("The operator restores the cluster, but a person recovers its database, with rladmin.", Repair)),
+            // A fault that is not injected yet, or no longer, has to be ended too.
+            _ when cluster.Chaos.Faults.Any(chaos => chaos.IsShown) => DuringFault(),
+            ClusterPhase.Recovering => DuringRecovery(),
+            ClusterPhase.Down => WhileDown(),
+            _ => WhileServing(hasEnded: outage.Ended && outage.Cluster == name),
+        };
     }
 
     /// <summary>A break runs until the pods are back, and the shop can fail over meanwhile.</summary>
@@ -80,7 +80,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
     private NextStep DuringFault()
     {
-        var fault = FaultAdvice.Blocking(cluster) ?? cluster.Chaos.Faults.First(chaos => chaos.IsShown);
+        var fault = NetworkFaults.FindBlocking(cluster) ?? cluster.Chaos.Faults.First(chaos => chaos.IsShown);
         var advice = fault is { IsInjected: true, IsDeleted: true }
             ? $"Chaos Mesh has not undone the network fault {fault.Name} yet."
             : "A network fault needs no repair, and only has to end.";
@@ -95,7 +95,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return Offer("The shop's own database serves, so the shop can return to it.", failBack);
         }
 
-        if (diagnosis.OpenIncident is not null)
+        if (diagnosis.Facts.LacksPods)
         {
             return Wait("Kubernetes starts the missing pods without a person.", ForThePods, Break, FailBack);
         }
@@ -110,11 +110,6 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
     private NextStep WhileDown()
     {
-        if (diagnosis.Repair == RepairNeed.Needed)
-        {
-            return FailOverOr(Offer("The operator restores the cluster, but a person recovers its database, with rladmin.", Repair));
-        }
-
         if (world.IsOutOfMemory(name))
         {
             return Offer($"{Wording.Database(cluster)} is out of memory. A reset frees it.", Reset);
@@ -130,13 +125,13 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return FailOverOr(new($"{rejection}. {CheckSetup}"));
         }
 
-        if (diagnosis.Nodes.Quorum == false || diagnosis.Incident is { LostPods: > 0 })
+        if (diagnosis.Nodes.Quorum == false || diagnosis.OpenIncident is { LostPods: > 0 })
         {
             return Wait(
                 "Kubernetes replaces the lost pods. The database returns once most of them are ready.", ForThePods, FailOver(), Reset);
         }
 
-        if (diagnosis is { Repair: RepairNeed.Unknown, Incident.ReadyBefore: null })
+        if (diagnosis is { Repair: RepairNeed.Unknown, HasBeenHealthy: false })
         {
             return FailOverOr(Offer(
                 $"{Wording.Database(cluster)} has not served since DemoApp started. Repair it if it was broken before. "
@@ -155,7 +150,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return remedy;
         }
 
-        var why = diagnosis.Repair == RepairNeed.Needed ? "Waiting will not bring it back." : remedy.Advice;
+        var why = diagnosis.Phase == ClusterPhase.AwaitingRepair ? "Waiting will not bring it back." : remedy.Advice;
         return Offer($"{why} The shop can use another cluster's copy of the data.", failOver, [remedy.Action, .. remedy.Others]);
     }
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace DemoApp.Features.Operations.Diagnosis;
+namespace DemoApp.Features.Operations.Guidance;
 
 /// <summary>What to do next about one cluster.</summary>
 /// <param name="Advice">Says why, in one or two sentences. It is empty while an operation runs.</param>

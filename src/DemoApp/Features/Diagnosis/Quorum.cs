@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Kubernetes;
 
-namespace DemoApp.Features.Operations.Diagnosis;
+namespace DemoApp.Features.Diagnosis;
 
 /// <summary>The nodes of a cluster, and whether a majority of them is ready.</summary>
 /// <param name="Desired">The number of nodes that the rec asks for.</param>
@@ -16,6 +16,8 @@ internal readonly record struct Quorum(int Desired, ImmutableArray<PodSnapshot> 
     public int Ready => Pods.Count(pod => pod.IsReady);
 
     public bool IsReached => Ready >= Needed;
+
+    public bool IsRollingOut => Pods.DistinctBy(pod => pod.Revision).Skip(1).Any();
 
     /// <summary>When the quorum was lost, according to the pods' conditions; null if they do not show it.</summary>
     public DateTimeOffset? LostAt =>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace DemoApp.Tester.Servers;
+namespace DemoApp.Common;
 
 /// <summary>The address and credentials of a server, from <c>[SCHEME://][[USER]:PASSWORD@]HOST[:PORT][/DATABASE][?QUERY]</c>.</summary>
 internal sealed partial record RedisUrl(

@@ -1,10 +1,10 @@
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Diagnosis;
+using DemoApp.Features.Operations.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using Xunit;
 
-namespace DemoApp.Tests.Features.Operations.Diagnosis;
+namespace DemoApp.Tests.Features.Operations.Guidance;
 
 public sealed class GuideTests
 {

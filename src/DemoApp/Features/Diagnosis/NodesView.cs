@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Kubernetes;
-using DemoApp.Redis;
+using DemoApp.Platform;
 
-namespace DemoApp.Features.Operations.Diagnosis;
+namespace DemoApp.Features.Diagnosis;
 
 /// <summary>The size of a cluster, its ready pods and its quorum.</summary>
 /// <param name="Total">How many database pods it should have.</param>
@@ -16,12 +16,8 @@ internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum,
     public static NodesView From(ClusterFacts facts)
     {
         var quorum = facts.Quorum;
-        // A database that serves without any node pod runs on pods that DemoApp does not recognize.
-        var isVisible = facts.ArePodsVisible && quorum.Size > 0 && !(quorum.Pods.IsEmpty && facts.Database == TestdbStatus.Serving);
         ImmutableArray<NodePod> pods = [.. Enumerable.Range(0, Math.Min(quorum.Size, PlainText.Most)).Select(FindPod)];
-        return isVisible
-            ? new(quorum.Size, quorum.Ready, quorum.Needed, quorum.IsReached, pods)
-            : new(quorum.Size, 0, quorum.Needed, null, pods);
+        return new(quorum.Size, facts.HasQuorum is null ? 0 : quorum.Ready, quorum.Needed, facts.HasQuorum, pods);
 
         NodePod FindPod(int ordinal)
         {
@@ -29,7 +25,7 @@ internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum,
             var pod = quorum.Pods.FirstOrDefault(candidate => candidate.Name.EndsWith(suffix, StringComparison.Ordinal));
             var state = pod switch
             {
-                _ when !isVisible => NodePodState.Unknown,
+                _ when facts.HasQuorum is null => NodePodState.Unknown,
                 null or { Status: "Terminating" } => NodePodState.Gone,
                 { IsReady: true } => NodePodState.Ready,
                 _ => NodePodState.Starting,

@@ -1,8 +1,8 @@
-using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
+using DemoApp.Tests.Features.Operations;
 using Xunit;
 
-namespace DemoApp.Tests.Features.Operations;
+namespace DemoApp.Tests.Features.Diagnosis;
 
 public sealed class ClusterHistoryTests
 {
@@ -13,7 +13,7 @@ public sealed class ClusterHistoryTests
     [InlineData(false)]
     public void Replication_DuringAnOutage_IsTheStatusFromBeforeIt(bool wasUp)
     {
-        var history = ClusterHistory.Unknown.Next(Cluster(isUp: wasUp), serves: true)
+        var history = Observed.Nothing.Next(Cluster(isUp: wasUp), serves: true)
             .Next(Cluster(isUp: !wasUp, recovery: true), serves: true)
             .Next(Cluster(ready: 0, recovery: true), serves: false)
             .Next(Cluster(isUp: !wasUp), serves: false);
@@ -24,12 +24,12 @@ public sealed class ClusterHistoryTests
 
     [Fact]
     public void Replication_WhileOnlyDemoAppCannotReachTheDatabase_StaysCurrent() => Assert.False(
-        ClusterHistory.Unknown.Next(Cluster(isUp: true), serves: true).Next(Cluster(isUp: false), serves: false).WasReplicating);
+        Observed.Nothing.Next(Cluster(isUp: true), serves: true).Next(Cluster(isUp: false), serves: false).WasReplicating);
 
     [Fact]
     public void Replication_OfAnOutageThatBeganUnobserved_IsNotKnown()
     {
-        var blind = ClusterHistory.Unknown.Next(Cluster(isUp: true), serves: true).Next(Cluster() with { Connected = false }, serves: true);
+        var blind = Observed.Nothing.Next(Cluster(isUp: true), serves: true).Next(Cluster() with { Connected = false }, serves: true);
 
         Assert.False(blind.Next(Cluster(isUp: true, ready: 0), serves: false).WasReplicating);
     }
@@ -37,7 +37,7 @@ public sealed class ClusterHistoryTests
     [Fact]
     public void QuorumLoss_DatesFromItsFirstObservationUntilTheQuorumReturns()
     {
-        var lost = ClusterHistory.Unknown.Next(Cluster(ready: 1), serves: false);
+        var lost = Observed.Nothing.Next(Cluster(ready: 1), serves: false);
         var later = Cluster(ready: 0) with { ObservedAt = Start.AddMinutes(5) };
 
         Assert.Equal(Start, lost.Next(later, serves: false).QuorumLostAt);
@@ -51,8 +51,8 @@ public sealed class ClusterHistoryTests
         var pods = cluster.Pods.SetItem(1, cluster.Pods[1] with { UnreadySince = Start.AddDays(-3) });
 
         var unready = cluster with { Pods = pods.SetItem(2, pods[2] with { UnreadySince = Start.AddSeconds(-2) }) };
-        Assert.Equal(Start.AddSeconds(-2), ClusterHistory.Unknown.Next(unready, serves: false).QuorumLostAt);
-        Assert.Equal(Start, ClusterHistory.Unknown.Next(cluster with { Pods = pods.RemoveAt(2) }, serves: false).QuorumLostAt);
+        Assert.Equal(Start.AddSeconds(-2), Observed.Nothing.Next(unready, serves: false).QuorumLostAt);
+        Assert.Equal(Start, Observed.Nothing.Next(cluster with { Pods = pods.RemoveAt(2) }, serves: false).QuorumLostAt);
     }
 
     private static ClusterSnapshot Cluster(bool isUp = false, int ready = 3, bool recovery = false) => Worlds.Seen("a") with

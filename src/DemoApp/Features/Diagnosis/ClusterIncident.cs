@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace DemoApp.Features.Operations.Diagnosis;
+namespace DemoApp.Features.Diagnosis;
 
 /// <summary>What has happened to a cluster since it was last healthy. One observation alone does not show a cause.</summary>
 /// <param name="BeganAt">When its first sign was seen.</param>
@@ -9,6 +9,9 @@ namespace DemoApp.Features.Operations.Diagnosis;
 /// <param name="WasFederated">Whether testdb-federated existed when it began.</param>
 internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore, string RouteBefore, bool WasFederated)
 {
+    /// <summary>A database that is down for no visible reason counts only after this time.</summary>
+    public static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(2);
+
     /// <summary>Null while it goes on.</summary>
     public DateTimeOffset? EndedAt { get; init; }
 
@@ -30,24 +33,28 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
     /// <summary>The kinds of network fault that were seen.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
 
-    public ClusterIncident Add(ClusterFacts facts, NodesView nodes)
+    public static ClusterIncident Begin(ClusterFacts facts, DateTimeOffset at, int? readyBefore = null) =>
+        new(at, readyBefore, facts.Route, facts.IsFederated);
+
+    public ClusterIncident Add(ClusterDiagnosis cluster)
     {
+        var (facts, nodes) = (cluster.Facts, cluster.Nodes);
         var missing = nodes.Quorum is null ? 0 : Math.Min(ReadyBefore ?? 0, facts.Quorum.Desired) - nodes.Ready;
         var beganUnobserved = ReadyBefore is null;
         return this with
         {
             LostPods = Math.Max(LostPods, missing),
             LostQuorum = LostQuorum || nodes.Quorum == false,
-            Recovery = Recovery || facts.Rec is { IsRecovering: true } || (beganUnobserved && facts.WasLeftBroken),
+            Recovery = Recovery || cluster.IsUnrepaired,
             Downtime = Downtime || facts.IsDatabaseDown,
             FailedOver = FailedOver || (facts.IsRerouted && (facts.Route != RouteBefore || beganUnobserved)),
             Faults = [.. Faults.Union(facts.Faults)],
         };
     }
 
-    /// <summary>One slow reply is no failure. Nor is the start of a cluster that DemoApp has never seen healthy.</summary>
+    /// <summary>Returns whether it deserves an ending. One slow reply does not, nor does a new pod or an upgrade.</summary>
     public bool IsFailure(DateTimeOffset now) => Recovery || LostPods > 0 || !Faults.IsEmpty
-        || (Downtime && ReadyBefore is not null && (EndedAt ?? now) - BeganAt >= OutageStatus.MinOutage);
+        || (Downtime && ReadyBefore is not null && (EndedAt ?? now) - BeganAt >= MinOutage);
 
     /// <summary>A cluster that ends up smaller was scaled down, and has lost nothing.</summary>
     public ClusterIncident End(NodesView nodes, DateTimeOffset at) =>

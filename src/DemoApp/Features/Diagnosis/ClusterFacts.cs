@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Diagnosis;
+
+/// <summary>One observation of a cluster. The watches and a stored report both provide it, so both get the same diagnosis.</summary>
+/// <param name="Database">The status of the cluster's own database.</param>
+/// <param name="Route">The service that its shop uses.</param>
+/// <param name="Shop">The status of that service.</param>
+internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum, TestdbStatus Database, string Route, TestdbStatus Shop)
+{
+    public bool HasKubernetes { get; init; } = true;
+
+    /// <summary>Whether the API server answers, and no watch fails. A plain Redis is always current.</summary>
+    public bool IsCurrent { get; init; }
+
+    /// <summary>Whether all resources have been listed once, so that a missing pod is really missing.</summary>
+    public bool IsListed { get; init; } = true;
+
+    public bool ArePodsVisible { get; init; }
+
+    public bool IsFederated { get; init; }
+
+    /// <summary>The kinds of the active network faults. One of no known kind may be another team's, and is left out.</summary>
+    public ImmutableArray<string> Faults { get; init => field = value.RemoveAll(kind => kind == NetworkFaults.Other); } = [];
+
+    /// <summary>Whether a network fault keeps the database's responses from reaching the shop.</summary>
+    public bool IsBlocked { get; init; }
+
+    /// <summary>Whether the database replies with errors, or the port-forward to it is broken. A repair fixes neither.</summary>
+    public bool HasAccessProblem { get; init; }
+
+    /// <summary>Whether the database has been down since DemoApp started, and a stored operation or report shows a recovery.</summary>
+    public bool WasLeftBroken { get; init; }
+
+    public DateTimeOffset DatabaseSince { get; init; }
+
+    public bool IsDatabaseServing => Database == TestdbStatus.Serving;
+
+    public bool IsDatabaseDown => Database is TestdbStatus.Refused or TestdbStatus.Silent;
+
+    public bool IsShopDown => Shop is TestdbStatus.Refused or TestdbStatus.Silent;
+
+    public bool IsRerouted => Route != TestdbRoute.Own;
+
+    public bool IsRecoveryRequested => Rec is { IsRecovering: true };
+
+    /// <summary>The operator may clear the recovery's flag before the rec has left Initializing.</summary>
+    public bool IsOperatorStartingPods => Rec is { IsStartingPods: true };
+
+    /// <summary>Null while the pods cannot be seen, or the database serves on pods that DemoApp does not recognize.</summary>
+    public bool? HasQuorum => ArePodsVisible && Quorum.Size > 0 && !(Quorum.Pods.IsEmpty && IsDatabaseServing) ? Quorum.IsReached : null;
+
+    public bool LacksPods => HasQuorum is not null && Quorum.Ready < Quorum.Desired;
+
+    /// <summary>Whether rladmin could help: the database is down in a cluster that runs.</summary>
+    public bool CanBeRepaired => IsDatabaseDown && Rec is { IsUp: true, IsRecovering: false } && HasQuorum != false && !HasAccessProblem;
+
+    public static ClusterFacts From(ClusterSnapshot cluster, TestdbHealth? database, string route, TestdbStatus shop) =>
+        new(cluster.Name, cluster.Rec, Quorum.Of(cluster), database?.Status ?? TestdbStatus.Unknown, route, shop)
+        {
+            HasKubernetes = cluster.HasKubernetes,
+            IsCurrent = cluster.IsCurrent || !cluster.HasKubernetes,
+            IsListed = cluster.IsListed || !cluster.HasKubernetes,
+            ArePodsVisible = cluster.Connected && cluster.Stale.All(stale => stale.Resource != "pods") && Quorum.IsKnown(cluster),
+            IsFederated = cluster.Federated is not null,
+            Faults = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected).Select(NetworkFaults.KindOf)],
+            IsBlocked = NetworkFaults.FindBlocking(cluster) is not null,
+            HasAccessProblem = database is { Talks: true } or { TunnelError: not null },
+            DatabaseSince = database?.Since ?? default,
+        };
+}

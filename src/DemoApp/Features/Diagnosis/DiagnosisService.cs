@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Diagnosis;
+
+/// <summary>Returns when a stored operation last broke the cluster, if none has healed it since.</summary>
+internal delegate DateTimeOffset? FindUnhealedBreak(string cluster);
+
+/// <summary>Keeps each cluster's diagnosis current, whoever breaks the cluster.</summary>
+internal sealed class DiagnosisService(
+    ClusterWatchers clusters, TestdbMonitor testdb, TestdbSites sites, FindUnhealedBreak findBreak, TimeProvider time) : IHostedService
+{
+    private readonly Lock gate = new();
+    private volatile ImmutableDictionary<string, ClusterDiagnosis> diagnoses = [];
+
+    /// <summary>Is raised after each change of a cluster and each probe. Handlers must not block.</summary>
+    public event Action? Changed;
+
+    public ImmutableDictionary<string, ClusterDiagnosis> Diagnoses => diagnoses;
+
+    /// <summary>The diagnoses at the end of the last report from before DemoApp started.</summary>
+    public IReadOnlyDictionary<string, ClusterDiagnosis> Stored { get; set; } = new Dictionary<string, ClusterDiagnosis>();
+
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        clusters.Changed += _ => OnChanged();
+        testdb.Changed += OnChanged;
+        Update();
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>Another subscriber of the same changes may be called first, and then calls this itself.</summary>
+    public void Update()
+    {
+        lock (gate)
+        {
+            var all = clusters.Current;
+            diagnoses = all.ToImmutableDictionary(cluster => cluster.Name, cluster => Diagnose(cluster, all, time.GetUtcNow()));
+        }
+    }
+
+    private void OnChanged()
+    {
+        Update();
+        Changed?.Invoke();
+    }
+
+    private ClusterDiagnosis Diagnose(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all, DateTimeOffset now)
+    {
+        var (database, route, stored) = (testdb[cluster.Name], sites.Find(cluster.Name)!.Health, Stored.GetValueOrDefault(cluster.Name));
+        var wasLeftBroken = database is { IsDown: true, NeverAnswered: true }
+            && (stored is { IsUnrepaired: true } || findBreak(cluster.Name) > (stored?.Incident?.EndedAt ?? DateTimeOffset.MinValue));
+        var facts = ClusterFacts.From(cluster, database, route.Service, route.Status) with { WasLeftBroken = wasLeftBroken };
+        var next = ClusterDiagnosis.Next(diagnoses.GetValueOrDefault(cluster.Name), facts, now);
+        next = next with { History = next.History.Next(cluster, next, NetworkFaults.IsLinkFaulty(cluster, all)) };
+        return stored?.Incident is { } earlier ? next.Resume(earlier, now) : next;
+    }
+}

@@ -1,0 +1,106 @@
+using System.Text.Json.Serialization;
+using DemoApp.Platform;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Diagnosis;
+
+/// <summary>Derives the API's other words for a cluster from its phase. Scripts and stored reports depend on them.</summary>
+internal static class Projections
+{
+    public static Health HealthOf(ClusterDiagnosis cluster)
+    {
+        if (cluster.IsAvailable)
+        {
+            return cluster.Phase == ClusterPhase.Degraded ? Health.Degraded : Health.Healthy;
+        }
+        return SymptomOf(cluster.Facts) is null ? Health.Unknown : Health.Broken;
+    }
+
+    public static RepairNeed RepairNeedOf(ClusterPhase phase, ClusterFacts facts)
+    {
+        if (phase == ClusterPhase.AwaitingRepair)
+        {
+            return RepairNeed.Needed;
+        }
+        return facts.CanBeRepaired ? RepairNeed.Unknown : RepairNeed.None;
+    }
+
+    public static Lesson? LessonOf(ClusterDiagnosis cluster) => cluster switch
+    {
+        { Phase: ClusterPhase.AwaitingRepair } => Lesson.PodsBack,
+        { Nodes: { Quorum: false, Ready: 0 }, Facts.IsDatabaseDown: true } => Lesson.NoPods,
+        _ => null,
+    };
+
+    /// <summary>Returns the first sign of a failure that somebody with kubectl would see, or null.</summary>
+    public static (Symptom Kind, string Text)? SymptomOf(ClusterFacts facts) => facts switch
+    {
+        { Rec.ClusterRecovery: true } => (Symptom.RecoveryFlag, "spec.clusterRecovery is set"),
+        { Rec: { IsUp: false, State: { } state } } => (Symptom.RecState, $"rec {state}"),
+        _ when facts.Quorum.Pods.FirstOrDefault(pod => !pod.IsReady) is { } pod =>
+            (Symptom.UnreadyPod, $"pod {pod.Name} {pod.Ready} {pod.Status}"),
+        { Database: TestdbStatus.Refused } => (Symptom.Refused, "testdb Refused"),
+        { Database: TestdbStatus.Silent } => (Symptom.Silent, "testdb Silent"),
+        { LacksPods: true } => (Symptom.UnreadyPod, $"{facts.Quorum.Ready} of {facts.Quorum.Desired} pods ready"),
+        _ => null,
+    };
+
+    public static string? FailureOf(ClusterDiagnosis cluster, ClusterIncident incident) => incident.LostPods switch
+    {
+        _ when cluster.IsUnrepaired || (incident.Recovery && cluster is { Phase: ClusterPhase.Degraded }) => "break",
+        // A delay that outlasts the timeouts is a silent database, whatever its kind.
+        _ when cluster.Phase == ClusterPhase.Faulted =>
+            $"fault.{(cluster.Facts.IsBlocked ? NetworkFaults.Silent : cluster.Facts.Faults[0])}",
+        0 => null,
+        var lost when lost >= cluster.Nodes.Total => "killPods.all",
+        var lost => cluster.Nodes.Total - lost >= cluster.Nodes.Needed ? "killPods.minority" : "killPods.majority",
+    };
+}
+
+internal enum Health
+{
+    /// <summary>Nothing is seen to be wrong, but not everything was observed.</summary>
+    Unknown,
+    /// <summary>The rec is up and not in recovery, every database pod is ready, and the local database serves.</summary>
+    Healthy,
+    /// <summary>The cluster would be healthy, but a database pod is not ready.</summary>
+    Degraded,
+    /// <summary>The rec is not up or is in recovery, or the local database does not serve.</summary>
+    Broken,
+}
+
+/// <summary>The first sign that a cluster is not healthy, in the order in which the signs are checked.</summary>
+[JsonConverter(typeof(EnumNameConverter<Symptom>))]
+internal enum Symptom
+{
+    /// <summary>The rec's spec.clusterRecovery is set.</summary>
+    RecoveryFlag,
+    /// <summary>The rec is not running.</summary>
+    RecState,
+    /// <summary>A database pod is not ready.</summary>
+    UnreadyPod,
+    /// <summary>The database refuses connections.</summary>
+    Refused,
+    /// <summary>The database does not answer.</summary>
+    Silent,
+}
+
+[JsonConverter(typeof(EnumNameConverter<RepairNeed>))]
+internal enum RepairNeed
+{
+    /// <summary>The database answers, or a repair cannot help now.</summary>
+    None,
+    /// <summary>The database is down behind a running rec, and may return by itself.</summary>
+    Unknown,
+    /// <summary>The operator has finished a recovery, and the database has not returned.</summary>
+    Needed,
+}
+
+/// <summary>The two states whose takeaways the story exists to show. They have nothing to do with the lessons that are played.</summary>
+internal enum Lesson
+{
+    /// <summary>No pod is ready, so there is no quorum and no database.</summary>
+    NoPods,
+    /// <summary>The operator has brought the pods back, but not the database.</summary>
+    PodsBack,
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Reports.Seconds;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Reports.Documents;
+
+/// <summary>How a cluster's shop and database did over time. Every timeline draws these, live and in a report.</summary>
+/// <param name="Site">The cluster's name.</param>
+/// <param name="Shop">What the built-in visitor got. Where it has no result, the recorded route decides.</param>
+/// <param name="Database">The status of the cluster's own database.</param>
+internal sealed record SiteBands(string Site, ImmutableArray<StateSpan> Shop, ImmutableArray<StateSpan> Database)
+{
+    public static ImmutableArray<SiteBands> Of(Report report) =>
+        [.. report.Seconds.Sites.Select(site => Of(site, report.Seconds, ClusterPeriod.List(report, site.Site), report.BeganAt))];
+
+    /// <param name="eventsFrom">Earlier seconds can hold the end of another outage, which the periods know nothing of.</param>
+    public static SiteBands Of(SiteColumns site, SecondColumns seconds, IEnumerable<ClusterPeriod> periods, DateTimeOffset eventsFrom)
+    {
+        var shop = Sample(i => site.Visitor?[i] switch
+        {
+            null => TestdbStatus.Unknown,
+            StatusCodes.Status200OK => TestdbStatus.Serving,
+            StatusCodes.Status504GatewayTimeout => TestdbStatus.Silent,
+            _ => TestdbStatus.Refused,
+        }).ToArray();
+        var database = Sample(i => site.Database?[i] ?? TestdbStatus.Unknown).ToArray();
+        return new(
+            site.Site, Overlay(shop, Observe(seconds, periods, cluster => WordOf(cluster.Shop))),
+            Overlay(
+                database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
+                Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database));
+
+        IEnumerable<StateSpan> Sample(Func<int, TestdbStatus> statusAt) =>
+            seconds.At.Select((at, i) => new StateSpan(WordOf(statusAt(i)), at, at + seconds.Step));
+    }
+
+    /// <summary>Leaves out the time in which DemoApp was not recording, and the failures of a cluster that was merely starting.</summary>
+    public static ImmutableArray<StateSpan> Observe(
+        SecondColumns seconds, IEnumerable<ClusterPeriod> periods, Func<ClusterDiagnosis, string> stateOf)
+    {
+        var gaps = seconds.At.Zip(seconds.At.Skip(1), (at, next) => new StateSpan("", at + seconds.Step, next));
+        var spans = periods.Where(period => period.Cluster is { HasBeenHealthy: true } or { OpenIncident: not null })
+            .Select(period => new StateSpan(stateOf(period.Cluster), period.From, period.To));
+        return Merge(Subtract(Merge(spans), gaps.Where(gap => gap.To > gap.From)));
+    }
+
+    private static string WordOf(TestdbStatus status) => status switch
+    {
+        TestdbStatus.Unknown => "",
+        TestdbStatus.Refused => "Down",
+        _ => $"{status}",
+    };
+
+    /// <summary>Each layer shows only where those before it have no state.</summary>
+    private static ImmutableArray<StateSpan> Overlay(params IEnumerable<StateSpan>[] layers) => layers.Aggregate(
+        ImmutableArray<StateSpan>.Empty, (upper, lower) => Merge(upper.Concat(Subtract(Merge(lower), upper)).OrderBy(span => span.From)));
+
+    private static IEnumerable<StateSpan> Subtract(IEnumerable<StateSpan> spans, IEnumerable<StateSpan> holes) => holes.Aggregate(
+        spans, (rest, hole) =>
+        [
+            .. rest.SelectMany(span =>
+                new[] { span with { To = Math.Min(span.To, hole.From) }, span with { From = Math.Max(span.From, hole.To) } })
+                .Where(span => span.To > span.From),
+        ]);
+
+    private static ImmutableArray<StateSpan> Merge(IEnumerable<StateSpan> spans)
+    {
+        List<StateSpan> merged = [];
+        foreach (var span in spans.Where(span => span.State != "" && span.To > span.From))
+        {
+            if (merged is [.., var last] && last.State == span.State && last.To >= span.From)
+            {
+                merged[^1] = last with { To = span.To };
+            }
+            else
+            {
+                merged.Add(span);
+            }
+        }
+        return [.. merged];
+    }
+}
+
+/// <param name="State">It is Serving, Down or Silent. Time that was not observed has no span.</param>
+/// <param name="From">Its start, in seconds since 1970.</param>
+/// <param name="To">Its end, in seconds since 1970.</param>
+internal sealed record StateSpan(string State, double From, double To);
