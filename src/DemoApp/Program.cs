@@ -40,7 +40,7 @@ static Task ServeAsync(StartOptions start)
     var app = Build(start);
     DrillHost.AnnounceWhenStarted(app, start);
     StartBanner.PrintWhenStarted(app, start);
-    ExitNotice.PrintWhenStopping(app);
+    BrokenClusters.PrintWhenStopping(app);
     return app.RunAsync();
 }
 

@@ -25,6 +25,8 @@ internal sealed record ClusterContext(
     /// <summary>The cluster began a moment ago with all that its objects say runs, instead of losing sight of it.</summary>
     public bool IsFresh { get; init; }
 
+    public LabVariant Variant { get; init; } = new();
+
     public Task Wait(TimeSpan wait, CancellationToken cancellationToken) => Task.Delay(Pace.Of(wait), Time, cancellationToken);
 
     /// <summary>Writes to the operator's log, the one `kubectl logs deploy/redis-enterprise-operator` reads.</summary>

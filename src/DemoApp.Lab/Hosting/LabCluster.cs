@@ -93,7 +93,7 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <summary>The controllers begin to act.</summary>
     /// <param name="others">The kubeconfig of each other cluster, by its name.</param>
     /// <param name="ct">Ends the start, not the controllers.</param>
-    public async Task StartAsync(IReadOnlyDictionary<string, string> others, CancellationToken ct)
+    public async Task StartAsync(IReadOnlyDictionary<string, string> others, LabVariant variant, CancellationToken ct)
     {
         known = new LabRemoteClusters(api.Client, KubeconfigFile.Namespace, others, remotes);
         var context = new ClusterContext(
@@ -103,6 +103,7 @@ internal sealed class LabCluster : IAsyncDisposable
             Database = database,
             Node = api.Node,
             IsFresh = node.IsFresh,
+            Variant = variant,
         };
         controllers = new(context, api, remotes, federation, others, new(node.Host, node.Pods, node.Proxy, node.Faults, services, FindPod));
         await StartRetry.RunAsync(

@@ -1,10 +1,11 @@
+using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Hosting.Nodes;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Hosting;
 
 /// <summary>All clusters of the lab: their nodes, and the control planes that run on them.</summary>
-internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactory loggers) : IAsyncDisposable
+internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactory loggers, LabVariant? variant = null) : IAsyncDisposable
 {
     /// <summary>The databases use the system's clock, because clients compare expiry times with it.</summary>
     private readonly LabNodes nodes = new(plan, TimeProvider.System, loggers);
@@ -46,7 +47,7 @@ internal sealed class LabClusters(LabPlan plan, TimeProvider time, ILoggerFactor
 
         foreach (var cluster in clusters)
         {
-            await cluster.StartAsync(kubeconfigs.Where(other => other.Key != cluster.Name).ToDictionary(), ct);
+            await cluster.StartAsync(kubeconfigs.Where(other => other.Key != cluster.Name).ToDictionary(), variant ?? new(), ct);
         }
 
         ready.SetResult(Task.WhenAll(clusters.Select(cluster => cluster.TakenOver)));

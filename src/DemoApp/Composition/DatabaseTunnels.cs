@@ -46,7 +46,7 @@ internal sealed class DatabaseTunnels : BackgroundService
     {
         if (cluster.IsListed || cluster.Error is not null || !cluster.ReadyPods.IsEmpty)
         {
-            tunnels.GetValueOrDefault(cluster.Name)?.SetPods(cluster.ReadyPods);
+            tunnels.GetValueOrDefault(cluster.Name)?.SetPods(cluster.ReadyPods, cluster.TerminatingPods);
         }
     }
 }

@@ -41,7 +41,7 @@ internal static class SettingCatalog
         .. ((string[])
         [
             "Name", "Testdb", "Context", "Kubeconfig", "Namespace", "Rec", "Federated", "ShopUrl", "ReplicationAddress", "Redb", "Database",
-            "Service", "TestdbUserFile", "TestdbPasswordFile", "TestdbCaFile", "TestdbCertificateFile", "TestdbKeyFile",
+            "Service", "TestdbUserFile", "TestdbPasswordFile", "TestdbCaFile", "TestdbCertificateFile", "TestdbKeyFile", "TestdbNodes",
             "Discover", "PortForward", "ActiveActive", "Kubernetes",
         ]).Select(key => new Setting($"Clusters:0:{key}")),
     ];

@@ -20,7 +20,7 @@ internal static class ShopWarmUp
         using var timeout = new CancellationTokenSource(Timeout, time);
         var warmUps = services.GetRequiredService<TestdbSites>().All.Select(async site =>
         {
-            while (site.Health.Status == TestdbStatus.Unknown || IsOpeningTunnel(site))
+            while (site.Health.Status == TestdbStatus.Unknown || (site.IsDown && MayBeStarting(site)))
             {
                 await Task.Delay(PollInterval, time, timeout.Token);
             }
@@ -38,9 +38,14 @@ internal static class ShopWarmUp
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        // The first probes through a port-forward may fail, because it has to find a pod and connect to the API server.
-        bool IsOpeningTunnel(TestdbSite site) => site is { Config.Settings.UsesPortForward: true, IsDown: true, Health.Talks: false }
-            && clusters.Find(site.Config.Name) is { Error: null } and ({ IsListed: false } or { ReadyPods.IsEmpty: false });
+        // The banner needs the cluster's state to say why its database is down. The first probes through a port-forward may also fail,
+        // because it has to connect to the API server.
+        bool MayBeStarting(TestdbSite site) => !site.Health.Talks && clusters.Find(site.Config.Name) switch
+        {
+            { Error: not null } or { HasKubernetes: false } or null => false,
+            { IsListed: false } => true,
+            var cluster => site.Config.Settings.UsesPortForward && !cluster.ReadyPods.IsEmpty && !cluster.IsDatabaseInRecovery,
+        };
     }
 
     /// <summary>The first requests build the routes and compile the pipeline, which would cost the first phone a second.</summary>

@@ -1,6 +1,7 @@
 using System.Net;
 using DemoApp.Auth;
 using DemoApp.Cli;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
@@ -29,6 +30,9 @@ internal sealed record StartBanner(string Address, Target Target)
 
     /// <summary>Remarks on settings that were ignored, or read in a way that may surprise.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Names the real clusters that are broken already.</summary>
+    public string[] Broken { get; init; } = [];
 
     /// <summary>Null on real clusters.</summary>
     public LabAddresses? Lab { get; init; }
@@ -64,6 +68,7 @@ internal sealed record StartBanner(string Address, Target Target)
             .. Target.Clusters.Select(cluster => GetRows(cluster).ToArray()),
             Lab is null ? [] : GetRestApiRows(Lab),
             [.. GetRealNotes(), .. Notes],
+            Broken,
             ["Press Ctrl-C to stop everything."],
         ];
         var lines = paragraphs.Where(paragraph => paragraph.Length > 0)
@@ -79,8 +84,11 @@ internal sealed record StartBanner(string Address, Target Target)
         // A browser cannot open a wildcard address.
         var address = (app.Urls.FirstOrDefault() ?? "").Replace("//[::]:", "//localhost:", StringComparison.Ordinal)
             .Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
-        return new(address, services.GetRequiredService<Target>())
+        var target = services.GetRequiredService<Target>();
+        return new(address, target)
         {
+            Broken = target.Kind == TargetKind.Clusters
+                ? BrokenClusters.DescribeAtStart(services.GetRequiredService<ObservedStates>().Current) : [],
             // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
             LinkToken = !presenter.IsOwn || isLocal ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
             Passcode = presenter.IsOwn ? null : presenter.Passcode,

@@ -56,8 +56,14 @@ internal sealed record ClusterSnapshot(
     /// <summary>Whether the ConfigMap that names the route is known not to exist.</summary>
     public bool LacksRouteMap { get; init; }
 
+    /// <inheritdoc cref="DatabaseSnapshot.IsInRecovery"/>
+    public bool IsDatabaseInRecovery => Databases.Any(database => database.Name == Database && database.IsInRecovery);
+
     /// <summary>The pods behind <see cref="Endpoints"/>.</summary>
     public ImmutableArray<PodPort> ReadyPods { get; init; } = [];
+
+    /// <summary>The Service's pods that were deleted, and still serve.</summary>
+    public ImmutableArray<PodPort> TerminatingPods { get; init; } = [];
 
     /// <summary>The port of the Service testdb-federated, if it exists.</summary>
     public int? FederatedPort { get; init; }
@@ -104,6 +110,9 @@ internal sealed record ClusterSnapshot(
 
     /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
     public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
+
+    /// <summary>Returns a line that carries the object itself, because a manifest's file exists only in a checkout.</summary>
+    public string ApplyLine(string json) => $"{ShellCommand.Of("printf", "%s", json)} | {Line("apply", "-f", "-")}";
 
     /// <summary>Says why there is no <see cref="Rec"/>, and what to do.</summary>
     public string DescribeMissingRec()
@@ -189,7 +198,10 @@ internal sealed record TableSnapshot(ImmutableArray<string> Columns, ImmutableAr
 }
 
 /// <param name="Target">The pod behind it, <c>cluster/pod</c> when another cluster's; null where nobody says.</param>
-internal sealed record EndpointSnapshot(string Address, string? Target, bool Ready);
+internal sealed record EndpointSnapshot(string Address, string? Target, bool Ready)
+{
+    internal bool ServesWhileTerminating { get; init; }
+}
 
 /// <param name="Ready">Ready containers of all, such as <c>1/2</c>.</param>
 internal sealed record PodSnapshot(string Name, string Ready, string Status, string Restarts, string Age, DateTimeOffset? CreatedAt)

@@ -8,8 +8,8 @@ namespace DemoApp.Kubernetes;
 /// <param name="IsActiveActive">Whether it replicates with databases of other clusters.</param>
 internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsActiveActive)
 {
-    /// <summary>Whether each shard has a replica on another node, which takes over when one pod is lost.</summary>
-    public bool HasReplica { get; init; }
+    /// <summary>Whether each shard has a replica on another node, which takes over when one pod is lost. Null if no resource says.</summary>
+    public bool? HasReplica { get; init; }
 
     /// <summary>Whether the REAADB reports <c>replicationStatus: up</c>. It is false if there is no REAADB or no status.</summary>
     public bool IsReplicating { get; init; }
@@ -19,6 +19,9 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
 
     /// <summary>Whether the REDB has the status <c>pending</c>.</summary>
     public bool IsPending { get; init; }
+
+    /// <summary>Whether the REDB has the status <c>recovery</c>.</summary>
+    public bool IsInRecovery { get; init; }
 
     /// <param name="rec">The name of the cluster whose databases are read.</param>
     /// <param name="reaadbs">The REAADBs, which may exist without a matching REDB.</param>
@@ -38,6 +41,7 @@ internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsA
         {
             HasReplica = redb?.Settings.Replication ?? reaadb?.Settings.Replication ?? false,
             IsPending = redb?.Status?.Status == "pending",
+            IsInRecovery = redb?.Status?.Status == "recovery",
             IsReplicationDown = reaadb?.Status?.ReplicationStatus == "down",
             IsReplicating = reaadb?.Status?.ReplicationStatus == "up",
         };

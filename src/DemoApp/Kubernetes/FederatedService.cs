@@ -12,12 +12,12 @@ internal static class FederatedService
 
     public static V1Service Read() => KubernetesYaml.Deserialize<V1Service>(ManifestFiles.Text(Manifest));
 
-    /// <summary>Returns the manifest for another namespace.</summary>
+    /// <summary>Returns the manifest for a namespace, with quotes that a reader can recognize.</summary>
     public static string ToJson(string space)
     {
         var service = Read();
         service.Metadata.NamespaceProperty = space;
-        return KubernetesJson.Serialize(service);
+        return KubernetesJson.Serialize(service).Replace(@"\u0022", @"\""", StringComparison.Ordinal);
     }
 
     /// <summary>Whether Calico is to write its endpoints.</summary>

@@ -25,12 +25,15 @@ internal static class ServiceEndpoints
     public static ImmutableArray<EndpointSnapshot> FromSlices(string label, string service, ResourceTable<V1EndpointSlice> slices) =>
         [.. slices.Objects.Where(slice => slice.GetLabel(label) == service).SelectMany(FromSlice).Distinct().Take(PlainText.Most)];
 
-    /// <summary>An endpoint without a ready condition counts as ready.</summary>
+    /// <summary>An endpoint without a ready or serving condition counts as such, as it does for kube-proxy.</summary>
     private static IEnumerable<EndpointSnapshot> FromSlice(V1EndpointSlice slice) =>
         from endpoint in Items(slice.Endpoints)
         from address in Items(endpoint.Addresses)
         from port in Items(slice.Ports).Select(port => port.Port).OfType<int>()
-        select Create(address, port, endpoint.TargetRef, endpoint.Conditions?.Ready ?? true);
+        select Create(address, port, endpoint.TargetRef, endpoint.Conditions?.Ready ?? true) with
+        {
+            ServesWhileTerminating = endpoint.Conditions is { Terminating: true, Serving: not false },
+        };
 
     private static IEnumerable<EndpointSnapshot> FromEndpoints(V1Endpoints endpoints) =>
         from subset in Items(endpoints.Subsets)

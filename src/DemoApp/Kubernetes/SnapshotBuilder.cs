@@ -26,6 +26,7 @@ internal static class SnapshotBuilder
             Pods = BuildPods(tables.Pods),
             Endpoints = [.. endpoints.Where(endpoint => endpoint.Ready).Select(endpoint => endpoint.Address)],
             ReadyPods = [.. endpoints.Where(endpoint => endpoint.Ready).SelectMany(ToPodPort)],
+            TerminatingPods = [.. endpoints.Where(endpoint => endpoint.ServesWhileTerminating).SelectMany(ToPodPort)],
             OtherRecs = tables.OtherRecs,
             Federated = FederatedStatus.EndpointsOf(config, tables),
             FederatedPort = tables.Federated.Objects.FirstOrDefault()?.Spec?.Ports?.FirstOrDefault()?.Port,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis.Connections;
 
@@ -11,12 +12,14 @@ namespace DemoApp.Redis;
 /// <param name="ShopUrl">Where this site's shop is served when another application serves it; null: here.</param>
 /// <param name="Files">Passwords and certificates for both services; null: none.</param>
 /// <param name="Redb">The RedisEnterpriseDatabase that says how to connect to <c>testdb</c>; null: the settings alone do.</param>
+/// <param name="Nodes">The networks of a Redis Cluster's other nodes.</param>
 internal sealed record SiteConfig(
-    string Name, string Testdb, string? Federated, string? ShopUrl, AccessFiles? Files = null, string? Redb = null)
+    string Name, string Testdb, string? Federated, string? ShopUrl, AccessFiles? Files = null, string? Redb = null,
+    IReadOnlyList<IPNetwork>? Nodes = null)
 {
     private volatile bool hasFederatedAddress = Federated is not null;
 
-    public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb);
+    public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb, Nodes);
 
     public ClusterSettings Settings { get; init; } = new("Clusters:0");
 
@@ -29,7 +32,8 @@ internal sealed record SiteConfig(
     /// <summary>Whether no federated address is set, and <see cref="Testdb"/> shows that DemoApp resolves the cluster's Services.</summary>
     public bool CanDeriveFederated { get; init; }
 
-    private TestdbAccess FederatedAccess { get; } = new(Federated ?? Testdb, Files ?? AccessFiles.None, Federated is null ? Redb : null);
+    private TestdbAccess FederatedAccess { get; } =
+        new(Federated ?? Testdb, Files ?? AccessFiles.None, Federated is null ? Redb : null, Nodes);
 
     /// <param name="port">Null for the port of the site's own Service.</param>
     public void SetFederatedAddress(string host, int? port)

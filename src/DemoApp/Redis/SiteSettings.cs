@@ -16,7 +16,7 @@ internal static class SiteSettings
         var namesService = new RedisAddress(testdb).Endpoint?.StartsWith(entry.ServiceHost, StringComparison.Ordinal) == true;
         var files = new AccessFiles(
             entry.TestdbUserFile, entry.TestdbPasswordFile, entry.TestdbCaFile, entry.TestdbCertificateFile, entry.TestdbKeyFile);
-        return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb)
+        return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb, entry.TestdbNodes)
         {
             Settings = entry,
             CanDeriveFederated = namesService && entry is { UsesPortForward: false, Federated: null },

@@ -32,7 +32,7 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
         await Lab.StatusBecomesAsync("/", 504);
 
         var plain = await browsers.OpenAsync($"{Lab.Address}", how: new() { JavaScriptEnabled = false });
-        await Expect(plain.Locator("#cause")).ToContainTextAsync("a person has to repair it");
+        await Expect(plain.Locator("#cause")).ToContainTextAsync("it needs a repair");
         await Expect(plain.Locator("#pods [data-state=ready]")).ToHaveCountAsync(3);
 
         var phone = await browsers.OpenAsync($"{Lab.Address}");

@@ -54,7 +54,7 @@ public sealed class TalkTests
         await console.FrameLocator("iframe").Locator(".brand").PressAsync("ArrowRight");
         await ShowsAsync("Fail over", "my cart is still there", "to start Repair");
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
-        await ShowsAsync("Repair", "a person decides", "to start Reset");
+        await ShowsAsync("Repair", "needs its own recovery", "to start Reset");
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator(".guide-ending")).ToBeVisibleAsync();

@@ -34,7 +34,7 @@ public sealed class WebKitTests
         await webKit.SwitchToAsync(phone);
         await webKit.ClickAsync("#product-bell button", "Add");
         await webKit.SeesAsync(".failure #outbox", "Waiting: Add Election Bell.");
-        await webKit.SeesAsync("#cause", "a person has to repair it");
+        await webKit.SeesAsync("#cause", "it needs a repair");
 
         await webKit.SwitchToAsync(console);
         await webKit.ClickAsync(".guide-button", "Fail over");

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using DemoApp.Lab.Controllers;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
@@ -17,7 +18,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     private readonly StreamWriter log;
 
     /// <param name="surroundings">Null for a program inside the test process.</param>
-    private DemoProgram(string pace, IReadOnlyList<string> settings, IReadOnlyList<string>? surroundings)
+    private DemoProgram(string pace, IReadOnlyList<string> settings, IReadOnlyList<string>? surroundings, LabVariant? variant = null)
     {
         Folder = Directory.CreateTempSubdirectory("demoapp-e2e-").FullName;
         const string directory = "--Lab:DataDirectory=";
@@ -33,10 +34,10 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         log = new StreamWriter(Repository.Output("logs", $"{Interlocked.Increment(ref started):000}-{kind}.log")) { AutoFlush = true };
         var context = TestContext.Current;
         log.WriteLine($"# {context.Test?.TestDisplayName ?? context.TestCollection?.TestCollectionDisplayName}");
-        host = surroundings is null ? new InProcessHost(arguments, log) : new ChildProcessHost(surroundings, arguments, Folder, log);
+        host = surroundings is null ? new InProcessHost(arguments, log, variant) : new ChildProcessHost(surroundings, arguments, Folder, log);
     }
 
-    /// <summary><see cref="Host"/> or <see cref="Launch"/>.</summary>
+    /// <summary><see cref="Host(string, string[])"/> or <see cref="Launch"/>.</summary>
     public delegate DemoProgram Starter(string pace, params string[] settings);
 
     public string Folder { get; }
@@ -79,6 +80,9 @@ internal sealed partial class DemoProgram : IAsyncDisposable
 
     /// <summary>Starts the program inside the test process, and waits for nothing.</summary>
     public static DemoProgram Host(string pace, params string[] settings) => new(pace, settings, surroundings: null);
+
+    /// <inheritdoc cref="Host(string, string[])"/>
+    public static DemoProgram Host(string pace, LabVariant variant) => new(pace, [], surroundings: null, variant);
 
     /// <summary>Starts a process, and waits for nothing. That is slow: use it for signals, kills, commands and the console log.</summary>
     public static DemoProgram Launch(string pace = "0.1", params string[] settings) => new(pace, settings, []);

@@ -1,7 +1,9 @@
 using System.Text;
 using DemoApp.Cli;
 using DemoApp.Composition;
+using DemoApp.Lab.Controllers;
 using DemoApp.Platform.Files;
+using DemoApp.Platform.Targets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -18,10 +20,11 @@ internal sealed class InProcessHost : IProgramHost
     private readonly CancellationTokenSource interrupt = new();
     private readonly StringBuilder output = new();
     private readonly TextWriter log;
+    private readonly LabVariant variant;
 
-    public InProcessHost(IReadOnlyList<string> settings, TextWriter log)
+    public InProcessHost(IReadOnlyList<string> settings, TextWriter log, LabVariant? variant)
     {
-        this.log = log;
+        (this.log, this.variant) = (log, variant ?? new());
         // A shared lab outlives the test that started it, so it must not inherit that test's context.
         using (ExecutionContext.SuppressFlow())
         {
@@ -58,6 +61,12 @@ internal sealed class InProcessHost : IProgramHost
         {
             await using var app = Program.Build(start, ReplaceConsole);
             await app.StartAsync(interrupt.Token);
+            if (app.Services.GetRequiredService<Target>().Clusters.Any(cluster => cluster.UsesPortForward))
+            {
+                // The banner of real clusters depends on what the first probes find.
+                await ShopWarmUp.RunAsync(app);
+            }
+
             if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
             {
                 WriteLine(StartBanner.Create(app, start).GetText());
@@ -75,7 +84,7 @@ internal sealed class InProcessHost : IProgramHost
     private void ReplaceConsole(WebApplicationBuilder builder)
     {
         builder.Logging.ClearProviders().AddProvider(new OutputLogger(WriteLine));
-        builder.Services.AddSingleton<IHostLifetime, NoSignalsLifetime>();
+        builder.Services.AddSingleton<IHostLifetime, NoSignalsLifetime>().AddSingleton(variant);
     }
 
     private void WriteLine(string text)

@@ -68,11 +68,11 @@ public sealed class OwnTargetTests(RunningApplication program) : IClassFixture<R
     }
 
     [Fact]
-    public void ExitNotice_NamesOnlyTheBrokenCluster_WithItsRepair()
+    public void BrokenClusters_NamesOnlyTheBrokenCluster_WithItsRepair()
     {
-        var notice = ExitNotice.Describe(Worlds.Of(Worlds.Cluster("a"), Worlds.Cluster("b", "RecoveryReset", recovery: true)));
+        var notice = BrokenClusters.DescribeAtExit(Worlds.Of(Worlds.Cluster("a"), Worlds.Cluster("b", "RecoveryReset", recovery: true)));
 
-        Assert.Empty(ExitNotice.Describe(Worlds.Of(Worlds.Cluster("a"))));
+        Assert.Empty(BrokenClusters.DescribeAtExit(Worlds.Of(Worlds.Cluster("a"))));
         Assert.StartsWith("b is still in recovery", notice[1], StringComparison.Ordinal);
         Assert.Equal("  kubectl --context b -n redis exec b-0 -- rladmin recover all", notice[2]);
     }

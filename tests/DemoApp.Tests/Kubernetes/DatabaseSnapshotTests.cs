@@ -16,7 +16,7 @@ public sealed class DatabaseSnapshotTests
             """{"metadata":{"name":"elsewhere"},"spec":{"redisEnterpriseCluster":{"name":"another"}}}""");
 
         Assert.Equal(
-            [new("orders", false, false), new("sessions", false, false), new("testdb", true, true)],
+            [Unreplicated("orders", false), Unreplicated("sessions", false), Unreplicated("testdb", true)],
             DatabaseSnapshot.ReadAll("a", databases, Tables.Create<DatabaseResource>()));
     }
 
@@ -24,7 +24,7 @@ public sealed class DatabaseSnapshotTests
     public void Database_OfAReaadbAlone_HasItsGlobalConfiguration()
     {
         var activeActive = Tables.Create<DatabaseResource>("""{"metadata":{"name":"testdb"},"spec":{"globalConfigurations":{"persistence":"aofAlways"}}}""");
-        Assert.Equal([new("testdb", true, true)], DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), activeActive));
+        Assert.Equal([Unreplicated("testdb", true)], DatabaseSnapshot.ReadAll("a", Tables.Create<DatabaseResource>(), activeActive));
     }
 
     [Theory]
@@ -38,4 +38,6 @@ public sealed class DatabaseSnapshotTests
 
         Assert.Equal((isReplicating, true), (database.IsReplicating, database.HasReplica));
     }
+
+    private static DatabaseSnapshot Unreplicated(string name, bool isSafe) => new(name, isSafe, isSafe) { HasReplica = false };
 }

@@ -22,6 +22,21 @@ public sealed class ServiceEndpointsTests
             [new("10.0.0.1:11069", "a-0", true), new("[fd00::2]:11069", null, false)], ServiceEndpoints.Find("testdb", slices, Endpoints)!.Value);
     }
 
+    [Theory]
+    [InlineData("""{"ready":false,"serving":true,"terminating":true}""", true)]
+    [InlineData("""{"ready":false,"terminating":true}""", true)]
+    [InlineData("""{"ready":false,"serving":false,"terminating":true}""", false)]
+    [InlineData("""{"ready":false,"serving":true}""", false)]
+    public void Endpoint_ServesWhileTerminating_AsForKubeProxy(string conditions, bool expected)
+    {
+        var slices = Tables.Create<V1EndpointSlice>($$"""
+            {"metadata":{"name":"testdb-x1","labels":{"kubernetes.io/service-name":"testdb"} },"ports":[{"port":11069}],
+             "endpoints":[{"addresses":["10.0.0.1"],"conditions":{{conditions}} }]}
+            """);
+
+        Assert.Equal(expected, Assert.Single(ServiceEndpoints.Find("testdb", slices, Endpoints)!.Value).ServesWhileTerminating);
+    }
+
     [Fact]
     public void Service_WithoutSlices_IsReadFromItsEndpoints()
     {

@@ -20,10 +20,13 @@ export function cueOf(cues, act, operation) {
 /**
  * Returns those lines of a cue that fit the setup.
  * @param {Cue} cue
- * @param {{ hasPhones: boolean, clusters: number }} setup
+ * @param {{ hasPhones: boolean, clusters: number, refuses?: boolean }} setup `refuses` is about the broken database.
  */
-export function linesOf(cue, { hasPhones, clusters }) {
-  const fitting = ["Any", hasPhones ? "WithPhones" : "WithoutPhones", clusters === 1 ? "OneCluster" : "SeveralClusters"];
+export function linesOf(cue, { hasPhones, clusters, refuses }) {
+  const fitting = [
+    "Any", hasPhones ? "WithPhones" : "WithoutPhones", clusters === 1 ? "OneCluster" : "SeveralClusters",
+    refuses ? "WhileItRefuses" : "WhileItIsSilent",
+  ];
   return cue.say.filter(({ when }) => fitting.includes(when)).map(({ text }) => text.replace("{clusters}", String(clusters)));
 }
 

@@ -23,9 +23,7 @@ export function createGuideHead(host) {
     setText(title, ending.downtime ? "The outage is over." : "The failure is over.");
     // After a story, a lesson or a restart, the caption is about something later than this outage.
     const isLatest = clusters.some(({ diagnosis: { incident } }) => incident?.beganAt === ending.beganAt);
-    setSentence(text, isLatest ? caption : "");
-    // A lost pod or a network fault teaches something else, which its caption says.
-    summary.takeaways.hidden = !ending.recovery;
+    setSentence(text, `${ending.recovery ? `${ending.cluster} lost all its database pods. ` : ""}${isLatest ? caption : ""}`.trim());
   }
 
   return {

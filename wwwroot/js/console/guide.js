@@ -103,7 +103,7 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
       showOperation(cluster, feed);
       showCopyLines(kubectl, hasEnded ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
       void talk.checkPhones(feed.epoch);
-      talk.show(story, { closing, clusters: feed.clusters.length, now });
+      talk.show(story, { closing, clusters: feed.clusters, now });
       storyBar.show(story, feed.operations);
       start.element.hidden = isTold(story) || hasEnded || !isCalm;
       if (!start.element.hidden) start.show(feed);

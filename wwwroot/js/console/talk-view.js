@@ -5,6 +5,7 @@ import { cancelOperation, getInvitation, tellStory } from "../shared/api.js";
 import { el, keyed, mark, setSentence, setText } from "../shared/dom.js";
 import { rooted } from "../shared/root.js";
 import { actLine, currentAct, forwardCommand, isTold, nextLine } from "../shared/story.js";
+import { clusterState } from "../shared/words.js";
 import { controls } from "./connection.js";
 import { cueOf, linesOf, upcomingCue } from "./cues.js";
 import { createTalkClock } from "./talk-clock.js";
@@ -72,7 +73,7 @@ export function createTalkView({ notes, onSignedOut }) {
     },
     /**
      * @param {Story | null} operation The running story, or else the last one.
-     * @param {{ closing: boolean, clusters: number, now: number }} state
+     * @param {{ closing: boolean, clusters: any[], now: number }} state
      */
     show(operation, { closing, clusters, now }) {
       lines.hidden = next.hidden = allLines.hidden = !isTold(operation);
@@ -80,7 +81,8 @@ export function createTalkView({ notes, onSignedOut }) {
       if (operation === null || !isTold(operation)) return;
       story = operation;
       shownAt = now;
-      const act = currentAct(story), setup = { hasPhones, clusters };
+      const refuses = clusters.some((cluster) => cluster.name === story.story.cluster && clusterState(cluster) === "Down");
+      const act = currentAct(story), setup = { hasPhones, clusters: clusters.length, refuses };
       setText(heading, actLine(act, story));
       clock.show(story, now);
       showLines(say, linesOf(cueOf(notes.cues, act, story), setup));

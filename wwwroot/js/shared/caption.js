@@ -28,6 +28,7 @@ const HEADLINES = {
   podsBack: "The pods are back. The database is not.",
   failover: "A replica brings the shop back.",
   repair: "It takes a person to repair the database.",
+  back: "The database is back.",
   reset: "Back to the start.",
   outage: "The database is out.",
 };
@@ -106,7 +107,7 @@ function faulted(cluster) {
 function recovering(cluster) {
   const { name, diagnosis: { nodes: { ready, total, quorum }, incident } } = cluster;
   if (quorum && incident.lostQuorum) return podsBack(cluster);
-  if (quorum !== false) return { text: `The Redis cluster in ${name} is in recovery. Its database is out until a person repairs it.` };
+  if (quorum !== false) return { text: `The Redis cluster in ${name} is in recovery. Its database is out until it is repaired.` };
   if (ready === 0 || incident.lostPods < total) return down(cluster);
   return { headline: HEADLINES.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.` };
 }
@@ -114,7 +115,7 @@ function recovering(cluster) {
 /** @returns {News} */
 function podsBack({ name, diagnosis: { nodes: { ready, total, quorum } } }) {
   if (quorum && ready < total) {
-    return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a manual repair.` };
+    return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a repair.` };
   }
   return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.` };
 }
@@ -162,9 +163,11 @@ function degraded(cluster, incident) {
 
 /** @param {string} name @param {ReturnType<typeof repairOf>} repair @returns {News} */
 function repaired(name, repair) {
-  if (!repair?.source) return { headline: HEADLINES.repair, text: `The database in ${name} was repaired and is serving again.` };
+  // Without a repair of its own, DemoApp cannot tell a person with kubectl from auto_recovery.
+  const headline = repair ? HEADLINES.repair : HEADLINES.back;
+  if (!repair?.source) return { headline, text: `The database in ${name} was repaired and is serving again.` };
   const source = repair.source === "peers" ? `resynced from ${repair.peers}` : "restored from disk";
-  return { headline: HEADLINES.repair, text: `The database in ${name} is serving again. Its data was ${source}.` };
+  return { headline, text: `The database in ${name} is serving again. Its data was ${source}.` };
 }
 
 /** @param {string} name @param {Incident} incident */

@@ -1,15 +1,15 @@
 // @ts-check
 // The end of an outage, on the console and on the stage: the takeaways, and the figures from its report.
 import { getReport } from "./api.js";
-import { el } from "./dom.js";
+import { el, keyed } from "./dom.js";
 import { endingFigures } from "./ending-figures.js";
 
 /**
  * `story` is the id of the story that it closes. `report` is null while the outage's report is the latest.
- * @typedef {{ cluster: string, beganAt: string, downtime: boolean, recovery: boolean, story: string | null, report: string | null }} Ending
+ * @typedef {{ cluster: string, beganAt: string, downtime: boolean, recovery: boolean, takeaways: string[], story: string | null,
+ *   report: string | null }} Ending
  */
 
-const TAKEAWAYS = ["Ready pods are not a working database.", "Every call needs a timeout.", "The replica has to exist before the outage."];
 const POLL_MS = 1000;
 
 /** @param {import("./ending-figures.js").Figure} figure */
@@ -18,7 +18,7 @@ export function drawFigure({ text, label, isMain }) {
 }
 
 export function createEnding() {
-  const takeaways = el("ol.takeaways", {}, ...TAKEAWAYS.map((takeaway) => el("li", {}, takeaway))), figures = el("ul.closing-figures");
+  const takeaways = el("ol.takeaways"), figures = el("ul.closing-figures");
   /** @type {Ending | null} */
   let ending = null;
   /** @type {any} */
@@ -47,6 +47,8 @@ export function createEnding() {
         figures.replaceChildren();
       }
       ending = current;
+      keyed(takeaways, ending?.takeaways ?? [], (takeaway) => el("li", {}, takeaway));
+      takeaways.hidden = takeaways.childElementCount === 0;
       if (ending !== null && performance.now() >= nextPoll) void poll(ending);
       return report;
     },

@@ -12,9 +12,9 @@ import { createWitness } from "./stage-witness.js";
 const SUMMARIES = {
   healthy: "every shop uses its own database.",
   break: "a Redis cluster loses its pods.",
-  watch: "the pods return, but the database does not.",
+  watch: "the pods return, but the database needs a repair.",
   federate: "the shop fails over to another cluster.",
-  repair: "a person recovers the database.",
+  repair: "the database is recovered.",
   reset: "everything returns to its initial state.",
 };
 const ACTS = Object.keys(TITLES);

@@ -9,9 +9,9 @@ import { forwardCommand, nextLesson } from "../shared/lessons.js";
 /** @param {{ closing: HTMLElement, result: HTMLElement, way: HTMLElement }} hosts */
 export function createClosing({ closing: section, result, way }) {
   const ending = createEnding(), timeline = el("div"), bands = createBands(timeline, { marksSteps: true });
-  const showResult = createLessonResult(result), back = el("span"), forward = el("strong");
+  const showResult = createLessonResult(result), cause = el("h2"), back = el("span"), forward = el("strong");
 
-  section.append(ending.takeaways, el("h2", {}, "This outage, as measured"), ending.figures, timeline);
+  section.append(ending.takeaways, cause, ending.figures, timeline);
   way.append(back, forward);
 
   /** @param {import("../console/types.js").Feed} feed @param {boolean} isResult */
@@ -33,6 +33,7 @@ export function createClosing({ closing: section, result, way }) {
       way.hidden = section.hidden && result.hidden;
       showWay(feed, !result.hidden);
       const report = ending.show(feed.outage.ending?.story ? feed.outage.ending : null);
+      setText(cause, closing ? `${feed.outage.ending?.cluster} lost all its database pods` : "");
       timeline.hidden = report === null;
       if (closing && report !== null) bands.showRun(report, feed.outage.ending?.cluster ?? "");
     },

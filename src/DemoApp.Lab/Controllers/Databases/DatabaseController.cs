@@ -14,6 +14,8 @@ namespace DemoApp.Lab.Controllers.Databases;
 /// </summary>
 internal sealed class DatabaseController(ClusterContext cluster, Informers informers, IDatabaseHost host) : IDisposable
 {
+    private static readonly TimeSpan AutoRecoveryDelay = TimeSpan.FromSeconds(10);
+
     private readonly ReconcileLoop loop = new("database", cluster.Time, cluster.Loggers.CreateLogger<ReconcileLoop>());
     private readonly SemaphoreSlim stepping = new(1, 1);
     private readonly DatabaseMemory memory = new(cluster);
@@ -44,8 +46,8 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
         RecoverySource source, IProgress<RecoveryStep> progress, CancellationToken cancellationToken)
     {
         // A client that leaves during this step would leave the database in recovery for good.
-        await StepAsync(new DatabaseInput.RecoveryStarted(), CancellationToken.None);
-        if (state is not { Phase: DatabasePhase.Recovering, Host: { } on })
+        var hasStarted = await StepAsync(new DatabaseInput.RecoveryStarted(), CancellationToken.None);
+        if (!hasStarted || state is not { Phase: DatabasePhase.Recovering, Host: { } on })
         {
             return null;
         }
@@ -105,7 +107,7 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
 
         var nodes = RecNodes.Of(rec, informers);
         await TakeOverAsync(rec, cancellationToken);
-        var up = nodes.Up(rec.Members).Select(p => p.Metadata.Name).ToArray();
+        var up = nodes.Up(rec.Members, cluster.Variant.ServesWhileTerminating).Select(p => p.Metadata.Name).ToArray();
         await StepAsync(new DatabaseInput.Observed(rec.Status?.State, rec.Members, up), cancellationToken);
         if (state.Phase is DatabasePhase.Resuming)
         {
@@ -122,6 +124,12 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
         {
             diskProblem = problem;
             await hands.TellOfDiskAsync(problem, cancellationToken);
+        }
+
+        if (cluster.Variant.RecoversByItself && state.Phase is DatabasePhase.Awaiting && rec.Status?.State is "Running")
+        {
+            await cluster.Wait(AutoRecoveryDelay, cancellationToken);
+            await RecoverAsync(RecoverySource.Disk, new Progress<RecoveryStep>(), cancellationToken);
         }
     }
 
@@ -144,7 +152,8 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
     }
 
     /// <summary>The state moves once its effects are done: a failed one leaves it, and the loop tries again.</summary>
-    private async Task StepAsync(DatabaseInput input, CancellationToken cancellationToken)
+    /// <returns>Whether the state has changed.</returns>
+    private async Task<bool> StepAsync(DatabaseInput input, CancellationToken cancellationToken)
     {
         await stepping.WaitAsync(cancellationToken);
         try
@@ -155,8 +164,10 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
                 await hands.DoAsync(effect, cancellationToken);
             }
 
+            var hasChanged = next != state;
             state = next;
             await RememberAsync(cancellationToken);
+            return hasChanged;
         }
         finally
         {
@@ -175,7 +186,7 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
 
     private async Task LabelAsync(RecNodes nodes, CancellationToken cancellationToken)
     {
-        var endpoint = state.Host;
+        var endpoint = cluster.Variant.RefusesUntilRepair && state.Phase is not DatabasePhase.Active ? null : state.Host;
         foreach (var pod in nodes.Pods.Where(p => p.Metadata.DeletionTimestamp is null))
         {
             var has = pod.Metadata.Labels.ContainsKey(LabNames.EndpointLabel);

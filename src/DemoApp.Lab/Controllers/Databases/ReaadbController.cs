@@ -18,11 +18,16 @@ internal sealed class ReaadbController(ClusterContext cluster, IDatabaseHost hos
 
     public async Task InstallAsync(CancellationToken ct)
     {
+        if (cluster.Variant.LacksReaadb)
+        {
+            return;
+        }
+
         var spec = new
         {
             redisEnterpriseCluster = new { name = cluster.Rec },
             participatingClusters = others.Append(cluster.Rec).Order(StringComparer.Ordinal).Select(name => new { name }),
-            globalConfigurations = new { persistence = RedbReconciler.Persistence },
+            globalConfigurations = new { persistence = RedbReconciler.Persistence, replication = true },
         };
         var reaadb = new
         {

@@ -19,6 +19,11 @@ internal sealed class RedbReconciler(ClusterContext cluster, Informers informers
     public async Task ReconcileAsync(
         RecResource rec, DatabasePhase phase, Func<string, Task> warn, CancellationToken cancellationToken)
     {
+        if (cluster.Variant.LacksRedb)
+        {
+            return;
+        }
+
         if (informers.Databases.Find(cluster.Database) is not { } database)
         {
             await cluster.Client.CustomObjects.CreateNamespacedCustomObjectAsync(

@@ -8,7 +8,7 @@ internal static class NodeSet
     private const string NodeImage = "redislabs/redis:7.22.0-28";
     private const string OperatorImage = "redislabs/operator:7.22.0-7";
 
-    public static V1StatefulSet Of(RecResource rec, int nodes)
+    public static V1StatefulSet Of(RecResource rec, int nodes, bool isParallel)
     {
         var labels = new Dictionary<string, string>
         {
@@ -31,7 +31,7 @@ internal static class NodeSet
             {
                 Replicas = nodes,
                 ServiceName = rec.Metadata.Name,
-                PodManagementPolicy = "OrderedReady",
+                PodManagementPolicy = isParallel ? "Parallel" : "OrderedReady",
                 Selector = new V1LabelSelector { MatchLabels = new Dictionary<string, string>(labels) },
                 Template = new V1PodTemplateSpec
                 {

@@ -73,7 +73,10 @@ internal sealed partial class RecController(ClusterContext cluster, Informers in
             rec.Spec?.ClusterRecovery ?? false,
             rec.Spec?.PersistentSpec?.Enabled ?? true,
             rec.Metadata.DeletionTimestamp is not null,
-            RecNodes.Of(rec, informers).Seen());
+            RecNodes.Of(rec, informers).Seen())
+        {
+            IsParallel = cluster.Variant.StartsPodsInParallel,
+        };
     }
 
     /// <returns>Whether the phase changed.</returns>
@@ -126,7 +129,10 @@ internal sealed partial class RecController(ClusterContext cluster, Informers in
 
     private async Task ElapseAsync(RecEffect.Wait wait)
     {
-        await cluster.Wait(wait.For, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var isSlow = state is { Recovering: true, Phase: RecPhase.PodsGone or RecPhase.Settling };
+        var waiting = isSlow && cluster.Variant.SlowRecoveryClock is { } clock
+            ? Task.Delay(RecTimings.SlowRecovery / 2, clock, stopping) : cluster.Wait(wait.For, stopping);
+        await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         elapsed.Writer.TryWrite(wait.Timer);
         loop.Wake();
     }

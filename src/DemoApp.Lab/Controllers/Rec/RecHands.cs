@@ -62,7 +62,8 @@ internal sealed partial class RecHands(ClusterContext cluster, Informers informe
             {
                 cluster.OperatorSays($"INFO creating StatefulSet {cluster.Rec} with {nodes} replicas");
                 await cluster.Client.AppsV1.CreateNamespacedStatefulSetAsync(
-                    NodeSet.Of(rec, nodes), cluster.Namespace, cancellationToken: cancellationToken).Unless(HttpStatusCode.Conflict);
+                    NodeSet.Of(rec, nodes, cluster.Variant.StartsPodsInParallel), cluster.Namespace,
+                    cancellationToken: cancellationToken).Unless(HttpStatusCode.Conflict);
             }
 
             return;

@@ -7,7 +7,11 @@ internal abstract record RecInput
     /// <param name="Persistent">spec.persistentSpec.enabled.</param>
     /// <param name="Deleted">The rec is on its way out.</param>
     /// <param name="Set">Its StatefulSet.</param>
-    public sealed record Observed(int Nodes, bool ClusterRecovery, bool Persistent, bool Deleted, SetSeen Set) : RecInput;
+    public sealed record Observed(int Nodes, bool ClusterRecovery, bool Persistent, bool Deleted, SetSeen Set) : RecInput
+    {
+        /// <inheritdoc cref="LabVariant.StartsPodsInParallel"/>
+        public bool IsParallel { get; init; }
+    }
 
     public sealed record Elapsed(int Timer) : RecInput;
 }

@@ -170,6 +170,7 @@ internal static class RecMachine
     {
         int? wanted = state.Phase switch
         {
+            RecoveringFirstPod when state.Seen is { IsParallel: true } => state.Nodes,
             BootstrappingFirstPod or RecoveringFirstPod => 1,
             Initializing or Running or RejoiningNodes or Settling or ClearingRecovery => state.Nodes,
             DeletingPods or PodsGone => 0,

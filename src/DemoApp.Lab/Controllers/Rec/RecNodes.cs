@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Lab.Controllers.Watching;
+using DemoApp.Lab.Controllers.Services;
 using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Rec;
@@ -28,7 +29,9 @@ internal sealed record RecNodes(V1StatefulSet? Set, IReadOnlyList<V1Pod> Pods)
     }
 
     /// <summary>Nodes that are up, lowest first; those that are about to leave the cluster are none any more.</summary>
-    public IEnumerable<V1Pod> Up(int members) => Pods.Where(p => p.IsReady() && Ordinal(p) < members);
+    /// <param name="withTerminating">Whether a deleted pod counts for as long as it serves.</param>
+    public IEnumerable<V1Pod> Up(int members, bool withTerminating = false) =>
+        Pods.Where(p => (withTerminating ? BackingPods.Serves(p) : p.IsReady()) && Ordinal(p) < members);
 
     public SetSeen Seen() => new(
         Set?.Spec.Replicas,

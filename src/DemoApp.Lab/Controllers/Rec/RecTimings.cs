@@ -10,6 +10,9 @@ internal static class RecTimings
     /// <summary>With no pod there, before the first comes back.</summary>
     public static readonly TimeSpan WithoutPods = TimeSpan.FromSeconds(2);
 
+    /// <summary>A slow recovery spends half of this time without pods, and half with all of them.</summary>
+    public static readonly TimeSpan SlowRecovery = TimeSpan.FromMinutes(5);
+
     /// <summary>All nodes ready, before the cluster counts as running.</summary>
     public static readonly TimeSpan BeforeRunning = TimeSpan.FromSeconds(2);
 }

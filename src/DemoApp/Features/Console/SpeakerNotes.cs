@@ -73,6 +73,8 @@ internal enum TalkSetup
     WithoutPhones,
     OneCluster,
     SeveralClusters,
+    WhileItRefuses,
+    WhileItIsSilent,
 }
 
 internal sealed record AudienceQuestion(string Question, string Answer);

@@ -27,6 +27,12 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
     /// <summary>Whether the database has stopped serving.</summary>
     public bool Downtime { get; init; }
 
+    /// <summary>Whether the database was still down when the operator had finished.</summary>
+    public bool AwaitedRepair { get; init; }
+
+    /// <summary>Whether the database has accepted connections without answering.</summary>
+    public bool TimedOut { get; init; }
+
     /// <summary>Whether the shop has moved to a failover route. A route that was in place before the incident does not count.</summary>
     public bool FailedOver { get; init; }
 
@@ -47,6 +53,8 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
             LostQuorum = LostQuorum || nodes.Quorum == false,
             Recovery = Recovery || cluster.IsUnrepaired,
             Downtime = Downtime || facts.IsDatabaseDown,
+            AwaitedRepair = AwaitedRepair || cluster.Phase == ClusterPhase.AwaitingRepair,
+            TimedOut = TimedOut || cluster.TimesOut,
             FailedOver = FailedOver || (facts.IsRerouted && (facts.Route != RouteBefore || beganUnobserved)),
             Faults = [.. Faults.Union(facts.Faults)],
         };

@@ -51,9 +51,13 @@ internal sealed class DiagnosisService(
     private ClusterDiagnosis Diagnose(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all, DateTimeOffset now)
     {
         var (database, route, stored) = (testdb[cluster.Name], sites.Find(cluster.Name)!.Health, Stored.GetValueOrDefault(cluster.Name));
-        var wasLeftBroken = database is { IsDown: true, NeverAnswered: true }
-            && (stored is { IsUnrepaired: true } || findBreak(cluster.Name) > (stored?.Incident?.EndedAt ?? DateTimeOffset.MinValue));
-        var facts = ClusterFacts.From(cluster, database, route.Service, route.Status) with { WasLeftBroken = wasLeftBroken };
+        var facts = ClusterFacts.From(cluster, database, route.Service, route.Status);
+        if (database is { IsDown: true, NeverAnswered: true })
+        {
+            var isStored = stored is { IsUnrepaired: true } || findBreak(cluster.Name) > (stored?.Incident?.EndedAt ?? DateTimeOffset.MinValue);
+            facts = facts with { WasLeftBroken = isStored || (facts.CanBeRepaired && cluster.IsDatabaseInRecovery) };
+        }
+
         var next = ClusterDiagnosis.Next(diagnoses.GetValueOrDefault(cluster.Name), facts, now);
         next = next with { History = next.History.Next(cluster, next, NetworkFaults.IsLinkFaulty(cluster, all)) };
         return stored?.Incident is { } earlier ? next.Resume(earlier, now) : next;

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace DemoApp.Features.Diagnosis;
 
 /// <summary>An outage that is over, whose takeaways and figures the screens show. It outlasts the lessons that follow it.</summary>
@@ -5,11 +7,14 @@ namespace DemoApp.Features.Diagnosis;
 /// <param name="BeganAt">When its first sign was seen.</param>
 /// <param name="EndedAt">When everything served again.</param>
 /// <param name="Downtime">Whether the database stopped serving.</param>
-/// <param name="Recovery">Whether it was a cluster recovery, which is what the takeaways are about.</param>
+/// <param name="Recovery">Whether it was a cluster recovery.</param>
 internal sealed record Ending(string Cluster, DateTimeOffset BeganAt, DateTimeOffset EndedAt, bool Downtime, bool Recovery)
 {
     /// <summary>An ending lasts for the audience's questions, but is gone at the next day's start.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromHours(1);
+
+    /// <summary>The sentences to remember. Only a cluster recovery has any.</summary>
+    public ImmutableArray<string> Takeaways { get; init; } = [];
 
     /// <summary>The id of the story that it closes. The stage then shows its closing screen. Null outside a story.</summary>
     public string? Story { get; init; }

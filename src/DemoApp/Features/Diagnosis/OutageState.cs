@@ -39,7 +39,10 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
         {
             return state with { Phase = state.CalmPhase };
         }
-        var ending = new Ending(last.Facts.Name, incident.BeganAt, end, incident.Downtime, incident.Recovery);
+        var ending = new Ending(last.Facts.Name, incident.BeganAt, end, incident.Downtime, incident.Recovery)
+        {
+            Takeaways = incident.Recovery ? Takeaways.Of(incident) : [],
+        };
         return state with { Phase = state.FindPhaseAfter(incident, interventions, now), Cluster = ending.Cluster, Ending = ending };
     }
 

@@ -25,9 +25,7 @@ internal sealed record Scene(Setup Setup, ObservedState World)
     public string LabelOther => Other.Line("label", "svc", Other.Service, $"{DrillCommands.FederationLabel}=yes", "--overwrite");
 
     /// <summary>The line carries the manifest, because an installed DemoApp has no k8s folder.</summary>
-    public string CreateFederatedService => FederationSteps.ApplyLine(
-        Broken, FederatedService.Manifest, fileFits: false,
-        () => FederatedService.ToJson(Broken.Namespace).Replace(@"\u0022", @"\""", StringComparison.Ordinal));
+    public string CreateFederatedService => Broken.ApplyLine(FederatedService.ToJson(Broken.Namespace));
 
     /// <summary>The operator clears the field at the end. The state would not do, because it may still be Running from before.</summary>
     public static string WaitForRecovery(ClusterSnapshot cluster) =>

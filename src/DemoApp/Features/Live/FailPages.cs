@@ -41,9 +41,9 @@ internal static class FailPages
             _ when isBeingRepaired => "The database is being repaired.",
             { Phase: ClusterPhase.Faulted } => "A network fault is blocking the database. The presenter has to end it.",
             { Phase: ClusterPhase.AwaitingRepair } =>
-                $"The pods are {(areAllReady ? "back" : "coming back")}, but the database is not: a person has to repair it.",
+                $"The pods are {(areAllReady ? "back" : "coming back")}, but the database is not: it needs a repair.",
             { Nodes.Quorum: false } => "Without a quorum there is no database.",
-            { Phase: ClusterPhase.Recovering } => "The Redis cluster is in recovery. Its database is out until a person repairs it.",
+            { Phase: ClusterPhase.Recovering } => "The Redis cluster is in recovery. Its database is out until it is repaired.",
             { Repair: RepairNeed.Unknown } when areAllReady => "The pods are ready, but the database does not answer.",
             _ => "",
         };

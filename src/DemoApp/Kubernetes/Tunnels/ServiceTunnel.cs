@@ -39,10 +39,13 @@ internal sealed class ServiceTunnel : IDisposable
     public string? Refusal =>
         lastRefusal is (var pod, var reason) && pods.Contains(pod) ? $"the node reports for {pod.Pod}:{pod.Port}: {reason}" : null;
 
-    /// <summary>Sets the Service's ready pods, and closes the connections to all others.</summary>
-    public void SetPods(ImmutableArray<PodPort> ready)
+    /// <summary>
+    /// Sets the Service's pods, and closes the connections to all others. As with kube-proxy, a pod that serves while it terminates keeps
+    /// its connections, and gets new ones only if no pod is ready.
+    /// </summary>
+    public void SetPods(ImmutableArray<PodPort> ready, params ImmutableArray<PodPort> terminating)
     {
-        pods = [.. ready];
+        pods = [.. ready.IsEmpty ? terminating : ready];
         firstPods.TrySetResult();
         lastRefusal = Refusal is null ? null : lastRefusal;
         if (Error is null)
@@ -50,7 +53,7 @@ internal sealed class ServiceTunnel : IDisposable
             // The next pod of a StatefulSet has the same name, and must not inherit the failure.
             lastFailure = null;
         }
-        foreach (var (client, _) in connections.Where(connection => !ready.Contains(connection.Value)))
+        foreach (var (client, _) in connections.Where(connection => !ready.Concat(terminating).Contains(connection.Value)))
         {
             client.Dispose();
         }

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace DemoApp.Platform.Targets;
 
 /// <summary>One entry of the section <c>Clusters</c>, as docs/settings.md describes it. What the user has not set is null.</summary>
@@ -26,6 +28,8 @@ internal sealed record ClusterSettings(string Section)
     public string? TestdbCaFile { get; init; }
     public string? TestdbCertificateFile { get; init; }
     public string? TestdbKeyFile { get; init; }
+    public IPNetwork[]? TestdbNodes { get; init; }
+
     public bool? Discover { get; init; }
     public bool? PortForward { get; init; }
     public bool ActiveActive { get; init; }
@@ -80,6 +84,7 @@ internal sealed record ClusterSettings(string Section)
             TestdbCaFile = Text(nameof(TestdbCaFile)),
             TestdbCertificateFile = Text(nameof(TestdbCertificateFile)),
             TestdbKeyFile = Text(nameof(TestdbKeyFile)),
+            TestdbNodes = Networks(nameof(TestdbNodes)),
             Discover = Switch(nameof(Discover)),
             PortForward = Switch(nameof(PortForward)),
             ActiveActive = Switch(nameof(ActiveActive)) ?? false,
@@ -87,6 +92,18 @@ internal sealed record ClusterSettings(string Section)
         };
 
         string? Text(string key) => string.IsNullOrWhiteSpace(entry[key]) ? null : entry[key]!.Trim();
+
+        IPNetwork[]? Networks(string key)
+        {
+            var parts = Text(key)?.Split(',', StringSplitOptions.TrimEntries);
+            if (parts?.FirstOrDefault(part => !IPNetwork.TryParse(part, out _)) is { } invalid)
+            {
+                errors.Add($"{entry.Path}:{key} has '{invalid}'. Use networks with commas between them, such as 10.0.1.0/24,10.0.2.7/32.");
+                return null;
+            }
+
+            return parts?.Select(part => IPNetwork.Parse(part)).ToArray();
+        }
 
         bool? Switch(string key)
         {

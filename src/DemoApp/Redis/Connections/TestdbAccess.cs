@@ -6,7 +6,8 @@ namespace DemoApp.Redis.Connections;
 /// <summary>Builds a database's connection settings, which requests and probes share.</summary>
 /// <param name="address">A <see cref="RedisAddress"/>.</param>
 /// <param name="redb">The RedisEnterpriseDatabase that supplies a missing port or password; null if none is used.</param>
-internal sealed class TestdbAccess(string address, AccessFiles files, string? redb = null)
+/// <param name="nodes">The networks whose announced addresses may get the password.</param>
+internal sealed class TestdbAccess(string address, AccessFiles files, string? redb = null, IReadOnlyList<IPNetwork>? nodes = null)
 {
     private volatile RedbConnectionInfo? redbInfo = redb is null ? RedbConnectionInfo.Nothing : null;
     private volatile string obstacle = "waiting for the API server";
@@ -94,6 +95,11 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         if (settings.Ssl)
         {
             settings.SslClientAuthenticationOptions = new TlsSettings(settings, texts).For;
+        }
+        else if (!string.IsNullOrEmpty(settings.Password))
+        {
+            // With TLS, every node has to show a trusted certificate before it gets the password.
+            settings.Tunnel ??= new GivenAddressTunnel(settings.EndPoints[0], nodes ?? []);
         }
         return settings;
     }

@@ -1,13 +1,13 @@
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// Probes a database that is down until it answers. Only the timer starts probes, and a result never does. So each interval costs at most
-/// <see cref="MaxConnectionsPerInterval"/> connections, however and whenever they end.
+/// Probes a database that is down until it answers. The timer starts a round of probes, and a change in the cluster starts at most one more
+/// in each interval. A result starts none, so the connections stay within their bound, however and whenever they end.
 /// </summary>
 internal static class FirstAnswer
 {
     /// <summary>A probe makes up to two connections, and a watch up to three.</summary>
-    public const int MaxConnectionsPerInterval = 5;
+    public const int MaxConnectionsPerRound = 5;
 
     private static readonly TimeSpan WatchTimeout = TimeSpan.FromHours(1);
 

@@ -15,7 +15,9 @@ internal sealed class OutageBackoff(TimeSpan minInterval, TimeProvider time)
     /// <summary>Bounds how late a recovery is noticed if no cluster is watched.</summary>
     private static readonly TimeSpan MaxInterval = TimeSpan.FromMilliseconds(500);
 
+    private readonly Lock gate = new();
     private TaskCompletionSource changed = NewSignal();
+    private long? hurriedAt;
     private long began = time.GetTimestamp();
     private long changedAt = time.GetTimestamp();
 
@@ -35,11 +37,22 @@ internal sealed class OutageBackoff(TimeSpan minInterval, TimeProvider time)
     /// <summary>Restarts the backoff. Call it when the database responds or has just been found down.</summary>
     public void Begin() => began = time.GetTimestamp();
 
-    /// <summary>Triggers a probe now, after a change that may have restored the database.</summary>
+    /// <summary>
+    /// Triggers a probe now, after a change that may have restored the database. Further changes within the interval wait for the timer,
+    /// because a recovery makes hundreds of them.
+    /// </summary>
     public void Hurry()
     {
-        Volatile.Write(ref changedAt, time.GetTimestamp());
-        Interlocked.Exchange(ref changed, NewSignal()).TrySetResult();
+        lock (gate)
+        {
+            var now = time.GetTimestamp();
+            Volatile.Write(ref changedAt, now);
+            if (hurriedAt is not { } last || time.GetElapsedTime(last, now) >= minInterval)
+            {
+                hurriedAt = now;
+                Interlocked.Exchange(ref changed, NewSignal()).TrySetResult();
+            }
+        }
     }
 
     /// <summary>Waits until the next probe is due.</summary>

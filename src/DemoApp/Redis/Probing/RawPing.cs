@@ -106,6 +106,7 @@ internal static class RawPing
         [(byte)'-', .. var error] => JudgeError(Encoding.ASCII.GetString(error), latency),
         // A record of the type "alert", as TLS answers to what is no TLS.
         [0x15, 0x03, ..] => TlsProbe.Missing,
+        _ when reply.StartsWith("HTTP/"u8) => ServerComplaint.SpeaksHttp,
         _ => new(TestdbStatus.Refused, null, "answers, but not like a Redis server") { Talks = true },
     };
 

@@ -8,7 +8,8 @@ internal static class ServerComplaint
 {
     private const string UsePrimary = "Use the address of the primary.";
     private const string Wait = "Wait until that is over.";
-    private const string ReachNodes = "DemoApp must be able to reach every node of the Redis cluster at the address that it announces.";
+    private const string ReachNodes = "DemoApp must be able to reach every node of the Redis cluster at the address that it announces. "
+        + "With a password and without TLS, it goes there only if Clusters:n:TestdbNodes names the nodes' network.";
 
     private static readonly (string Prefix, TestdbStatus Status, string Detail, string? Remedy)[] Known =
     [
@@ -44,6 +45,12 @@ internal static class ServerComplaint
     {
         Talks = true,
         Remedy = "Wait for its failover to end, or end a CLIENT PAUSE with CLIENT UNPAUSE.",
+    };
+
+    public static PingResult SpeaksHttp { get; } = new(TestdbStatus.Refused, null, "answers in HTTP, as a web server or a router does")
+    {
+        Talks = true,
+        Remedy = "Use the database's own address and port. An ingress or an OpenShift route carries Redis only with TLS passthrough.",
     };
 
     /// <param name="message">The error reply, without its leading minus.</param>

@@ -43,7 +43,7 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
     [InlineData("--Clusters:1:Namespace=default", "settings", "Found demo-clusterb in namespace redis. Set --namespace")]
     [InlineData("--Clusters:1:Rec=rec", "settings", "--Clusters:1:Rec=demo-clusterb")]
     [InlineData("--Clusters:1:Discover=false --Clusters:1:PortForward=true --Clusters:1:Name=west", "rec", "Found demo-clusterb")]
-    [InlineData("--Clusters:1:Database=shopdb", "database", "Compare Clusters:1:Database")]
+    [InlineData("--Clusters:1:Database=shopdb", "database", "Otherwise check Clusters:1:Database")]
     [InlineData("--Clusters:1:Testdb={closed}", "database", "has never answered (connection refused). Check Clusters:1:Testdb")]
     [InlineData("--Clusters:1:Testdb={a}", "distinct", "reach the same database")]
     [InlineData("--Clusters:1:Context=demo-clustera", "distinct", "Set Clusters:1:Context")]

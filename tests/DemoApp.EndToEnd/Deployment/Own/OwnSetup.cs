@@ -9,6 +9,10 @@ namespace DemoApp.EndToEnd.Deployment.Own;
 /// <summary>Runs <c>demoapp --context …</c> and <c>demoapp check</c> inside the test process.</summary>
 internal static class OwnSetup
 {
+    /// <summary>What a cut of the lab's replication link needs.</summary>
+    public static readonly string[] Peers =
+        ["--Clusters:0:ReplicationAddress=demo-clustera", "--Clusters:1:ReplicationAddress=demo-clusterb"];
+
     /// <summary>The file is a setting, because KUBECONFIG would apply to every test in the process.</summary>
     public static string[] Contexts(string kubeconfig) =>
     [

@@ -58,7 +58,7 @@ public sealed class ScenarioTests
     [Theory]
     [InlineData("story", 15, "0 of 3 ready, no quorum. Without a quorum there is no database.")]
     [InlineData(
-        "story", 35, "3 of 3 ready, but requests still fail. The pods are back, but the database is not: a person has to repair it.")]
+        "story", 35, "3 of 3 ready, but requests still fail. The pods are back, but the database is not: it needs a repair.")]
     [InlineData("two-pods", 19, "3 of 3 ready, but requests still fail. The pods are ready, but the database does not answer.")]
     [InlineData("stall", 19, "3 of 3 ready, but requests still fail. The pods are ready, but the database does not answer.")]
     [InlineData(

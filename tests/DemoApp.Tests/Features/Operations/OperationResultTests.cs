@@ -14,7 +14,7 @@ public sealed class OperationResultTests
     [Theory]
     [InlineData("repair", 3.04, "Repaired in 3 s.")]
     [InlineData("repair", 0.42, "Repaired in 0.4 s.")]
-    [InlineData("break", 41.6, "The cluster is back after 42 s. Its database stays silent until you repair it.")]
+    [InlineData("break", 41.6, "The cluster is back after 42 s. Repair its database if that has not returned with it.")]
     [InlineData("reset", 125.7, "Reset in 2 min 6 s.")]
     [InlineData("route", 1, "Route switched in 1 s.")]
     public void Success_SaysWhatWasDoneAndHowLongItTook(string kind, double seconds, string result) =>

@@ -13,7 +13,7 @@ public sealed class ServiceTunnelTests
     [Theory(Timeout = 60_000)]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Connection_CarriesOnlyData_AndIsClosedWithItsClientOrItsPod(bool podLeaves)
+    public async Task Connection_CarriesOnlyData_AndIsClosedWithItsClientOrOnceItsPodHasTerminated(bool podLeaves)
     {
         var ct = TestContext.Current.CancellationToken;
         using var node = new TcpListener(IPAddress.Loopback, 0);
@@ -22,14 +22,21 @@ public sealed class ServiceTunnelTests
         await toNode.ConnectAsync((IPEndPoint)node.LocalEndpoint, ct);
         using var accepted = await node.AcceptTcpClientAsync(ct);
         using var pod = WebSocket.CreateFromStream(accepted.GetStream(), new() { IsServer = true });
-        using var tunnel = new ServiceTunnel((_, _) => Task.FromResult(WebSocket.CreateFromStream(toNode.GetStream(), new())));
-        tunnel.SetPods([new("rec-0", 11069)]);
+        var isOpen = false;
+        using var tunnel = new ServiceTunnel((_, _) =>
+        {
+            isOpen = true;
+            return Task.FromResult(WebSocket.CreateFromStream(toNode.GetStream(), new()));
+        });
+        tunnel.SetPods([], terminating: [new("rec-0", 11069)]);
         _ = tunnel.RunAsync(ct);
         using var client = new TcpClient();
         await client.ConnectAsync(tunnel.Endpoint, ct);
 
         var (sent, received) = (new byte[50_000], new byte[50_000]);
         new Random(1).NextBytes(sent);
+        await Poll.UntilAsync("the port-forward", () => isOpen);
+        tunnel.SetPods([new("rec-1", 11069)], terminating: [new("rec-0", 11069)]);
         foreach (var message in (byte[][])[[0, 0x3d, 0x2b], [1, 0x3d, 0x2b], [0], [0, .. sent]])
         {
             await pod.SendAsync(message, WebSocketMessageType.Binary, endOfMessage: true, ct);
@@ -60,7 +67,7 @@ public sealed class ServiceTunnelTests
         using var tunnel = new ServiceTunnel((target, _) => target.Pod == "rec-0"
             ? throw new ApiAnswerException("no route to the node")
             : Task.FromResult(WebSocket.CreateFromStream(new MemoryStream(frames.ToArray()), new())));
-        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
+        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)], terminating: [new("rec-2", 11069)]);
         _ = tunnel.RunAsync(ct);
 
         Assert.Equal(("no route to the node", null), await ConnectAsync());

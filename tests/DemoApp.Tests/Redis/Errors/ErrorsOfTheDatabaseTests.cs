@@ -41,11 +41,12 @@ public sealed class ErrorsOfTheDatabaseTests
     }
 
     [Fact]
-    public async Task Reply_Garbage_IsSaid()
+    public async Task Reply_OfAnHttpRouter_IsSaid()
     {
         using var server = new MisbehavingServer(_ => "HTTP/1.1 400 Bad Request\r\n\r\n");
         await using var shop = await StartAsync($"127.0.0.1:{server.Port}");
-        await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "not like a Redis server");
+        await SaysAsync(shop, NotReachable, TestdbStatus.Refused, "answers in HTTP");
+        Assert.Contains("TLS passthrough", shop.Monitor["site-a"].Remedy, StringComparison.Ordinal);
     }
 
     [Fact]

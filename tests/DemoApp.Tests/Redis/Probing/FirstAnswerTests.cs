@@ -11,7 +11,7 @@ public sealed class FirstAnswerTests
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
     [Fact]
-    public Task Probes_WhateverTheTimingOfTheirFailures_StayWithinTheirBound() =>
+    public Task Probes_WhateverTheTimingOfTheirFailuresAndOfChanges_StayWithinTheirBound() =>
         Parallel.ForAsync(1, 25, TestContext.Current.CancellationToken, async (seed, _) => await PlayAsync(seed));
 
     private static async Task PlayAsync(int seed)
@@ -21,11 +21,18 @@ public sealed class FirstAnswerTests
         var maxDelayMs = random.GetItems([1, 80, 700, 2900], 1)[0];
         using var stop = new CancellationTokenSource();
 
-        var waiting = FirstAnswer.WaitAsync(PingAsync, _ => Task.CompletedTask, new(Interval, clock), TimeSpan.FromSeconds(3), stop.Token);
+        var (pace, isChanging) = (new OutageBackoff(Interval, clock), seed % 2 == 0);
+        var waiting = FirstAnswer.WaitAsync(PingAsync, _ => Task.CompletedTask, pace, TimeSpan.FromSeconds(3), stop.Token);
         for (var tick = 0; tick < Intervals * 5; tick++)
         {
             clock.Advance(Interval / 5);
-            await Task.Delay(TimeSpan.FromMilliseconds(tick % 5 == 0 ? 1 : 0), TimeProvider.System);
+            for (var change = 0; change < (isChanging ? 3 : 0); change++)
+            {
+                pace.Hurry();
+                await Task.Yield();
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(isChanging || tick % 5 == 0 ? 1 : 0), TimeProvider.System);
         }
 
         await stop.CancelAsync();
@@ -33,7 +40,8 @@ public sealed class FirstAnswerTests
 
         async Task<PingResult> PingAsync(TimeSpan timeout, CancellationToken ct)
         {
-            var bound = (1 + (int)((clock.GetUtcNow() - clock.Start) / Interval)) * FirstAnswer.MaxConnectionsPerInterval;
+            var rounds = (1 + (int)((clock.GetUtcNow() - clock.Start) / Interval)) * (seed % 2 == 0 ? 2 : 1);
+            var bound = rounds * FirstAnswer.MaxConnectionsPerRound;
             var number = Interlocked.Increment(ref connections);
             Assert.True(number <= bound, $"Seed {seed}: {number} connections, and the bound is {bound}.");
             var dice = new Random((seed * 1000) + number);

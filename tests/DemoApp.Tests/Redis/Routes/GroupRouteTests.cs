@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using DemoApp.Redis;
+using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
 using StackExchange.Redis;
 using Xunit;
@@ -53,8 +54,10 @@ public sealed class GroupRouteTests : IDisposable
         Assert.Equal(new TestdbRoute("site-a", TestdbRoute.Group, $"127.0.0.1:{other.Port}") { Cluster = "site-b" }, route);
     }
 
-    [Fact]
-    public async Task OwnDatabase_Back_IsUsedAgainOnlyOnceWritesArriveInBothDirections()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task OwnDatabase_Back_IsUsedAgainOnlyOnceKeysAndMessagesArriveInBothDirections(bool mayUseChannels)
     {
         await using var shop = await StartAsync(("Testdb:FailbackAfter", "00:00:01"));
         own.Stop();
@@ -72,9 +75,35 @@ public sealed class GroupRouteTests : IDisposable
         await Poll.UntilAsync("a second attempt", async () => await theirs.GetDatabase().StringGetAsync(marker[0]) != first);
         Assert.Equal(other.Port, await WriteAsync(shop));
 
-        // The test replicates the marker, as an Active-Active database would.
+        // Keys alone may arrive by a resync, and one shard's link may be down.
         HashSet<RedisValue> copied = [RedisValue.Null];
-        await Poll.UntilAsync("the failback", async () =>
+        var (cutChannel, messages) = (ReplicationHeartbeat.Channels[5], new ConcurrentDictionary<(RedisChannel, RedisValue), bool>());
+        foreach (var (from, to) in new[] { (theirs, mine), (mine, theirs) })
+        {
+            await (mayUseChannels
+                ? from.GetSubscriber().SubscribeAsync(RedisChannel.Pattern("shop:check:*"), (channel, value) => Relay(to, channel, value))
+                : from.GetDatabase().ExecuteAsync("ACL", "SETUSER", "default", "-@pubsub"));
+        }
+
+        if (mayUseChannels)
+        {
+            await Poll.UntilAsync("two heartbeats", async () => await CopyKeysAsync() == own.Port || messages.Count >= 30);
+            Assert.Equal(other.Port, await WriteAsync(shop));
+            cutChannel = default;
+        }
+
+        await Poll.UntilAsync("the failback", async () => await CopyKeysAsync() == own.Port);
+        Assert.True(TimeProvider.System.GetElapsedTime(returned) >= TimeSpan.FromSeconds(1));
+
+        void Relay(ConnectionMultiplexer to, RedisChannel channel, RedisValue value)
+        {
+            if (channel != cutChannel && messages.TryAdd((channel, value), true))
+            {
+                _ = to.GetSubscriber().PublishAsync(channel, value, CommandFlags.FireAndForget);
+            }
+        }
+
+        async Task<int> CopyKeysAsync()
         {
             foreach (var (from, to) in new[] { (theirs, mine), (mine, theirs) })
             {
@@ -84,9 +113,8 @@ public sealed class GroupRouteTests : IDisposable
                 }
             }
 
-            return await WriteAsync(shop) == own.Port;
-        });
-        Assert.True(TimeProvider.System.GetElapsedTime(returned) >= TimeSpan.FromSeconds(1));
+            return await WriteAsync(shop);
+        }
     }
 
     [Fact]

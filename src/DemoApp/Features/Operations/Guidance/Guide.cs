@@ -47,7 +47,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
         return diagnosis.Phase switch
         {
             ClusterPhase.AwaitingRepair =>
-                FailOverOr(Offer("The operator restores the cluster, but a person recovers its database, with rladmin.", Repair)),
+                FailOverOr(Offer("The operator has restored the cluster, but not its database. rladmin recovers that.", Repair)),
             // A fault that is not injected yet, or no longer, has to be ended too.
             _ when cluster.Chaos.Faults.Any(chaos => chaos.IsShown) => DuringFault(),
             ClusterPhase.Recovering => DuringRecovery(),
@@ -150,7 +150,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return remedy;
         }
 
-        var why = diagnosis.Phase == ClusterPhase.AwaitingRepair ? "Waiting will not bring it back." : remedy.Advice;
+        var why = diagnosis.Phase == ClusterPhase.AwaitingRepair ? "The database has not returned with its pods." : remedy.Advice;
         return Offer($"{why} The shop can use another cluster's copy of the data.", failOver, [remedy.Action, .. remedy.Others]);
     }
 

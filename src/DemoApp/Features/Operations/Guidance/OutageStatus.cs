@@ -74,10 +74,11 @@ internal sealed record OutageStatus(OutagePhase Phase, string Act, string? Clust
             return null;
         }
 
-        var beganAt = story.BrokenAt ?? operation.StartedAt;
-        return new(story.Cluster ?? operation.Clusters[0], beganAt, operation.FinishedAt ?? beganAt, Downtime: true, Recovery: true)
+        var (cluster, beganAt) = (story.Cluster ?? operation.Clusters[0], story.BrokenAt ?? operation.StartedAt);
+        return new(cluster, beganAt, operation.FinishedAt ?? beganAt, Downtime: true, Recovery: true)
         {
             Story = operation.Id,
+            Takeaways = Takeaways.Of(world.Diagnoses.GetValueOrDefault(cluster)?.Incident),
         };
     }
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
@@ -32,18 +33,25 @@ internal static class AddressGuard
         }
 
         var route = world.Route(cluster.Name);
+        var check = SuspectedRecovery(cluster, world) is { } repair ? $"{repair} Otherwise check" : "Check";
         if (!route.UsesPortForward)
         {
             return $"{route.Address}, the address of the database in {cluster.Name}, has never answered ({health.Detail}). "
-                + $"Check {route.Settings.TestdbSetting}.";
+                + $"{check} {route.Settings.TestdbSetting}.";
         }
         if (cluster.Endpoints.IsEmpty)
         {
             return $"{Wording.Database(cluster)} has never answered, because no ready pod is behind a Service named {cluster.Service}. "
-                + $"Compare {route.Section}:Database and {route.Section}:Service with {cluster.Line("get", "services")}.";
+                + $"{check} {route.Section}:Database and {route.Section}:Service against {cluster.Line("get", "services")}.";
         }
         return null;
     }
+
+    /// <summary>A database that waits for its repair has no endpoint, or is silent. It does not refuse beside an endpoint.</summary>
+    public static string? SuspectedRecovery(ClusterSnapshot cluster, ObservedState world) =>
+        world.Diagnose(cluster.Name) is { Repair: not RepairNeed.None } diagnosis && (cluster.Endpoints.IsEmpty || diagnosis.TimesOut)
+            ? $"If a cluster recovery has left it down, repair it ({DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))})."
+            : null;
 
     public static string? SharedDatabase(ObservedState world)
     {

@@ -18,7 +18,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 
     private static readonly string[] States = [.. RecSnapshot.RecoveryStates, "Running"];
 
-    public override string Description => "a full outage. All database pods restart, but testdb stays down until a repair.";
+    public override string Description => "a full outage. All database pods restart, and testdb then needs a repair.";
 
     public override OperationSubject Subject => OperationSubject.Database;
 
@@ -33,12 +33,12 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             Break = ActExplanation.Outage(
                 "Redis Enterprise needs most of its nodes. With no pod there is no quorum.", "The shop fails with 500."),
             Watch = ActExplanation.Outage(
-                "Kubernetes recreates the pods, and soon every check is green, but the database stays silent. Waiting does not help: "
-                    + "the operator recovers the cluster, and leaves it to a person to choose where the data comes from.",
-                "Once the first pod accepts connections, 500 turns into 504."),
+                "Kubernetes recreates the pods, and soon every check is green. But the operator recovers only the cluster. "
+                    + "The database stays down until it is repaired, which only auto_recovery does without a person.",
+                "If a pod accepts connections meanwhile, 500 turns into 504."),
             Federate = ActExplanation.FailOver,
             Repair = new(
-                "A person runs rladmin recover. The database takes its data from disk or from the other clusters, and then answers again."),
+                "rladmin recover takes the database's data from disk or from the other clusters. The database then answers again."),
         },
     ];
 
@@ -95,8 +95,8 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
     };
 
     protected override string Success(OperationView view, string time) => view.Clusters.Length > 1
-        ? $"The clusters are back after {time}. Their databases stay silent until you repair them."
-        : $"The cluster is back after {time}. Its database stays silent until you repair it.";
+        ? $"The clusters are back after {time}. Repair each database that has not returned with its cluster."
+        : $"The cluster is back after {time}. Repair its database if that has not returned with it.";
 
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, Baseline before)
     {
@@ -164,13 +164,23 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             .Where(cluster => world.Route(cluster.Name).Service == ClusterConfig.Federated && !cluster.HasFederatedPeer).ToArray();
         var rerouted = away.Except(stranded).ToArray();
         var failing = asked.Except(rerouted).ToArray();
-        var downtime = world.IsLab ? $"{Math.Ceiling(30 * world.Pace)} to {Math.Ceiling(60 * world.Pace)} s" : "about 3 to 5 minutes";
+        string[] afterwards = world.IsLab
+            ?
+            [
+                $"The pods come back one by one. Once the first is ready, {database} accepts connections but never "
+                    + $"responds{AttendeesSee("504")}.",
+                $"The cluster is back after {Math.Ceiling(30 * world.Pace)} to {Math.Ceiling(60 * world.Pace)} s. "
+                    + $"{database} stays silent until you repair it.",
+            ]
+            :
+            [
+                $"The pods come back. {database} may keep refusing connections, or accept them and not respond{AttendeesSee("500 or 504")}.",
+                $"The cluster is back after about 3 to 5 minutes. {database} stays down until you repair it, unless auto_recovery is on.",
+            ];
         return
         [
-            $"Deletes all database pods in {Wording.Clusters(asked, world)}. {database} refuses connections{AttendeesSee(500)}.",
-            $"The pods come back one by one. Once the first is ready, {database} accepts connections but never "
-                + $"responds{AttendeesSee(504)}.",
-            $"The cluster is back after {downtime}. {database} stays silent until you repair it.",
+            $"Deletes all database pods in {Wording.Clusters(asked, world)}. {database} refuses connections{AttendeesSee("500")}.",
+            .. afterwards,
             .. rerouted.Select(cluster => $"The shop in {cluster.Name} fails over via {world.Route(cluster.Name).Service}."),
             .. stranded.Select(FederationSteps.NoPeerWarning),
             ImpactSummary.Of(names, world),
@@ -179,7 +189,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             .. DataSource.Warnings(asked, world),
         ];
 
-        string AttendeesSee(int status) => failing.Length == 0 ? ""
+        string AttendeesSee(string status) => failing.Length == 0 ? ""
             : rerouted.Length == 0 ? $": attendees see {status}" : $": attendees in {ImpactSummary.Names(failing)} see {status}";
     }
 

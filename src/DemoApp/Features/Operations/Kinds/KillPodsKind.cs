@@ -49,7 +49,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         {
             Break = ActExplanation.Outage("With no pod there is no quorum, and no node to rejoin.", "The shop fails with 500."),
             Watch = ActExplanation.Outage(
-                "Only the first pod returns, and it never becomes ready: it has no cluster to join. Waiting does not help.",
+                "No new pod becomes ready, because it has no cluster to join. Waiting does not help.",
                 "The shop keeps failing with 500."),
             Federate = ActExplanation.FailOver,
             Repair = new("The database cannot be repaired before a cluster recovery. A reset does both."),

@@ -46,8 +46,7 @@ internal static class QuorumLosses
             _ =>
             [
                 $"{deletion} No ready pod remains, so the quorum is lost for good.",
-                $"Only the first pod comes back, and it never becomes ready. {cluster.Database} stays down until a cluster recovery and "
-                    + "a repair.",
+                $"No new pod becomes ready. {cluster.Database} stays down until a cluster recovery and a repair.",
             ],
         };
         if (loss == QuorumLoss.None)
@@ -64,9 +63,12 @@ internal static class QuorumLosses
         ];
     }
 
-    private static string Failover(ClusterSnapshot cluster) => DataSource.Database(cluster) is { HasReplica: false }
-        ? $"{cluster.Database} has no replica. If a deleted pod hosts it, attendees will see errors until it has restarted."
-        : $"If a deleted pod hosts {cluster.Database}, it fails over to another pod. Attendees will see a blip at most.";
+    private static string Failover(ClusterSnapshot cluster) => DataSource.Database(cluster)?.HasReplica switch
+    {
+        true => $"If a deleted pod hosts {cluster.Database}, it fails over to another pod. Attendees will see a blip at most.",
+        false => $"{cluster.Database} has no replica. If a deleted pod hosts it, attendees will see errors until it has restarted.",
+        null => $"No resource says whether {cluster.Database} has a replica. Without one, attendees may see errors until it has restarted.",
+    };
 
     private static IEnumerable<PlanLine> UnreplicatedWarning(ClusterSnapshot cluster)
     {

@@ -61,10 +61,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
     public static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, string service)
     {
         var (name, map) = (cluster.Name, ClusterConfig.RouteMap);
-        var patch = $"{{\"data\":{{\"{ClusterConfig.RouteKey}\":{JsonSerializer.Serialize(service)}}}}}";
-        yield return new(
-            name, "patch-route", $"{name}: patch ConfigMap {map}",
-            cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch))
+        yield return new(name, "patch-route", $"{name}: patch ConfigMap {map}", Line(cluster, service))
         {
             Needs = cluster.LacksRouteMap && service != ClusterConfig.Own ? AccessNeeds.FirstRoute : AccessNeeds.Route,
             Act = async (context, ct) =>
@@ -103,6 +100,21 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             : "This route has no failover: an outage of the local database takes the shop down.";
 
     protected override string Success(OperationView view, string time) => $"Route switched in {time}.";
+
+    /// <summary>Without the ConfigMap, a shop uses its local database.</summary>
+    private static string? Line(ClusterSnapshot cluster, string service)
+    {
+        var (map, key) = (ClusterConfig.RouteMap, ClusterConfig.RouteKey);
+        if (!cluster.LacksRouteMap)
+        {
+            var patch = $"{{\"data\":{{\"{key}\":{JsonSerializer.Serialize(service)}}}}}";
+            return cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch);
+        }
+
+        var create = cluster.Line("create", "configmap", map, $"--from-literal={key}={service}");
+        var label = cluster.Line("label", "configmap", map, $"{ClusterConfig.StoredLabel}={ClusterConfig.StoredLabelValue}");
+        return service == ClusterConfig.Own ? null : $"{create} && {label}";
+    }
 
     private static PlanLine PendingWarning(ClusterSnapshot cluster) => PlanLine.Warning(
         $"the API server of {cluster.Name} is unreachable, so only this replica of DemoApp switches, and a restart undoes that. "

@@ -3,7 +3,7 @@ using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations.Lessons;
 
-/// <summary>Does the steps of a lesson. It keeps no state: what a step finds goes into the operation.</summary>
+/// <summary>Does the steps of a lesson. What a step finds goes into the operation.</summary>
 internal sealed class LessonRunner(
     OperationLog log, OperationEngine engine, OperationStore store, ObservedStates states, ILessonMeter meter, TimeProvider time)
 {
@@ -21,6 +21,9 @@ internal sealed class LessonRunner(
 
     private static readonly StepFact<RunFigures> Outage = new("outage");
     private static readonly StepFact<VisitCounts> Counts = new("counts");
+
+    /// <summary>It outlasts a step, because a laptop may also fall asleep between two. Only one lesson plays at a time.</summary>
+    private DateTimeOffset awakeAt;
 
     public async Task<StepProgress> RunAsync(LessonStep step, StepContext context, CancellationToken ct)
     {
@@ -43,8 +46,6 @@ internal sealed class LessonRunner(
         }
 
         var began = time.GetTimestamp();
-        // This is the wall clock, because a monotonic one may stand still while a laptop sleeps.
-        var awakeAt = time.GetUtcNow();
         while (true)
         {
             if (LessonHistory.FindInterference(log.Find(id)!, states.Current with { AllOperations = log.Current }) is { } interference)
@@ -54,6 +55,11 @@ internal sealed class LessonRunner(
 
             var waited = time.GetElapsedTime(began);
             var counts = await CountAsync(id, step.Counting, waited, ct);
+            if (HasSlept(id))
+            {
+                return StepProgress.Failed(Interrupted);
+            }
+
             var progress = step.Goal switch
             {
                 StepGoal.Operation => await FollowAsync(id, step, request!, waited, ct),
@@ -79,12 +85,6 @@ internal sealed class LessonRunner(
             }
 
             await Task.Delay(step.Counting == Counting.None ? PollInterval : Scale(seconds: 1), time, ct);
-            if (time.GetUtcNow() - awakeAt > Unattended.MaxGap)
-            {
-                return StepProgress.Failed(Interrupted);
-            }
-
-            awakeAt = time.GetUtcNow();
         }
     }
 
@@ -107,6 +107,15 @@ internal sealed class LessonRunner(
 
     private static StepProgress WaitForReport(TimeSpan waited) =>
         waited > ReportTimeout ? StepProgress.Failed("Not every cluster is healthy") : StepProgress.Waits();
+
+    /// <summary>It reads the wall clock, because a monotonic one may stand still while a laptop sleeps.</summary>
+    private bool HasSlept(string id)
+    {
+        var (now, startedAt) = (time.GetUtcNow(), log.Find(id)!.StartedAt);
+        var gap = now - (awakeAt > startedAt ? awakeAt : startedAt);
+        awakeAt = now;
+        return gap > Unattended.MaxGap;
+    }
 
     /// <summary>Starts the step's operation, with the same guards and audit as a presenter's, and waits for its end.</summary>
     private async Task<StepProgress> FollowAsync(

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
@@ -70,11 +71,19 @@ internal static class SetupRules
             return new(cluster.Name, "database", Pass, $"The database responds {place}.");
         }
 
+        if (world.Diagnose(cluster.Name).Phase == ClusterPhase.AwaitingRepair)
+        {
+            return new(
+                cluster.Name, "database", Fail, "The database has not served since a cluster recovery.",
+                $"Repair it on the console, or with {DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}");
+        }
+
         var remedy = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world) ?? health switch
         {
             { Talks: true } => $"It {health.Detail}. {health.Remedy ?? AddressGuard.CredentialsAdvice(cluster, world)}",
             _ when cluster.Rec is null => $"It has gone down ({health.Detail}). Start or resume the server.",
-            { NeverAnswered: true } => $"It has not answered yet ({health.Detail}). If the cluster was broken, reset it on the console.",
+            { NeverAnswered: true } => $"It has not answered yet ({health.Detail}). "
+                + (AddressGuard.SuspectedRecovery(cluster, world) ?? "If the cluster was broken, reset it on the console."),
             _ => $"It is down ({health.Detail}). A reset on the console brings it back.",
         };
         return new(cluster.Name, "database", Fail, $"The database does not serve {place}.", remedy);

@@ -40,7 +40,9 @@ internal static class StoryVerdict
         var planned = canFailOver ? "All six acts" : "One cluster cannot fail over. The other five acts";
         return new("acts", missing.Length == 0, missing.Length == 0
             ? $"{planned} worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Format))}."
-            : string.Join(" ", missing.Select(
-                one => $"{StoryActs.Title(one.First)} did not work: {one.Second.Detail ?? "it was skipped."}")));
+            : string.Join(" ", missing.Select(act => Describe(StoryActs.Title(act.First), act.Second))));
+
+        static string Describe(string title, OperationStepView step) =>
+            $"{title} {(step.Status == StepStatus.Skipped ? "was skipped" : "did not work")}. {step.Detail}".TrimEnd();
     }
 }

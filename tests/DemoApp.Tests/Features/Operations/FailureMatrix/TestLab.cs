@@ -4,10 +4,12 @@ using System.Text.Json.Nodes;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Targets;
 using k8s;
 using k8s.Models;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -33,13 +35,15 @@ internal sealed class TestLab : IAsyncDisposable
     private readonly List<TestReplica> replicas = [];
     private readonly LabAddresses addresses;
     private readonly IHost host;
+    private readonly LabVariant variant;
 
-    private TestLab()
+    private TestLab(Func<TimeProvider, LabVariant>? variant)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         var settings = builder.Configuration.GetSection("Lab");
         (settings["DataDirectory"], settings["Pace"], settings["KubernetesPort"], settings["TestdbPort"]) = (folder, "0.01", "0", "0");
         addresses = builder.AddLab();
+        builder.Services.AddSingleton(this.variant = variant?.Invoke(Clock) ?? new());
         host = builder.Build();
         Home = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(addresses.Kubeconfig, Scenario.A));
     }
@@ -59,9 +63,11 @@ internal sealed class TestLab : IAsyncDisposable
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public static async Task<TestLab> StartAsync(TargetKind kind = TargetKind.Lab, bool recordsRuns = false)
+    /// <param name="variant">Gets the replicas' clock.</param>
+    public static async Task<TestLab> StartAsync(
+        TargetKind kind = TargetKind.Lab, bool recordsRuns = false, Func<TimeProvider, LabVariant>? variant = null)
     {
-        var lab = new TestLab { Kind = kind, RecordsRuns = recordsRuns };
+        var lab = new TestLab(variant) { Kind = kind, RecordsRuns = recordsRuns };
         await lab.host.StartAsync(CancellationToken.None);
         await lab.AddReplicaAsync();
         await lab.UntilHealthyAsync();
@@ -133,7 +139,8 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>Also waits for replication, because it decides whether the next repair resyncs or restores from disk.</summary>
     public Task UntilHealthyAsync() => UntilAsync("healthy clusters", () => Replica.State is var state && state.Clusters.All(cluster =>
         state.Diagnoses[cluster.Name].IsSettled && Quorum.Of(cluster).Ready == 3
-        && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate && state.History(cluster.Name).WasReplicating));
+        && Quorum.Of(cluster).Size == 3 && cluster.Chaos.MayCreate
+        && (variant.LacksReaadb || state.History(cluster.Name).WasReplicating)));
 
     public Task UntilAsync(string what, Func<bool> holds, TimeSpan? within = null) =>
         UntilAsync(what, () => Task.FromResult(holds()), within);
@@ -154,7 +161,9 @@ internal sealed class TestLab : IAsyncDisposable
             await Task.Delay(RealTick, TimeProvider.System, Ct);
             if (!replicas.Any(replica => replica.IsWaitingForApi))
             {
-                Clock.Advance(Tick);
+                // Nothing else happens during most of a slow recovery.
+                var isIdle = variant.SlowRecoveryClock is not null && Replica.State.Diagnoses.Values.Any(cluster => cluster.InRecovery);
+                Clock.Advance(isIdle ? Tick * 10 : Tick);
             }
         }
     }

@@ -113,7 +113,7 @@ public sealed class StoryKindTests
         // A page that has said nothing for a minute is open no longer.
         Assert.Equal([("phones", null), ("stage", false)], Bad(StoryVerdict.Of(open, hasPasscode: true, now.AddMinutes(1))));
         var failed = open with { Steps = open.Steps.SetItem(3, open.Steps[3] with { Status = StepStatus.Failed, Detail = "no product" }) };
-        Assert.Equal("Fail over did not work: no product", StoryVerdict.Of(failed, true, now).Single(check => check.Ok != true).Detail);
+        Assert.Equal("Fail over did not work. no product", StoryVerdict.Of(failed, true, now).Single(check => check.Ok != true).Detail);
 
         static IEnumerable<(string, bool?)> Bad(IEnumerable<StoryCheck> checks) =>
             checks.Where(check => check.Ok != true).Select(check => (check.Name, check.Ok));

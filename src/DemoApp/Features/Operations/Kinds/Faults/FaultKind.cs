@@ -114,11 +114,7 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
     {
         var (name, id, manifest) = (cluster.Name, NetworkChaos.Named(type.Name), type.Manifest(cluster, world.Clusters, limit?.After));
 
-        // The manifest file knows no peers, no duration and no other namespace, so then the line carries the object itself.
-        var command = type.TargetsPeers || limit is not null || cluster.Namespace != ClusterConfig.DefaultNamespace
-            ? $"echo {ShellCommand.Quote(manifest.ToJsonString())} | {cluster.Line("apply", "-f", "-")}"
-            : cluster.Line("apply", "-f", $"k8s/chaos/{type.Name}.yaml");
-        yield return new(name, "create-fault", $"{name}: create NetworkChaos {type.Name}", command)
+        yield return new(name, "create-fault", $"{name}: create NetworkChaos {type.Name}", cluster.ApplyLine(manifest.ToJsonString()))
         {
             // A fault must not start unless it can also be ended.
             Needs = [ChaosCommands.Create, ChaosCommands.Delete(id)],

@@ -28,7 +28,7 @@ internal sealed class CalicoProvider : IFederationProvider
         yield return FederationSteps.Label(cluster, Label, LabelValue, "label", "svc", cluster.Service, $"{Label}={LabelValue}");
         yield return new(
             name, "create-service", $"{name}: apply Service {ClusterConfig.Federated}",
-            FederationSteps.ApplyLine(cluster, FederatedService.Manifest, fileFits: true, () => FederatedService.ToJson(cluster.Namespace)))
+            cluster.ApplyLine(FederatedService.ToJson(cluster.Namespace)))
         {
             Needs = AccessNeeds.Federate,
             Act = async (context, ct) => await context.Commands.Federation.CreateCalicoServiceAsync(Label, ct)

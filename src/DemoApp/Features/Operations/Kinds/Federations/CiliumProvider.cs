@@ -27,11 +27,12 @@ internal sealed class CiliumProvider : IFederationProvider
     public IEnumerable<OperationStep> Steps(ClusterSnapshot cluster)
     {
         var name = cluster.Name;
+        var expose = cluster.Line(
+            "expose", "svc", cluster.Service, "--name", ClusterConfig.Federated,
+            "--labels", $"{ManagedByLabel.Key}={ManagedByLabel.Value}", "--overrides", Overrides);
         yield return new(
             name, "create-global-service", $"{name}: create global Service {ClusterConfig.Federated}",
-            cluster.Line(
-                "expose", "svc", cluster.Service, "--name", ClusterConfig.Federated,
-                "--labels", $"{ManagedByLabel.Key}={ManagedByLabel.Value}", "--overrides", Overrides))
+            cluster.FederatedUid is null ? expose : null)
         {
             Needs = AccessNeeds.CopyService(cluster.Service),
             Act = async (context, ct) => await context.Commands.Federation.CopyServiceAsync(FederatedStatus.Global, "true", ct)

@@ -95,12 +95,6 @@ internal static class FederationSteps
         _ => StepProgress.Left($"{what} in {cluster.Name} (not created by DemoApp)"),
     };
 
-    /// <summary>Returns the line that applies a manifest. A file fits only if it names the cluster's namespace and Service.</summary>
-    /// <param name="json">Returns the same object for this cluster.</param>
-    public static string ApplyLine(ClusterSnapshot cluster, string file, bool fileFits, Func<string> json) =>
-        fileFits && cluster.Namespace == ClusterConfig.DefaultNamespace
-            ? cluster.Line("apply", "-f", file) : $"{ShellCommand.Of("printf", "%s", json())} | {cluster.Line("apply", "-f", "-")}";
-
     private static StepProgress CheckEndpoints(ClusterSnapshot cluster, ObservedState world, string product, string writes)
     {
         if (cluster.Federated?.Where(endpoint => endpoint.Ready).ToArray() is not { } ready)

@@ -27,9 +27,7 @@ internal sealed class ServiceExportProvider : IFederationProvider
     public IEnumerable<OperationStep> Steps(ClusterSnapshot cluster)
     {
         var (name, api) = (cluster.Name, ApiOf(cluster));
-        var line = FederationSteps.ApplyLine(
-            cluster, ServiceExport.ManifestOf(api.Group), fileFits: cluster.Service == ClusterConfig.Own,
-            () => ServiceExport.Of(api, cluster.Service, cluster.Namespace).ToJson());
+        var line = cluster.ApplyLine(ServiceExport.Of(api, cluster.Service, cluster.Namespace).ToJson());
         yield return new(name, "create-export", $"{name}: export {cluster.Service}", line)
         {
             Needs = AccessNeeds.Export(api.Group),

@@ -265,7 +265,7 @@ public sealed class FaultKindTests
     {
         var line = Assert.Single(Draft(Fault("slow", limit), Healthy).Kubectl);
 
-        Assert.Contains(duration is null ? "-f k8s/chaos/" : $"\"duration\":\"{duration}\"", line, StringComparison.Ordinal);
+        Assert.Equal(duration, (string?)JsonNode.Parse(line.Split('\'')[1])!["spec"]!["duration"]);
     }
 
     [Theory]

@@ -7,22 +7,26 @@ using DemoApp.Platform.Targets;
 
 namespace DemoApp.Composition;
 
-/// <summary>Names each real cluster that stays broken when DemoApp ends, with the commands that repair it.</summary>
-internal static class ExitNotice
+/// <summary>Names each real cluster that is broken when DemoApp starts or ends, with the commands that repair it.</summary>
+internal static class BrokenClusters
 {
     public static void PrintWhenStopping(WebApplication app) => app.Lifetime.ApplicationStopping.Register(() =>
     {
         var services = app.Services;
         if (services.GetRequiredService<Target>().Kind == TargetKind.Clusters && app.Lifetime.ApplicationStarted.IsCancellationRequested)
         {
-            foreach (var line in Describe(services.GetRequiredService<ObservedStates>().Current))
+            foreach (var line in DescribeAtExit(services.GetRequiredService<ObservedStates>().Current))
             {
                 Console.WriteLine($"  {line}");
             }
         }
     });
 
-    public static string[] Describe(ObservedState world)
+    /// <summary>A cluster that has not been read yet is left out, because that says nothing about it.</summary>
+    public static string[] DescribeAtStart(ObservedState world) =>
+        [.. world.Clusters.Where(cluster => cluster.Connected && cluster.IsListed).SelectMany(cluster => DescribeDatabase(cluster, world))];
+
+    public static string[] DescribeAtExit(ObservedState world)
     {
         string[] lines = [.. world.Clusters.SelectMany(cluster => DescribeFaults(cluster).Concat(DescribeDatabase(cluster, world)))];
         return lines.Length == 0 ? [] : ["", .. lines, "You can also start DemoApp again, and reset everything."];

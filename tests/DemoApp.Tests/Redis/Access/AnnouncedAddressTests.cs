@@ -1,0 +1,61 @@
+using System.Net;
+using System.Net.Sockets;
+using DemoApp.Redis.Routes;
+using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Redis.Errors;
+using Xunit;
+
+namespace DemoApp.Tests.Redis.Access;
+
+/// <summary>A real server with the cluster API announces another address than the one at which the shop reaches it.</summary>
+[FullTier]
+public sealed class AnnouncedAddressTests
+{
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("10.0.0.0/8", false)]
+    [InlineData("10.0.0.0/8, 127.0.0.1/32", true)]
+    public async Task Client_WithAPassword_GoesThereOnlyIfTheUserNamesItsNetwork(string? nodes, bool goesThere)
+    {
+        using var stranger = new TcpListener(IPAddress.Loopback, 0);
+        stranger.Start();
+        var folder = Directory.CreateTempSubdirectory();
+        using var redis = new ConfiguredRedis(
+            "--port", "{port}", "--cluster-enabled", "yes", "--dir", folder.FullName, "--requirepass", "secret",
+            "--cluster-announce-ip", "127.0.0.1", "--cluster-announce-port", $"{((IPEndPoint)stranger.LocalEndpoint).Port}")
+        {
+            Password = "secret",
+        };
+        await SendAsync("cluster", "addslotsrange", "0", "16383");
+        await Poll.UntilAsync("a working cluster", async () => (await SendAsync("cluster", "info")).Contains(":ok", StringComparison.Ordinal));
+
+        await using var shop = await ShopHost.StartAsync(
+            redis.Port, ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},password=secret"), ("Clusters:0:TestdbNodes", nodes));
+
+        await Poll.UntilAsync("a page or a call", async () => stranger.Pending() || (await shop.GetAsync("/")).Status == HttpStatusCode.OK);
+        Assert.Equal(goesThere, stranger.Pending());
+        folder.Delete(recursive: true);
+
+        // The library would follow the announced address.
+        async Task<string> SendAsync(params string[] command)
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(IPAddress.Loopback, redis.Port, TestContext.Current.CancellationToken);
+            var request = System.Text.Encoding.ASCII.GetBytes($"AUTH secret\r\n{string.Join(' ', command)}\r\nQUIT\r\n");
+            await client.GetStream().WriteAsync(request, TestContext.Current.CancellationToken);
+            using var reader = new StreamReader(client.GetStream());
+            return await reader.ReadToEndAsync(TestContext.Current.CancellationToken);
+        }
+    }
+
+    [Fact]
+    public async Task Heartbeat_HasAChannelInEachSixteenthOfTheHashSlots()
+    {
+        using var cluster = await RedisCluster.StartAsync();
+        await using var client = await cluster.ConnectAsync();
+
+        var slots = ReplicationHeartbeat.Channels.Select(channel => client.GetHashSlot($"{channel}")).ToArray();
+
+        Assert.Equal((16, 16), (slots.DistinctBy(slot => slot / 1024).Count(), slots.DistinctBy(slot => slot % 4096 / 256).Count()));
+    }
+}
