@@ -1,3 +1,4 @@
+using DemoApp.Tester.Learning;
 using System.Net;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
@@ -59,7 +60,8 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
         TextReport.WriteBaseline(report, output);
 
         // The test cannot take a seed back from the user's server, and the command may refuse to seed twice.
-        var keepsProcesses = Options.Attaches || (!lab.OwnsServer && learner.HasSeeded(baseline));
+        var keepsProcesses = Options.Attaches || (!lab.OwnsServer && learner.HasSeeded);
+        var maySeedOnlyOnce = !keepsProcesses && learner.HasSeeded;
         Observation? last = null;
         foreach (var (index, scenario) in Options.Scenarios.Index())
         {
@@ -78,6 +80,16 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
             {
                 return new(scenario, null) { Gaps = gaps };
             }
+            if (maySeedOnlyOnce && (last is not null || scenario.StartsApplication))
+            {
+                maySeedOnlyOnce = false;
+                var restarted = last?.Scenario.LosesData == true ? null : await TryKeepingDataAsync(application, learner, baseline, ct);
+                if (restarted is not null && !scenario.StartsApplication)
+                {
+                    return await runner.RunAsync(scenario, restarted, ct);
+                }
+            }
+
             if (last is null || scenario.StartsApplication)
             {
                 return await runner.RunAsync(scenario, baseline, ct);
@@ -96,6 +108,34 @@ internal sealed class AppTest(TestLab lab, TestReport report, TextWriter output)
             await application.StartAsync(ct);
             return await runner.RunAsync(scenario, await learner.WaitForSameWorkAsync(baseline, ct), ct);
         }
+    }
+
+    /// <summary>
+    /// Finds out what the application's later starts need. One that seeds only once, as a migration does, needs its data. One that seeds at
+    /// each start, or refuses to start beside its data, needs an empty Redis.
+    /// </summary>
+    /// <returns>What is expected of the new process, or null if it needs an empty Redis.</returns>
+    private async Task<Baseline?> TryKeepingDataAsync(Application application, Learner learner, Baseline baseline, CancellationToken ct)
+    {
+        application.KeepsData = true;
+        await application.PrepareRestartAsync(ct);
+        await application.StartAsync(ct);
+        try
+        {
+            var restarted = await learner.WaitForSameWorkAsync(baseline, ct);
+            if (learner.MissingSeed is { } seed)
+            {
+                output.WriteLine($"  It sends {seed} only at its first start, so Redis keeps its data between the scenarios");
+                return restarted;
+            }
+        }
+        catch (AppTestException) when (!ct.IsCancellationRequested)
+        {
+            output.WriteLine("  It does not start beside the data of its first start");
+        }
+
+        application.KeepsData = false;
+        return null;
     }
 
     private async Task<ScenarioResult> RunWithoutRestartAsync(

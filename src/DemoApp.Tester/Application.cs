@@ -24,6 +24,9 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
 
     public TimeSpan StartedAt { get; private set; }
 
+    /// <summary>Whether a restart leaves Redis as it is, because the application would not write its seed data again.</summary>
+    public bool KeepsData { get; set; }
+
     /// <summary>Null unless its process has exited.</summary>
     public int? ExitCode => Process?.ExitCode;
 
@@ -46,15 +49,16 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
         }
         StartedAt = lab.Log.Now;
         Load = new(lab.Options.Requests, lab.Log, lab.Time);
-        Process = lab.Options.Command is [] ? null : lab.Start(StartInfo.ForProgram(lab.Options.Command));
+        Process = lab.Options.Command is [] ? null : lab.Start(StartInfo.ForApplication(lab.Options.Command));
         workers = [.. Enumerable.Range(1, lab.Options.Workers.Count).Select(number => new WorkerSupervisor(lab, number))];
     }
 
-    /// <summary>Stops the processes, and empties a server that the test owns. The next start then finds what the first one found.</summary>
+    /// <summary>Stops the processes, and usually empties a server that the test owns, so that the next start is like the first.</summary>
     /// <exception cref="AppTestException">The application keeps its port.</exception>
     public async Task PrepareRestartAsync(CancellationToken ct)
     {
-        output.WriteLine(lab.OwnsServer ? "  Restarting the application on an empty Redis" : "  Restarting the application");
+        var emptiesRedis = lab.OwnsServer && !KeepsData;
+        output.WriteLine(emptiesRedis ? "  Restarting the application on an empty Redis" : "  Restarting the application");
         // A request that is cut off could leave a lock behind, which the new process would wait for.
         await Load.StopAsync(ScenarioRunner.RunUp);
         await DisposeAsync();
@@ -73,7 +77,7 @@ internal sealed class Application(TestLab lab, TextWriter output) : IAsyncDispos
             output.WriteLine("  Waiting for the Sentinels to agree");
             await group.HealAsync(ct);
         }
-        if (lab.OwnsServer)
+        if (emptiesRedis)
         {
             await ServerProbe.EmptyAsync(lab.Sentinel?.Server ?? lab.Server, lab.Time, ct);
         }

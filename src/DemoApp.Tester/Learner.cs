@@ -13,6 +13,13 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
     private bool hasNamedObstacle, hasNamedProblem, isRestarted;
     private TimeSpan urlsServedAt;
+    private Activity[] seeds = [];
+
+    /// <summary>Whether the first start made a write that is no part of the application's recurring work.</summary>
+    public bool HasSeeded => seeds.Length > 0;
+
+    /// <summary>Such a write that the current process has not sent, or null.</summary>
+    public Activity? MissingSeed => seeds.Except(Exchanges.Select(exchange => exchange.Activity)).FirstOrDefault();
 
     private AppTestOptions Options => lab.Options;
 
@@ -28,7 +35,11 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         var servedAt = await StartRequestsAsync(ct);
         var watch = new Watch(Options, servedAt, lab.Server.Name);
         await WaitAsync(FindProblem, ct);
+        seeds = [.. Exchanges.Where(IsSeed).Select(exchange => exchange.Activity).Distinct()];
         return watch.Baseline with { DeclaredWorkers = [.. Workers.Measure(application.StartedAt)] };
+
+        bool IsSeed(Exchange exchange) =>
+            exchange is { IsWrite: true, WasApplied: true } && !watch.Baseline.Expectations.Any(work => work.Matches(exchange));
 
         string? FindProblem()
         {
@@ -62,10 +73,6 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             return $"After its restart, {missing.Url?.Url ?? missing.Expectation!.Name} does not work yet as it did before.";
         }
     }
-
-    /// <summary>Returns whether the application has made a write that is no part of its recurring work.</summary>
-    public bool HasSeeded(Baseline baseline) => Exchanges.Any(
-        exchange => exchange is { IsWrite: true, WasApplied: true } && !baseline.Expectations.Any(work => work.Matches(exchange)));
 
     /// <summary>Stops the test if the server has refused a command that the application needs.</summary>
     public void CheckRefusals()
@@ -135,7 +142,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         await lab.WaitAsync(() => IsReady() || HasTimedOut(), TimeSpan.FromDays(1), ct);
         if (problem is not null)
         {
-            var hint = LastError is "" ? " If it needs longer to start, raise --start-timeout." : "";
+            var hint = SeedRemark ?? (LastError is "" ? " If it needs longer to start, raise --start-timeout." : "");
             throw Explain($"Gave up after {Wording.Format(Options.StartTimeout)}. {problem}{hint}");
         }
 
@@ -155,7 +162,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
             if (application.ExitCode is { } code)
             {
                 var when = isRestarted ? "after its restart for the next scenario" : "before the test began";
-                throw new AppTestException($"The command exited with code {code} {when}. It must keep running.{LastError}");
+                throw new AppTestException($"The command exited with code {code} {when}. It must keep running.{SeedRemark}{LastError}");
             }
             CheckObstacle();
             try
@@ -206,6 +213,10 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
     /// <summary>The Sentinels also connect to each other, so only a command shows the application there.</summary>
     private bool HasConnected => Options.UsesSentinel
         ? Exchanges.Any(exchange => exchange.IsToSentinel) : lab.Proxies.Any(proxy => proxy.AcceptedAt >= application.StartedAt);
+
+    private string? SeedRemark => isRestarted && MissingSeed is { } seed
+        ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run each scenario that loses data alone."
+        : null;
 
     /// <summary>A line with the server's last error, if a connection ended with one.</summary>
     private string LastError => Refusals.FindLastError(Exchanges) switch

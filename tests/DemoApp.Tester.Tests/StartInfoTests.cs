@@ -17,7 +17,25 @@ public sealed class StartInfoTests : IDisposable
 
     [Fact]
     public async Task Script_WithSpacesInItsPathAndArgument_GetsTheArgument() =>
-        Assert.Equal(["two words"], await RunAsync(StartInfo.ForProgram([WriteEchoScript(), "two words"])));
+        Assert.Equal(["two words"], await RunAsync(StartInfo.ForApplication([WriteEchoScript(), "two words"])));
+
+    /// <summary>Release d92e77fa ran every command in cmd.</summary>
+    [Theory]
+    [InlineData("one", "cd {folder} && print one")]
+    [InlineData("one", "echo", "one")]
+    [InlineData("two words", "cd", "{folder}", "&&", "print", "two words")]
+    [InlineData("Windows_NT", "{script}", "%OS%")]
+    [InlineData("one", "hostname", ">NUL", "&", "{script}", "one")]
+    public async Task Command_ThatRanInCmd_StillRuns(string output, params string[] command)
+    {
+        Assert.SkipUnless(OperatingSystem.IsWindows(), "Needs Windows or Wine.");
+        var script = WriteEchoScript();
+        var path = command.Length == 1 ? $"\"{folder.FullName}\"" : folder.FullName;
+        string[] words = [.. command.Select(word =>
+            word.Replace("{folder}", path, StringComparison.Ordinal).Replace("{script}", script, StringComparison.Ordinal))];
+
+        Assert.Equal([output], await RunAsync(StartInfo.ForApplication(words)));
+    }
 
     [Fact]
     public async Task Program_ThatIsMissing_IsNamed()

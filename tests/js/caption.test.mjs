@@ -24,6 +24,11 @@ test("A story told by kubectl alone is captioned from observations", () => {
   assert.match(caption(record("story"), 95), /^Healthy: Every page view/);
 });
 
+test("The headline credits a person only with a repair that DemoApp knows of", () => {
+  const headlines = [[], [repair([])]].map((operations) => captionOf(feedOf(record("story"), 75, operations)).headline);
+  assert.deepEqual(headlines, ["The database is back.", "It takes a person to repair the database."]);
+});
+
 test("A repair names the source of the data that its operation reported", () => {
   assert.match(caption(record("story"), 75, [repair(["b"])]), /^Repair: .* Its data was resynced from b\.$/);
   assert.match(caption(record("story"), 75, [repair(["b", "c"])]), /resynced from the other clusters\.$/);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createOutbox, MAX_AGE_MINUTES } from "../../wwwroot/js/shop/outbox.js";
+import { createFlusher, createOutbox, MAX_AGE_MINUTES } from "../../wwwroot/js/shop/outbox.js";
 import { GRACE_MS, summarize } from "../../wwwroot/js/shop/outbox-message.js";
 
 const MAX_AGE = MAX_AGE_MINUTES * 60_000;
@@ -200,4 +200,14 @@ test("the taps of an earlier workshop are neither sent nor mentioned", () => {
   assert.equal(world.message().text, "");
   world.flush(0);
   assert.equal(world.message().text, "");
+});
+
+test("A tap that has failed is sent again by the timer, until none waits", async (t) => {
+  const timers = [], results = [false, false, true];
+  t.mock.method(globalThis, "setTimeout", (callback) => timers.push(callback));
+
+  await createFlusher(async () => results.shift(), () => true, () => {})();
+  for (const callback of timers) await callback();
+
+  assert.deepEqual([results.length, timers.length], [0, 2]);
 });

@@ -56,6 +56,11 @@ test("Lines_FitThePhonesAndTheNumberOfClusters", () => {
   assert.deepEqual(linesOf(cue, { hasPhones: false, clusters: 1 }), ["look", "alone", "always"]);
 });
 
+test("Lines_SayOnlyHowTheDatabaseFailsNow", () => {
+  const cue = { say: [{ when: "WhileItRefuses", text: "500" }, { when: "WhileItIsSilent", text: "504" }] };
+  assert.deepEqual([true, false].map((refuses) => linesOf(cue, { hasPhones: true, clusters: 2, refuses })), [["500"], ["504"]]);
+});
+
 test("Headline_IsTheTakeawayOfWhatWasObserved", () => {
   const history = record("story");
   const headlineAt = (second) => followCaption()(feedOf(history, second), at(second)).caption.headline;

@@ -31,11 +31,19 @@ class Shop(BaseHTTPRequestHandler):
                 time.sleep(0.1)
             else:
                 ask("INCR", "visits")
-            return 200
+            return 404 if SHAPE == "migration" and not ask("GET", "products") else 200
         except redis.RedisError:
             open_until = time.time() + 30 if SHAPE == "breaker" else 0
             return 500
 
+
+if SHAPE == "migration" and not os.path.exists(sys.argv[2]):
+    ask("SET", "products", "kettle")
+    open(sys.argv[2], "w").close()
+elif SHAPE == "reseed":
+    ask("RPUSH", "stock", "kettle")
+elif SHAPE == "lazy" and not ask("EXISTS", "products"):
+    ask("SET", "products", "kettle")
 
 if SHAPE == "seed" and not ask("SETNX", "products", "kettle"):
     sys.exit("The database is seeded already.")

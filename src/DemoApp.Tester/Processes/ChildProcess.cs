@@ -95,7 +95,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static string Advise(string program) => program switch
     {
         "redis-server" => " Install it, for example with apt-get install redis-server or brew install redis, or give its path in --server.",
-        _ when OperatingSystem.IsWindows() => " The command does not run in a shell. For cd, && or set, write: -- cmd /c \"COMMAND\"",
+        _ when OperatingSystem.IsWindows() => "",
         _ when program is "cd" || program.IndexOfAny([' ', '=']) >= 0 =>
             " The command does not run in a shell. For cd, && or NAME=VALUE, write: -- sh -c 'COMMAND'",
         _ => "",

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.AppTests;
 
-/// <summary>What passed with release 13e716f4 still passes, and a verdict says only what it observed.</summary>
+/// <summary>Every shape of application that a release has judged. Add to the list, and never remove a row.</summary>
 [Collection(typeof(DefaultLimits))]
 public sealed class ShapeTests(SideBySide runs)
 {
@@ -19,6 +19,10 @@ public sealed class ShapeTests(SideBySide runs)
     [InlineData("manual-node", 0, "PASS  dead-connections")]
     [InlineData("manual-python", 0, "PASS  dead-connections")]
     [InlineData("shape-seed", 0, "Restarting the application on an empty Redis")]
+    [InlineData("shape-reseed", 0, "Restarting the application on an empty Redis")]
+    [InlineData("shape-migration", 0, "It sends SET products only at its first start")]
+    [InlineData("shape-lazy", 0, "3 passed")]
+    [InlineData("shape-erased", 2, "At its first start it sent SET products(?!.*start-timeout)")]
     [InlineData("shape-reader", 0, "^(?!.*Writes are missing)")]
     [InlineData("shape-worker", 1, "It has stopped fetching")]
     [InlineData("shape-breaker", 1, "without asking Redis")]
@@ -81,7 +85,14 @@ public sealed class ShapeTests(SideBySide runs)
     internal static string[] GetArguments(string row, AppTestCommand test, string folder) => row.Split('-') switch
     {
         ["manual", var language] => ["--url", test.Url, "--", .. ExampleTests.GetCommand(language), "--resilient"],
-        [_, "seed"] => ["--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, "seed"],
+        [_, "seed" or "reseed"] and [_, var shape] => ["--url", test.Url, "--scenario", TwoScenarios, "--", Python, Script, shape],
+        [_, "migration" or "lazy"] and [_, var shape] =>
+            ["--url", test.Url, "--scenario", $"{TwoScenarios},slow", "--", Python, Script, shape, Path.Combine(folder, row)],
+        [_, "erased"] =>
+        [
+            "--url", test.Url, "--scenario", "data-loss,slow", "--start-timeout", "20s", "--", Python, Script, "migration",
+            Path.Combine(folder, row),
+        ],
         [_, "worker"] => ["--scenario", "demotion", "--worker", $"{Python} '{Script}' worker"],
         [_, "reader"] => ["--url", test.Url, "--url", $"{test.Url}/products", "--scenario", "out-of-memory", "--", Python, Script, "plain"],
         _ => ["--url", test.Url, "--scenario", "out-of-memory", "--", Python, Script, "breaker"],

@@ -45,8 +45,32 @@ public sealed class ApiContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public Task Body_WithOnlyAnUnknownField_IsRefused() => ForEachCallAsync(call => call.NeedsBody, async call =>
-        Assert.InRange((await SendAsync(call, """{"interval":10}""", "application/json")).Status, 400, 422));
+    public Task Body_WithOnlyAnUnknownField_IsRefusedByItsName() => ForEachCallAsync(call => call.NeedsBody, async call =>
+    {
+        var (status, body) = await SendAsync(call, """{"interval":10}""", "application/json");
+
+        Assert.InRange(status, 400, 422);
+        Assert.True(body.Contains("interval", StringComparison.Ordinal), $"{call}: {body}");
+    });
+
+    [Fact]
+    public Task Mistake_InABodyOrAQuery_GetsADeclaredStatus() => ForEachCallAsync(call => !call.Path.Contains("{id}", StringComparison.Ordinal), async call =>
+    {
+        var declared = (await GetDocumentAsync())["paths"]![call.Path]![call.Method]!;
+        var numbers = (declared["parameters"]?.AsArray() ?? []).Where(parameter => $"{parameter!["schema"]!["type"]}" == "integer");
+        List<int> statuses = [];
+        foreach (var parameter in numbers)
+        {
+            statuses.Add((await SendAsync(call with { Path = $"{call.Path}?{parameter!["name"]}=many" })).Status);
+        }
+
+        foreach (var type in call.NeedsBody ? ["text/plain", "application/json"] : (string[])[])
+        {
+            statuses.Add((await SendAsync(call, "{", type)).Status);
+        }
+
+        Assert.All(statuses, status => Assert.NotNull(declared["responses"]![$"{status}"]));
+    });
 
     [Fact]
     public Task EmptyBody_OfAnyType_CountsAsNone() => ForEachCallAsync(call => call.Method != "get" && !call.NeedsBody, async call =>

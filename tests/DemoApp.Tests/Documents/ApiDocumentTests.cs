@@ -27,7 +27,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     /// <summary>NSwag returns the first success type, and throws on any other.</summary>
     [Fact]
     public async Task Calls_EachDeclareOneSuccess() =>
-        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status.StartsWith('2')));
+        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status.StartsWith("20", StringComparison.Ordinal)));
 
     [Fact]
     public async Task Reads_WhileTheCauseIsHidden_ReturnOnlyDeclaredStatuses()
@@ -54,6 +54,16 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
         }
 
         Assert.Empty((await client.GetFromJsonAsync<JsonArray>("/api/v1/operations", Ct))!);
+    }
+
+    [Fact]
+    public async Task Lessons_WhileTheCauseIsHidden_AreRefusedEvenToThePresenter()
+    {
+        using var client = fixture.Program.Client(presenter: true);
+
+        using var response = await client.PostAsJsonAsync("/api/v1/operations/plan", new { kind = "lesson", lesson = "lose-one-pod" }, Ct);
+
+        Assert.Contains("would name a cause", await response.Content.ReadAsStringAsync(Ct), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -71,6 +71,14 @@ public sealed class SnapshotBuilderTests
         Assert.Equal(Now + (minutes * TimeSpan.FromMinutes(1)), Assert.Single(snapshot.Pods).UnreadySince);
     }
 
+    [Fact]
+    public void Database_ThatOnlyASettingDescribes_MayHaveAReplica()
+    {
+        var config = Config with { IsActiveActive = true };
+
+        Assert.Null(Assert.Single(SnapshotBuilder.Build(ClusterSnapshot.Unseen(config), config, new()).Databases).HasReplica);
+    }
+
     private static ClusterSnapshot Build(ProbeStatus probe, params (ResourceQuery Query, WatchStatus Status)[] watches)
     {
         var reports = new ClusterReports { Probe = probe, Watches = watches.ToImmutableDictionary(watch => watch.Query, watch => watch.Status) };

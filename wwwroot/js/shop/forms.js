@@ -2,13 +2,15 @@
 import { afterForm, guardClicks } from "./click-guard.js";
 import { isEdited } from "./morph.js";
 import { abortAfter } from "./network.js";
+import { createFlusher } from "./outbox.js";
 import { fieldsOf, followOutbox, outbox, showMessage, showOutbox } from "./outbox-view.js";
 import { askForPage, duringForm, exchange, PATIENCE_MS } from "./page-parts.js";
 
-const RETRY_MS = 1000;
 const TOO_SOON = "Your cart has just changed. Check it, and press again.";
 const QUANTITY_TYPED = "Not ordered: you changed a quantity. Check, and order again.";
-let sending = null, onFailure = null, retryTimer = 0, pressed = null;
+let onFailure = null, pressed = null;
+// Only the tab in front sends, so that it is the one that shows the new cart.
+const flush = createFlusher(() => outbox.flush(send), () => !document.hidden, showOutbox);
 
 /** Calls onFailed() if a tap met an outage, or got no response from DemoApp. */
 export function sendFormsInPlace({ onFailed }) {
@@ -50,19 +52,6 @@ function enqueue(button, outcome) {
   if (button.name) fields[button.name] = button.value;
   outbox.add({ fields, label: button.textContent.trim().replace(/ to the cart$/, ""), outcome });
   flush();
-}
-
-function flush() {
-  clearTimeout(retryTimer);
-  showOutbox();
-  // Only the tab in front sends, so that it is the one that shows the new cart.
-  if (document.hidden) return;
-  sending ??= outbox.flush(send).then((isEmpty) => {
-    sending = null;
-    showOutbox();
-    // The jitter spreads a room that has pressed the button at once.
-    if (!isEmpty) retryTimer = setTimeout(flush, RETRY_MS * (1 + Math.random()));
-  });
 }
 
 /** The outcome is returned after the page has been updated, so that the message is true of the cart beside it. */

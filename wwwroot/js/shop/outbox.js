@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps an attendee's taps until the shop has answered them. A tap keeps its request id, so sending it again changes nothing. Pure.
+// Keeps an attendee's taps until the shop has answered them. A tap keeps its request id, so sending it again changes nothing.
 
 /**
  * @typedef {object} Outcome What became of a tap. It comes from the shop (CartOutcome.cs), or from the page for a tap that it did not send.
@@ -22,6 +22,7 @@ const MAX_AGE_MS = MAX_AGE_MINUTES * 60_000;
 /** A tap of an earlier workshop is not worth a message. */
 const FORGOTTEN_MS = 12 * 3_600_000;
 const PREFIX = "outbox:";
+const RETRY_MS = 1000;
 
 /**
  * @param {Storage} storage All tabs share it. It has a key for each tap, so no tab overwrites what another has added.
@@ -86,6 +87,25 @@ export function createOutbox(storage, now) {
     /** A tap that is too old counts as dropped at once, because the fail page does not flush. */
     taps: () => read().filter((tap) => now() - tap.at <= FORGOTTEN_MS)
       .map((tap) => (!tap.outcome && isOld(tap) ? { ...tap, outcome: DROPPED } : tap)),
+  };
+}
+
+/**
+ * Returns a function that flushes now, and again until no tap waits.
+ * @param {() => Promise<boolean>} flushOnce @param {() => boolean} maySend @param {() => void} onChange
+ */
+export function createFlusher(flushOnce, maySend, onChange) {
+  let isSending = false, timer = 0;
+  return async function flush() {
+    clearTimeout(timer);
+    onChange();
+    if (isSending || !maySend()) return;
+    isSending = true;
+    const isEmpty = await flushOnce();
+    isSending = false;
+    onChange();
+    // The jitter spreads a room that has pressed the button at once.
+    if (!isEmpty) timer = setTimeout(flush, RETRY_MS * (1 + Math.random()));
   };
 }
 

@@ -27,8 +27,8 @@ internal static class McpInstructions
 
     private const string ForPresenters = """
         You are the presenter and can change clusters. plan_operation shows what an operation would do, start_operation starts it, and
-        get_operation waits until it ends. For a full outage, break a cluster, wait until that operation has succeeded, then repair the
-        cluster. A network fault is fixed by endFault, not by repair. reset restores everything, from any state. The kind lesson
+        get_operation waits until it ends. get_next_step leads through a full outage: start the action that it offers, until the outage
+        has ended. A network fault is fixed by endFault, not by repair. reset restores everything, from any state. The kind lesson
         plays a failure that the shop survives, heals it, and returns its measured figures.
         """;
 

@@ -13,7 +13,7 @@ namespace DemoApp.Features.Mcp;
 internal sealed class McpToolCatalog
 {
     private static readonly Type[] ToolTypes =
-        [typeof(StatusTools), typeof(HistoryTools), typeof(OperationTools), typeof(FindingTools), typeof(DrillTools)];
+        [typeof(StatusTools), typeof(GuideTools), typeof(HistoryTools), typeof(OperationTools), typeof(FindingTools), typeof(DrillTools)];
 
     /// <summary>Tool results are never embedded in HTML, so they can do without the escaping that makes them hard to read.</summary>
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using DemoApp.Auth;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
@@ -51,7 +50,7 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
             return listed;
         });
         filters.CallToolFilters.Add(next => (request, ct) =>
-            (CheckAccess(request.MatchedPrimitive, request) ?? CheckDryRun(request)) is { } denial
+            (CheckAccess(request.MatchedPrimitive, request) ?? CheckDryRun(request) ?? PrepareArguments(request)) is { } denial
                 ? ValueTask.FromResult(Error(denial)) : CallAsync(next, request, ct));
     }
 
@@ -66,19 +65,23 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
         {
             return Error(registry.Qualify(e.Refusal).Detail);
         }
-        catch (JsonException e)
-        {
-            return Error($"The argument {e.Path?.TrimStart('$', '.')} has the wrong type. See the tool's schema.");
-        }
-        catch (ArgumentException e)
-        {
-            return Error($"The arguments do not match the tool's schema. {e.Message}");
-        }
         catch (Exception e) when (e is not (McpProtocolException or OperationCanceledException))
         {
             Log.Failed(logger, request.Params?.Name, e);
             return Error("This is a bug in DemoApp. See its log for details.");
         }
+    }
+
+    /// <returns>What is wrong with the arguments, or null.</returns>
+    private static string? PrepareArguments(RequestContext<CallToolRequestParams> request)
+    {
+        if (request is not { MatchedPrimitive: McpServerTool tool, Params: { } call })
+        {
+            return null;
+        }
+
+        var arguments = call.Arguments = McpArguments.WithoutEmpty(call.Arguments?.ToArray() ?? []);
+        return McpArguments.FindMissing(tool, arguments) ?? McpArguments.FindMistyped(tool, arguments);
     }
 
     /// <summary>The library ignores unknown arguments, so a call with dryRun would otherwise do the real thing.</summary>

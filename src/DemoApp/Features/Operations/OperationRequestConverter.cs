@@ -84,7 +84,9 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
     {
         if (!sent.Remove("kind", out var value) || OperationField.Parse("kind", typeof(string), value) is not string { Length: > 0 } name)
         {
-            throw OperationRefusedException.Malformed($"kind is missing. Example: {OperationKinds.All[0].Example(ExampleClusters)}.");
+            var unknown = sent.Keys.Except(OperationKinds.Fields.Select(field => field.Name), sent.Comparer).FirstOrDefault();
+            var problem = unknown is null ? "kind is missing" : $"kind is missing, and there is no field '{unknown}'";
+            throw OperationRefusedException.Malformed($"{problem}. Example: {OperationKinds.All[0].Example(ExampleClusters)}.");
         }
 
         // Some generated clients send the name of their enum's member, such as "Break".

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Microsoft.AspNetCore.Http.Metadata;
 
 namespace DemoApp.Platform.Errors;
 
@@ -23,7 +24,7 @@ internal static class JsonErrors
         var field = GetFields(body).FirstOrDefault(one => one.Name.Equals(path.Split('.', '[')[0], StringComparison.OrdinalIgnoreCase));
         if (field is null)
         {
-            return path == "" ? DescribeBody(body) : $"There is no field '{PlainName(path)}'. {DescribeBody(body)}";
+            return DescribeBody(body);
         }
         // The serializer puts the path into its own messages only. Any other is from one of our converters, and written for the caller.
         return error.Message.Contains("Path: ", StringComparison.Ordinal)
@@ -33,8 +34,31 @@ internal static class JsonErrors
     public static string DescribeBody(Type body) =>
         $"The body must be a JSON object. Its fields are: {string.Join(", ", GetFields(body).Select(field => field.Name))}.";
 
-    /// <summary>The serializer writes a name with special characters as ['name'].</summary>
-    private static string PlainName(string path) => path.Trim('[', ']', '\'');
+    /// <summary>A misspelt field is the likely cause of a refusal, also where the call would ignore it. Reads a buffered body again.</summary>
+    /// <returns>A sentence that names the first field that the endpoint does not have, or null.</returns>
+    public static async Task<string?> DescribeUnknownFieldAsync(HttpContext http)
+    {
+        var body = http.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
+        // A type with a converter of its own has no fields here, and reports unknown ones itself.
+        var known = body is null ? [] : GetFields(body).Select(field => field.Name).ToArray();
+        if (known.Length == 0 || !http.Request.Body.CanSeek)
+        {
+            return null;
+        }
+
+        try
+        {
+            http.Request.Body.Position = 0;
+            using var json = await JsonDocument.ParseAsync(http.Request.Body, default, http.RequestAborted);
+            var unknown = json.RootElement.EnumerateObject().Select(field => field.Name).Except(known, StringComparer.OrdinalIgnoreCase);
+            return unknown.FirstOrDefault() is { } name ? $"There is no field '{name}'." : null;
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException or IOException)
+        {
+            // The body is no JSON object, which the refusal says already.
+            return null;
+        }
+    }
 
     private static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
         .Where(property => !property.IsExtensionData && (property.Set is not null || property.AssociatedParameter is not null));

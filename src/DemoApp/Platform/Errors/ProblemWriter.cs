@@ -18,6 +18,11 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
     {
         var (http, problem) = (context.HttpContext, context.ProblemDetails);
         var traceId = GetTraceId(http);
+        if (problem.Status is 400 or 409 or 422 && await JsonErrors.DescribeUnknownFieldAsync(http) is { } unknown)
+        {
+            problem.Detail = $"{unknown} {problem.Detail}";
+        }
+
         problem.Type ??= "about:blank";
         problem.Instance ??= http.Request.Path.Value;
         problem.Extensions.TryAdd("kind", nameof(FailureKind.Rejected));

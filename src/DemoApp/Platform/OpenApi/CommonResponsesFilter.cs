@@ -6,7 +6,7 @@ using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace DemoApp.Platform.OpenApi;
 
-/// <summary>Adds to each operation what middleware causes: the security requirement, and the responses 401, 403 and 429.</summary>
+/// <summary>Adds to each operation what middleware causes: the security requirement, and the responses 400, 401, 403, 415 and 429.</summary>
 internal sealed class CommonResponsesFilter : IOperationFilter
 {
     public const string SecurityScheme = "presenter";
@@ -24,6 +24,16 @@ internal sealed class CommonResponsesFilter : IOperationFilter
             AddProblem(operation, context, 401, "Not signed in as the presenter.");
             AddProblem(operation, context, 403, "A cross-site request, or a missing permission in a cluster.");
         }
+        if (operation.RequestBody is not null)
+        {
+            AddProblem(operation, context, 415, "The body is not JSON in UTF-8.");
+        }
+
+        if (operation.RequestBody is not null || operation.Parameters?.Any(parameter => parameter.In == ParameterLocation.Query) == true)
+        {
+            AddProblem(operation, context, 400, "The request is malformed. The detail names the field or the parameter.");
+        }
+
         AddProblem(
             operation, context, 429, "Too many requests, or wrong passcodes, from this address. Retry-After says how long to wait.");
     }

@@ -1,5 +1,3 @@
-using StackExchange.Redis;
-
 namespace DemoApp.Redis.Routes;
 
 /// <summary>
@@ -10,8 +8,7 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
 {
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
 
-    private readonly ReplicationMarker marker = new(time);
-    private readonly ReplicationHeartbeat heartbeat = new(time);
+    private readonly FailbackCheck check = new(options.FailbackLag, time, logger);
     private TimeSpan delay = options.FailbackAfter;
     private long? failedBackAt;
 
@@ -61,7 +58,8 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
         {
             return;
         }
-        var isCaughtUp = await IsCaughtUpAsync(remote, cancellationToken);
+        var isCaughtUp = Local.Database is { } mine && remote.Database is { } theirs
+            && await check.IsCaughtUpAsync(mine, theirs, cancellationToken);
         // The local database may have failed again during that check.
         if (isCaughtUp && Local.State.IsHealthy && Local.State.HealthySince == since)
         {
@@ -71,39 +69,10 @@ internal sealed partial class Failback(ConnectionPool pool, TestdbOptions option
         }
     }
 
-    /// <summary>
-    /// A repaired database answers before it has its data, so a key has to arrive. The way back shows that it accepts writes. A key can
-    /// also arrive by a resync while the link is down, so Redis' guide to failover asks for pub/sub messages too.
-    /// </summary>
-    private async Task<bool> IsCaughtUpAsync(RouteMember remote, CancellationToken cancellationToken) =>
-        Local.Database is { } mine && remote.Database is { } theirs
-        && await marker.ArrivesAsync(theirs, mine, options.FailbackLag, cancellationToken)
-        && await marker.ArrivesAsync(mine, theirs, options.FailbackLag, cancellationToken)
-        && await IsLinkUpAsync(theirs, mine, cancellationToken) && await IsLinkUpAsync(mine, theirs, cancellationToken);
-
-    private async Task<bool> IsLinkUpAsync(IDatabase from, IDatabase to, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await heartbeat.ArrivesAsync(from, to, options.FailbackLag, cancellationToken);
-        }
-        catch (RedisServerException error) when (error.Message.StartsWith("NOPERM", StringComparison.Ordinal))
-        {
-            // The ACL that earlier releases documented has no channels, and such a shop must still fail back.
-            Log.NoChannels(logger, Local.Route.Site);
-            return true;
-        }
-    }
-
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Route group of {Site}: failed back to {Own} from {Other}")]
         public static partial void Back(ILogger logger, string site, string own, string other);
-
-        [LoggerMessage(
-            Level = LogLevel.Warning,
-            Message = "Route group of {Site}: the failback relies on keys alone. Add &shop:* +@pubsub to the user's ACL")]
-        public static partial void NoChannels(ILogger logger, string site);
 
         [LoggerMessage(Level = LogLevel.Debug, Message = "Route group: no failback to {Own} yet: {Reason}")]
         public static partial void NotYet(ILogger logger, string own, string reason, Exception cause);

@@ -98,6 +98,26 @@ public sealed class PhaseTests
         Assert.Null(OutageState.Find(clusters, [], now.AddHours(1)).Ending);
     }
 
+    [Fact]
+    public void Outage_ThatAResetHasHealed_IsNotShownAsRepaired()
+    {
+        var reset = new Intervention(Intent.Reset, ["a"], Zero.AddSeconds(15), Zero.AddSeconds(20));
+
+        Assert.Equal(OutagePhase.Healthy, OutageState.Find([Play("ok, flag refused 0, ok")[^1]], [reset], Zero.AddSeconds(30)).Phase);
+    }
+
+    [Theory]
+    [InlineData("ok, flag refused 0, silent, ok", "Ready pods", "a timeout")]
+    [InlineData("ok, flag refused 0, refused, ok", "Ready pods", "error handling")]
+    [InlineData("ok, flag refused 0, Initializing silent 2, ok", "No pod", "a timeout")]
+    public void Takeaways_AreAboutWhatTheRoomSaw(string script, string first, string need)
+    {
+        var takeaways = OutageState.Find([Play(script)[^1]], [], Zero.AddSeconds(30)).Ending!.Takeaways;
+
+        Assert.StartsWith(first, takeaways[0], StringComparison.Ordinal);
+        Assert.Equal($"Every call needs {need}.", takeaways[1]);
+    }
+
     private static List<ClusterDiagnosis> Play(string script, string name = "a")
     {
         List<ClusterDiagnosis> history = [];

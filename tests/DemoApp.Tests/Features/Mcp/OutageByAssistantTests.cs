@@ -12,7 +12,10 @@ namespace DemoApp.Tests.Features.Mcp;
 public sealed class OutageByAssistantTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private static readonly string[] Reading =
-        ["get_applications", "get_clusters", "get_drill", "get_operation", "get_report", "get_timeline", "list_operations", "list_reports"];
+    [
+        "get_applications", "get_clusters", "get_drill", "get_next_step", "get_operation", "get_report", "get_timeline", "list_operations",
+        "list_reports",
+    ];
 
     private static readonly string[] Changing = ["cancel_operation", "plan_operation", "start_operation", "undo_operation"];
 
@@ -44,7 +47,11 @@ public sealed class OutageByAssistantTests(RunningApplication program) : IClassF
         Assert.Contains("demo-clustera has been down for", during, StringComparison.Ordinal);
         Assert.Contains("Ended: not yet", during, StringComparison.Ordinal);
 
-        await presenter.DoAsync(new { kind = "repair", cluster = "demo-clustera" });
+        var step = await Until.SeenAsync("the guide's action", () => reader.ReadAsync("get_next_step"), now => now["next"]!["action"] is not null);
+        Assert.Equal("Fail over", $"{step["next"]!["action"]!["name"]}");
+        await presenter.DoAsync(step["next"]!["others"]!.AsArray().Single(other => $"{other!["name"]}" == "Repair")!["request"]!);
+        var outage = (await Until.SeenAsync("the ending", () => reader.ReadAsync("get_next_step"), now => (bool)now["outage"]!["ended"]!))["outage"]!;
+        Assert.Equal((3, "lose-one-pod"), (outage["ending"]!["takeaways"]!.AsArray().Count, $"{outage["lessons"]!["next"]}"));
 
         var lines = (await reader.ReadAsync("get_timeline"))["events"]!.AsArray().Select(one => (string)one!["what"]!).ToArray();
         Assert.All(Told, line => Assert.Contains(line, lines));

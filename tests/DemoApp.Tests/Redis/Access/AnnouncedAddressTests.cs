@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using DemoApp.Redis.Connections;
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Errors;
@@ -8,10 +9,25 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Access;
 
 /// <summary>A real server with the cluster API announces another address than the one at which the shop reaches it.</summary>
-[FullTier]
 public sealed class AnnouncedAddressTests
 {
     [Theory]
+    [InlineData("10.0.0.1:6379,password=secret", null)]
+    [InlineData("redis://:secret@10.0.0.1", null)]
+    [InlineData("10.0.0.1:6379", "secret")]
+    public async Task Password_FromAnySource_GoesOnlyToTheGivenAddress(string address, string? fromRedb)
+    {
+        var access = new TestdbAccess(address, AccessFiles.None);
+        access.SetRedbInfo(new(null, fromRedb, false));
+
+        var endpoint = await access.Read().Tunnel!
+            .GetSocketConnectEndpointAsync(IPEndPoint.Parse("10.244.7.7:6379"), TestContext.Current.CancellationToken);
+
+        Assert.Equal("10.0.0.1:6379", $"{endpoint}");
+    }
+
+    [Theory]
+    [FullTier]
     [InlineData(null, false)]
     [InlineData("10.0.0.0/8", false)]
     [InlineData("10.0.0.0/8, 127.0.0.1/32", true)]
@@ -49,6 +65,7 @@ public sealed class AnnouncedAddressTests
     }
 
     [Fact]
+    [FullTier]
     public async Task Heartbeat_HasAChannelInEachSixteenthOfTheHashSlots()
     {
         using var cluster = await RedisCluster.StartAsync();

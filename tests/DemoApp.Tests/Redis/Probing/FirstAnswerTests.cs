@@ -14,6 +14,27 @@ public sealed class FirstAnswerTests
     public Task Probes_WhateverTheTimingOfTheirFailuresAndOfChanges_StayWithinTheirBound() =>
         Parallel.ForAsync(1, 25, TestContext.Current.CancellationToken, async (seed, _) => await PlayAsync(seed));
 
+    [Fact]
+    public async Task EachFailure_IsReported_AlsoARefusalAfterSilence()
+    {
+        TestdbStatus[] script = [TestdbStatus.Refused, TestdbStatus.Silent, TestdbStatus.Refused, TestdbStatus.Serving];
+        var reported = new List<TestdbStatus>();
+        var pace = new OutageBackoff(TimeSpan.FromMilliseconds(1), TimeProvider.System);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
+
+        await FirstAnswer.WaitAsync(
+            (_, _) => Task.FromResult(new PingResult(script[Math.Min(reported.Count, 3)], null, null)), ReportAsync, pace, Interval,
+            timeout.Token);
+
+        Assert.Equal(script[..3], reported.Take(3));
+
+        Task ReportAsync(PingResult failure)
+        {
+            reported.Add(failure.Status);
+            return Task.CompletedTask;
+        }
+    }
+
     private static async Task PlayAsync(int seed)
     {
         var (random, clock, connections) = (new Random(seed), new FakeTimeProvider(), 0);

@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.Security.Claims;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Storage;
 using ModelContextProtocol.Server;
@@ -33,14 +34,17 @@ internal sealed class StatusTools(
         "Returns an outage's report as Markdown: downtime, time to detection, failover and repair, failed requests, lost writes, "
         + "and every event.")]
     public async Task<string> ReportAsync(
-        [Description("An id from list_reports. Defaults to the current or last outage.")] string id = "",
+        [Description("An id from list_reports. Defaults to the current or last outage.")] string? id = null,
         ClaimsPrincipal? user = null, CancellationToken ct = default)
     {
         var store = reports.For(user, story);
-        var report = id.Length == 0 ? await store.CurrentAsync(ct) : await store.FindAsync(id, ct);
-        return report is not null ? MarkdownReport.Of(report)
-            : id.Length == 0 ? "There has been no outage yet."
-            : throw new ArgumentException($"There is no report {id}. list_reports returns the stored ones.");
+        if (id is null)
+        {
+            return await store.CurrentAsync(ct) is { } current ? MarkdownReport.Of(current) : "There has been no outage yet.";
+        }
+
+        return MarkdownReport.Of(await store.FindAsync(id, ct) ?? throw new OperationRefusedException(
+            OperationRefusal.NotPossible($"There is no report with the id {id}. list_reports returns the stored ones.")));
     }
 
     [McpServerTool(Name = "list_reports", Title = "Reports", ReadOnly = true, OpenWorld = false)]

@@ -55,7 +55,7 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<SiteBands>? Bands { get; init; }
 
-    /// <summary>The figures that the page leads with. It is absent if no cluster failed, as with a cut replication link.</summary>
+    /// <summary>The figures that the page leads with. The durations are 0 if nothing was down, as with a cut link.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HeadlineFigures? Headline { get; init; }
 

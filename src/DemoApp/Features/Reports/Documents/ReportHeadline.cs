@@ -21,10 +21,10 @@ internal static class ReportHeadline
         ? $"{Impact(report)}; {Writes(report)}. DemoApp also lost every API server, so its own network may have failed."
         : $"{Impact(report)}; {Writes(report)}.";
 
-    /// <summary>Returns the durations that the bands show, and the lost writes. Null if no cluster failed.</summary>
+    /// <summary>Returns the durations that the bands show, and the lost writes. Null only for a report without clusters.</summary>
     public static HeadlineFigures? Measure(Report report)
     {
-        if ((ShopsDown(report).FirstOrDefault() ?? report.FirstBroken()) is not { } site)
+        if ((ShopsDown(report).FirstOrDefault() ?? FindSubject(report)) is not { } site)
         {
             return null;
         }
@@ -139,13 +139,20 @@ internal static class ReportHeadline
 
     private static bool IsRunning(Report report) => report.EndedAt is null;
 
-    private static string Subject(Report report) => report.FirstBroken()?.Site ?? report.Start.FirstOrDefault()?.Name ?? "testdb";
+    private static string Subject(Report report) => FindSubject(report)?.Site ?? report.Start.FirstOrDefault()?.Name ?? "testdb";
+
+    /// <summary>A fault or a scaling may break nothing. The report is then about the cluster in which it happened.</summary>
+    private static SiteReport? FindSubject(Report report)
+    {
+        var cluster = report.Events.FirstOrDefault(change => change.At >= report.BeganAt && change.Cluster is not null)?.Cluster;
+        return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
+    }
 
     private static string Names(SiteReport[] sites) => ReportWords.List(sites.Select(site => site.Site));
 }
 
 /// <summary>The figures at the top of the report's page.</summary>
-/// <param name="Cluster">The cluster that they are about: the first whose shop failed, or else the first that broke.</param>
+/// <param name="Cluster">The cluster that they are about: the first whose shop failed, or else the one in which the run began.</param>
 /// <param name="ShopDowntimeSeconds">How long its shop answered with errors. Null if an old report did not measure that.</param>
 /// <param name="DatabaseDowntimeSeconds">How long its own database refused connections or was silent.</param>
 /// <param name="NoPodReadySeconds">How long none of its database pods was ready.</param>

@@ -33,7 +33,6 @@ internal sealed class TestLab : IAsyncDisposable
 
     private readonly string folder = Directory.CreateTempSubdirectory("demoapp-matrix-").FullName;
     private readonly List<TestReplica> replicas = [];
-    private readonly LabAddresses addresses;
     private readonly IHost host;
     private readonly LabVariant variant;
 
@@ -42,11 +41,13 @@ internal sealed class TestLab : IAsyncDisposable
         var builder = Host.CreateEmptyApplicationBuilder(null);
         var settings = builder.Configuration.GetSection("Lab");
         (settings["DataDirectory"], settings["Pace"], settings["KubernetesPort"], settings["TestdbPort"]) = (folder, "0.01", "0", "0");
-        addresses = builder.AddLab();
+        Addresses = builder.AddLab();
         builder.Services.AddSingleton(this.variant = variant?.Invoke(Clock) ?? new());
         host = builder.Build();
-        Home = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(addresses.Kubeconfig, Scenario.A));
+        Home = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(Addresses.Kubeconfig, Scenario.A));
     }
+
+    public LabAddresses Addresses { get; }
 
     public FakeTimeProvider Clock { get; } = new(TimeProvider.System.GetUtcNow());
 
@@ -77,7 +78,7 @@ internal sealed class TestLab : IAsyncDisposable
     /// <summary>Starts a replica. Without an interceptor, it waits until the replica has read the clusters and the records.</summary>
     public async Task<TestReplica> AddReplicaAsync(Interceptor? intercept = null)
     {
-        var replica = new TestReplica(addresses, Clock, Kind, RecordsRuns ? Path.Combine(folder, "reports") : null);
+        var replica = new TestReplica(Addresses, Clock, Kind, RecordsRuns ? Path.Combine(folder, "reports") : null);
         replica.Intercept = intercept ?? replica.Intercept;
         replicas.Add(replica);
         await replica.StartAsync();

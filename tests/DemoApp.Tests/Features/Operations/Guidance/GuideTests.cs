@@ -22,12 +22,13 @@ public sealed class GuideTests
     }
 
     [Fact]
-    public void Database_ThatReturnsWithoutARepair_ReachesTheEnding()
+    public void Database_ThatReturnsWithoutARepair_ReachesTheEnding_WhichIsOnlyAboutItsCluster()
     {
         See(TestdbStatus.Serving);
         See(TestdbStatus.Refused, isRecovering: true);
 
         Assert.Equal("Start over, or Break", See(TestdbStatus.Serving));
+        Assert.Equal("Break a", new Guide(world.Cluster("a"), world, null).Next(OutageStatus.Find(world)).Action?.Label);
     }
 
     [Fact]

@@ -97,6 +97,23 @@ public sealed class LessonStepsTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task EmergencyStop_EndsTheLesson_AndLeavesItsFailureToAPerson()
+    {
+        lab = await TestLab.StartAsync();
+        var id = await StartAsync(CutTheLink);
+        await UntilStepAsync(id, LessonScript.ApartStep);
+        var limit = FindLimit();
+
+        await lab.WaitAsync(lab.Replica.Get<EmergencyStop>().SetAsync("presenter", null, Ct));
+
+        Assert.Equal(OperationStatus.Cancelled, (await EndAsync(id)).Status);
+        Assert.Equal(limit, FindLimit());
+        Assert.True(await lab.HasFaultAsync());
+
+        DateTimeOffset FindLimit() => lab.Replica.Log.Current.Single(operation => operation.Fault is not null).TimeLimit!.At;
+    }
+
+    [Fact]
     public async Task Restart_OnRealClusters_BeforeTheBreak_BreaksNothing()
     {
         lab = await TestLab.StartAsync(TargetKind.Clusters);
