@@ -215,7 +215,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
         ? Exchanges.Any(exchange => exchange.IsToSentinel) : lab.Proxies.Any(proxy => proxy.AcceptedAt >= application.StartedAt);
 
     private string? SeedRemark => isRestarted && MissingSeed is { } seed
-        ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run each scenario that loses data alone."
+        ? $"\nAt its first start it sent {seed}, and it has not done so again. If it needs that data, run data-loss alone or last."
         : null;
 
     /// <summary>A line with the server's last error, if a connection ended with one.</summary>

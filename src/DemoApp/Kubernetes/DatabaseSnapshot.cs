@@ -8,7 +8,7 @@ namespace DemoApp.Kubernetes;
 /// <param name="IsActiveActive">Whether it replicates with databases of other clusters.</param>
 internal sealed record DatabaseSnapshot(string Name, bool IsPersistent, bool IsActiveActive)
 {
-    /// <summary>Whether each shard has a replica on another node, which takes over when one pod is lost. Null if no resource says.</summary>
+    /// <summary>Whether each shard has a replica on another node, to take over when a pod is lost. Null if that is unknown.</summary>
     public bool? HasReplica { get; init; }
 
     /// <summary>Whether the REAADB reports <c>replicationStatus: up</c>. It is false if there is no REAADB or no status.</summary>

@@ -1,4 +1,3 @@
-using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

@@ -34,7 +34,8 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         log = new StreamWriter(Repository.Output("logs", $"{Interlocked.Increment(ref started):000}-{kind}.log")) { AutoFlush = true };
         var context = TestContext.Current;
         log.WriteLine($"# {context.Test?.TestDisplayName ?? context.TestCollection?.TestCollectionDisplayName}");
-        host = surroundings is null ? new InProcessHost(arguments, log, variant) : new ChildProcessHost(surroundings, arguments, Folder, log);
+        host = surroundings is null
+            ? new InProcessHost(arguments, log, variant) : new ChildProcessHost(surroundings, arguments, Folder, log);
     }
 
     /// <summary><see cref="Host(string, string[])"/> or <see cref="Launch"/>.</summary>

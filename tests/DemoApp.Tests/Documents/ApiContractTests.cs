@@ -54,7 +54,7 @@ public sealed class ApiContractTests : IAsyncLifetime
     });
 
     [Fact]
-    public Task Mistake_InABodyOrAQuery_GetsADeclaredStatus() => ForEachCallAsync(call => !call.Path.Contains("{id}", StringComparison.Ordinal), async call =>
+    public Task Mistake_InABodyOrAQuery_GetsADeclaredStatus() => ForEachCallAsync(NeedsNoId, async call =>
     {
         var declared = (await GetDocumentAsync())["paths"]![call.Path]![call.Method]!;
         var numbers = (declared["parameters"]?.AsArray() ?? []).Where(parameter => $"{parameter!["schema"]!["type"]}" == "integer");
@@ -145,6 +145,8 @@ public sealed class ApiContractTests : IAsyncLifetime
             return $"{visits} {string.Concat(await Task.WhenAll(paths.Select(path => client.GetStringAsync(path, Ct))))}";
         }
     }
+
+    private static bool NeedsNoId(Call call) => !call.Path.Contains("{id}", StringComparison.Ordinal);
 
     private async Task<(int Status, string Body)> SendAsync(
         Call call, string? body = null, string? type = null, string? passcode = RunningApplication.Passcode, string header = "")

@@ -27,7 +27,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     /// <summary>NSwag returns the first success type, and throws on any other.</summary>
     [Fact]
     public async Task Calls_EachDeclareOneSuccess() =>
-        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status.StartsWith("20", StringComparison.Ordinal)));
+        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status is ['2', '0', _]));
 
     [Fact]
     public async Task Reads_WhileTheCauseIsHidden_ReturnOnlyDeclaredStatuses()

@@ -31,7 +31,7 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>Whether the database replies with errors, or the port-forward to it is broken. A repair fixes neither.</summary>
     public bool HasAccessProblem { get; init; }
 
-    /// <summary>Whether the database has been down since DemoApp started, and its REDB, an operation or a report shows a recovery.</summary>
+    /// <summary>Whether the database was down at DemoApp's start, and its REDB, an operation or a report shows a recovery.</summary>
     public bool WasLeftBroken { get; init; }
 
     public DateTimeOffset DatabaseSince { get; init; }

@@ -3,7 +3,9 @@ using DemoApp.Platform;
 
 namespace DemoApp.Features.Diagnosis;
 
-/// <summary>The state of one cluster. The workshop's outage goes Healthy, Recovering, AwaitingRepair, Healthy.</summary>
+/// <summary>
+/// The state of one cluster, whose RedisEnterpriseCluster is its rec. An outage goes Healthy, Recovering, AwaitingRepair, Healthy.
+/// </summary>
 [JsonConverter(typeof(EnumNameConverter<ClusterPhase>))]
 internal enum ClusterPhase
 {

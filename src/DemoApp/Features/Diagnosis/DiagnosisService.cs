@@ -54,7 +54,8 @@ internal sealed class DiagnosisService(
         var facts = ClusterFacts.From(cluster, database, route.Service, route.Status);
         if (database is { IsDown: true, NeverAnswered: true })
         {
-            var isStored = stored is { IsUnrepaired: true } || findBreak(cluster.Name) > (stored?.Incident?.EndedAt ?? DateTimeOffset.MinValue);
+            var isStored = stored is { IsUnrepaired: true }
+                || findBreak(cluster.Name) > (stored?.Incident?.EndedAt ?? DateTimeOffset.MinValue);
             facts = facts with { WasLeftBroken = isStored || (facts.CanBeRepaired && cluster.IsDatabaseInRecovery) };
         }
 

@@ -34,7 +34,7 @@ internal static class JsonErrors
     public static string DescribeBody(Type body) =>
         $"The body must be a JSON object. Its fields are: {string.Join(", ", GetFields(body).Select(field => field.Name))}.";
 
-    /// <summary>A misspelt field is the likely cause of a refusal, also where the call would ignore it. Reads a buffered body again.</summary>
+    /// <summary>Reads a buffered body again, because a misspelt field is the likely cause of a refusal.</summary>
     /// <returns>A sentence that names the first field that the endpoint does not have, or null.</returns>
     public static async Task<string?> DescribeUnknownFieldAsync(HttpContext http)
     {

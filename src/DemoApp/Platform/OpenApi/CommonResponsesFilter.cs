@@ -6,7 +6,7 @@ using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace DemoApp.Platform.OpenApi;
 
-/// <summary>Adds to each operation what middleware causes: the security requirement, and the responses 400, 401, 403, 415 and 429.</summary>
+/// <summary>Adds to each operation what middleware causes: the security requirement, and the common error responses.</summary>
 internal sealed class CommonResponsesFilter : IOperationFilter
 {
     public const string SecurityScheme = "presenter";

@@ -15,7 +15,7 @@ internal sealed class ValidateOnlyFilter : IOperationFilter
         {
             operation.Parameters.Remove(parameter);
             // Generators prefer a literal 200 to 202, so the plan's status is declared as a range.
-            (operation.Responses ??= [])["2XX"] = new OpenApiResponse { Description = "200 with an OperationPlan, for ?validateOnly=true." };
+            (operation.Responses ??= [])["2XX"] = new OpenApiResponse { Description = "200 and the plan, for ?validateOnly=true." };
         }
     }
 }

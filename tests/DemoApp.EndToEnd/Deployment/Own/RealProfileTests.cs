@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using DemoApp.EndToEnd.Operations;
 using DemoApp.EndToEnd.Running;
 using DemoApp.Features.Operations.Setup;
 using DemoApp.Lab.Controllers;

@@ -2,7 +2,6 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Own;
-using DemoApp.EndToEnd.Operations;
 using DemoApp.EndToEnd.Running;
 using Xunit;
 
@@ -71,7 +70,7 @@ public sealed class PastedLinesTests
         }
 
         await Until.SeenAsync("three nodes", demo.ClusterAsync, cluster =>
-            cluster["diagnosis"] is { } seen && $"{seen["phase"]} {seen["nodes"]!["total"]} {cluster["rec"]!["state"]}" == "Healthy 3 Running");
+            $"{cluster["health"]} {cluster["diagnosis"]!["nodes"]!["total"]} {cluster["rec"]!["state"]}" == "Healthy 3 Running");
         return (await clusters.KubectlAsync(ControlPlanes.Names[0], "get pods -o jsonpath={.items[*].metadata.uid}")).Split(' ');
     }
 

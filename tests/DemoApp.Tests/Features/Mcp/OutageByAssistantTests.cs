@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using System.Text.Json.Nodes;
 using DemoApp.Features.Operations;
 using DemoApp.Tests.Running;
 using Xunit;
@@ -47,10 +48,11 @@ public sealed class OutageByAssistantTests(RunningApplication program) : IClassF
         Assert.Contains("demo-clustera has been down for", during, StringComparison.Ordinal);
         Assert.Contains("Ended: not yet", during, StringComparison.Ordinal);
 
-        var step = await Until.SeenAsync("the guide's action", () => reader.ReadAsync("get_next_step"), now => now["next"]!["action"] is not null);
+        Task<JsonNode> NextStepAsync() => reader.ReadAsync("get_next_step");
+        var step = await Until.SeenAsync("the guide's action", NextStepAsync, now => now["next"]!["action"] is not null);
         Assert.Equal("Fail over", $"{step["next"]!["action"]!["name"]}");
         await presenter.DoAsync(step["next"]!["others"]!.AsArray().Single(other => $"{other!["name"]}" == "Repair")!["request"]!);
-        var outage = (await Until.SeenAsync("the ending", () => reader.ReadAsync("get_next_step"), now => (bool)now["outage"]!["ended"]!))["outage"]!;
+        var outage = (await Until.SeenAsync("the ending", NextStepAsync, now => (bool)now["outage"]!["ended"]!))["outage"]!;
         Assert.Equal((3, "lose-one-pod"), (outage["ending"]!["takeaways"]!.AsArray().Count, $"{outage["lessons"]!["next"]}"));
 
         var lines = (await reader.ReadAsync("get_timeline"))["events"]!.AsArray().Select(one => (string)one!["what"]!).ToArray();

@@ -43,7 +43,8 @@ public sealed class AnnouncedAddressTests
             Password = "secret",
         };
         await SendAsync("cluster", "addslotsrange", "0", "16383");
-        await Poll.UntilAsync("a working cluster", async () => (await SendAsync("cluster", "info")).Contains(":ok", StringComparison.Ordinal));
+        await Poll.UntilAsync(
+            "a working cluster", async () => (await SendAsync("cluster", "info")).Contains(":ok", StringComparison.Ordinal));
 
         await using var shop = await ShopHost.StartAsync(
             redis.Port, ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},password=secret"), ("Clusters:0:TestdbNodes", nodes));

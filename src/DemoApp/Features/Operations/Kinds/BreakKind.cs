@@ -174,7 +174,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
             ]
             :
             [
-                $"The pods come back. {database} may keep refusing connections, or accept them and not respond{AttendeesSee("500 or 504")}.",
+                $"The pods come back. {database} may keep refusing connections, or stay silent{AttendeesSee("500 or 504")}.",
                 $"The cluster is back after about 3 to 5 minutes. {database} stays down until you repair it, unless auto_recovery is on.",
             ];
         return

@@ -146,7 +146,8 @@ public sealed class RecoveryGuardTests
     [Fact]
     public void KillPods_OfOnePod_WarnsOfADatabaseWithoutReplicaAndPersistence() => Assert.Contains(
         "Warning: cache has neither a replica nor persistence, and may lose all its data.",
-        Kill(World(Nodes("Running", 3) with { Databases = [new("cache", false, false) { HasReplica = false }] }, answers: true), 1).WillHappen);
+        Kill(World(Nodes("Running", 3) with { Databases = [new("cache", false, false) { HasReplica = false }] }, answers: true), 1)
+            .WillHappen);
 
     [Fact]
     public void Break_OfAClusterWhoseSpecIsRejected_IsRefused()
