@@ -14,7 +14,8 @@
  */
 export function cueOf(cues, act, operation) {
   const ofAct = cues.filter((cue) => cue.act === act), observed = operation.story.act;
-  return act === operation.story.next && ofAct.length > 1 ? ofAct[0] : cues.findLast((cue) => cue.act === observed);
+  if (act === operation.story.next && ofAct.length > 1) return ofAct[0];
+  return cues.findLast((cue) => cue.act === observed) ?? ofAct[0];
 }
 
 /**

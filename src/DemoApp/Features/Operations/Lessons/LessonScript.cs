@@ -131,8 +131,8 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new("hold", "let the room look", StepGoal.Hold) { Seconds = 5, Counting = Counting.Read },
             ],
             WhyNever = (cluster, world) => world.Clusters.Length < 2
-                ? "It needs a second cluster." : FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(
-                    cluster, world.Clusters, world.IsLab),
+                ? "It needs a second cluster."
+                : FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(cluster, world.Clusters, world.IsLab),
             Targets = EndsOfLink,
             Explains = incident => incident is { Recovery: false, LostPods: 0, Faults: [] or [NetworkFaults.LinkCut] },
             Judge = LessonVerdict.OfCutLink,

@@ -53,7 +53,9 @@ internal sealed class RecordedClusters
 
     public ClusterStart this[string name] => new(name, values[name])
     {
-        Diagnosis = diagnoses[name], Health = Projections.HealthOf(diagnoses[name]), Lesson = Projections.LessonOf(diagnoses[name]),
+        Diagnosis = diagnoses[name],
+        Health = Projections.HealthOf(diagnoses[name]),
+        Lesson = Projections.LessonOf(diagnoses[name]),
     };
 
     /// <returns>The clusters that were diagnosed again. A shop on the route group depends on the other clusters too.</returns>

@@ -300,8 +300,13 @@ public sealed class FaultKindTests
     {
         var cut = new NetworkChaos("link-cut", "partition", true) { TouchesDatabase = true, ExternalTargets = [target] };
         ImmutableArray<ClusterSnapshot> all = [.. "abc".Select(name => $"{name}" == cluster ? With(cluster, cut) : With($"{name}"))];
-        var up = all[0] with { IsListed = true, Pods = Facts.Parse("ok")
-            .Quorum.Pods, Databases = [new("testdb", true, true) { IsReplicating = true }] };
+        var up = all[0] with
+        {
+            IsListed = true,
+            Pods = Facts.Parse("ok")
+            .Quorum.Pods,
+            Databases = [new("testdb", true, true) { IsReplicating = true }]
+        };
         var down = up with { Rec = up.Rec! with { ClusterRecovery = true } };
 
         var history = Observed.Nothing.Next(up, serves: true, NetworkFaults.IsLinkFaulty(up, all)).Next(down, serves: false);
