@@ -44,7 +44,7 @@ await withConsole({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 0
   await capture(1500);
   await press("Break");
   await until("lost all 3 Redis pods", 2);
-  await until("The database has not returned with its pods", 2.5);
+  await until("It may stay down until somebody repairs it", 2.5);
   await press("Fail over");
   await until("but its shop works", 2.5);
   await press("Repair");

@@ -3,6 +3,7 @@ using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 namespace DemoApp.Composition;
@@ -26,6 +27,11 @@ internal static class ShopWarmUp
             }
             // The first call compiles the client's code, which would count against the first requests' deadline.
             await services.GetRequiredService<ShopStore>().VisitAsync(site, null, isCounted: false, timeout.Token);
+            if (services.GetRequiredService<Target>().Kind == TargetKind.Lab)
+            {
+                // The lab's database has to compile its first write too. On a busy machine, that would look like an outage.
+                await ShopStore.TryWritesAsync(site, timeout.Token);
+            }
         });
         var assets = services.GetRequiredService<WebAssets>();
         var files = assets.WithImports("/js/shop/shop.js").Add("/css/shop.css").Select(file => assets.Prefix + file);

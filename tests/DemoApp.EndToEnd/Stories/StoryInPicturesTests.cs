@@ -64,7 +64,7 @@ public sealed class StoryInPicturesTests
         await cordon.LiftAsync();
         await scene.ActIsAsync("Watch");
         await scene.SitesAreAsync("Silent", "Silent");
-        await Expect(console.Locator(".guide-next")).ToContainTextAsync("The database has not returned with its pods");
+        await Expect(console.Locator(".guide-next")).ToContainTextAsync("It may stay down until somebody repairs it");
         await Expect(ada.Locator("main")).ToContainTextAsync("504");
         await Expect(ben.Locator("main")).ToContainTextAsync("504");
         await Expect(cleo.Locator("#state")).ToHaveTextAsync("Serving");

@@ -68,6 +68,17 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
         return log.Cart;
     }
 
+    /// <summary>Sends a page's kinds of writes to a key that it deletes at once.</summary>
+    public static Task TryWritesAsync(TestdbSite site, CancellationToken cancellationToken) => site.CallAsync(
+        async (database, _) =>
+        {
+            RedisKey key = $"shop:check:{site.Config.Name}";
+            await Task.WhenAll(
+                database.SortedSetAddAsync(key, "a", 1, SortedSetWhen.GreaterThan), database.KeyExpireAsync(key, ShopKeys.Life));
+            return await database.KeyDeleteAsync(key);
+        },
+        cancellationToken);
+
     private async Task<PageReply> ReadPageAsync(IDatabase database, TestdbRoute route, SortedSetEntry? total, AttendeeWrite? write)
     {
         var started = time.GetTimestamp();

@@ -150,7 +150,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return remedy;
         }
 
-        var why = diagnosis.Phase == ClusterPhase.AwaitingRepair ? "The database has not returned with its pods." : remedy.Advice;
+        var why = diagnosis.Phase == ClusterPhase.AwaitingRepair ? "It may stay down until somebody repairs it." : remedy.Advice;
         return Offer($"{why} The shop can use another cluster's copy of the data.", failOver, [remedy.Action, .. remedy.Others]);
     }
 

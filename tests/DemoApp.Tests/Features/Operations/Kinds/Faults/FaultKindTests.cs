@@ -303,9 +303,8 @@ public sealed class FaultKindTests
         var up = all[0] with
         {
             IsListed = true,
-            Pods = Facts.Parse("ok")
-            .Quorum.Pods,
-            Databases = [new("testdb", true, true) { IsReplicating = true }]
+            Pods = Facts.Parse("ok").Quorum.Pods,
+            Databases = [new("testdb", true, true) { IsReplicating = true }],
         };
         var down = up with { Rec = up.Rec! with { ClusterRecovery = true } };
 
