@@ -1,5 +1,5 @@
-using DemoApp.Tester.Learning;
 using System.Net;
+using DemoApp.Tester.Learning;
 using DemoApp.Tester.Output;
 using DemoApp.Tester.Proxy;
 using DemoApp.Tester.Verdicts;

@@ -21,9 +21,9 @@ public sealed class StartInfoTests : IDisposable
 
     /// <summary>Release d92e77fa ran every command in cmd.</summary>
     [Theory]
-    [InlineData("one", "cd {folder} && print one")]
+    [InlineData("one", "cd /d {folder} && print one")]
     [InlineData("one", "echo", "one")]
-    [InlineData("two words", "cd", "{folder}", "&&", "print", "two words")]
+    [InlineData("two words", "cd", "/d", "{folder}", "&&", "print", "two words")]
     [InlineData("Windows_NT", "{script}", "%OS%")]
     [InlineData("one", "hostname", ">NUL", "&", "{script}", "one")]
     public async Task Command_ThatRanInCmd_StillRuns(string output, params string[] command)

@@ -166,7 +166,9 @@ public sealed class LessonTests
         await using var after = await DemoProgram.RestartAsync(before);
 
         var live = await Until.SeenAsync("the ending", () => GetAsync(after, "live"), feed => feed["outage"]!["lessons"] is not null);
-        Assert.Equal($"{report["id"]}", $"{live["outage"]!["ending"]!["report"]}");
+        // An ending that names no report is shown with the latest one.
+        var shown = live["outage"]!["ending"]!["report"] is { } id ? $"reports/{id}" : "report";
+        Assert.Equal($"{report["id"]}", $"{(await GetAsync(after, shown))["id"]}");
     }
 
     private static Task<JsonNode> EndAsync(DemoProgram program, string title) => Until.SeenAsync(

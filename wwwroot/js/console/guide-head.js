@@ -23,7 +23,8 @@ export function createGuideHead(host) {
     setText(title, ending.downtime ? "The outage is over." : "The failure is over.");
     // After a story, a lesson or a restart, the caption is about something later than this outage.
     const isLatest = clusters.some(({ diagnosis: { incident } }) => incident?.beganAt === ending.beganAt);
-    setSentence(text, `${ending.recovery ? `${ending.cluster} lost all its database pods. ` : ""}${isLatest ? caption : ""}`.trim());
+    const cause = ending.recovery ? `${ending.cluster} lost all its database pods.` : "";
+    setSentence(text, isLatest ? `${cause} ${caption}`.trim() : cause);
   }
 
   return {

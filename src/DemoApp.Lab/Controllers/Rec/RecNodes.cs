@@ -1,6 +1,6 @@
 using System.Globalization;
-using DemoApp.Lab.Controllers.Watching;
 using DemoApp.Lab.Controllers.Services;
+using DemoApp.Lab.Controllers.Watching;
 using k8s.Models;
 
 namespace DemoApp.Lab.Controllers.Rec;

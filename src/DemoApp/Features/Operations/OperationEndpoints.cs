@@ -14,7 +14,7 @@ internal static class OperationEndpoints
 {
     private const string Address = "/api/v1/operations";
     private const string Key = "Idempotency-Key";
-    private const string ValidateOnly = "To get only the plan, add /plan to the path. ?validateOnly=true does the same.";
+    private const string ValidateOnly = "To get only the plan, add /plan to the path. ?validateOnly=true does the same, and returns 200.";
 
     public static void MapOperations(this IEndpointRouteBuilder app)
     {

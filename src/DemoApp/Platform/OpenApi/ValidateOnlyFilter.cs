@@ -9,13 +9,6 @@ namespace DemoApp.Platform.OpenApi;
 /// </summary>
 internal sealed class ValidateOnlyFilter : IOperationFilter
 {
-    public void Apply(OpenApiOperation operation, OperationFilterContext context)
-    {
-        if (operation.Parameters?.FirstOrDefault(parameter => parameter.Name == "validateOnly") is { } parameter)
-        {
-            operation.Parameters.Remove(parameter);
-            // Generators prefer a literal 200 to 202, so the plan's status is declared as a range.
-            (operation.Responses ??= [])["2XX"] = new OpenApiResponse { Description = "200 and the plan, for ?validateOnly=true." };
-        }
-    }
+    public void Apply(OpenApiOperation operation, OperationFilterContext context) =>
+        operation.Parameters = operation.Parameters?.Where(parameter => parameter.Name != "validateOnly").ToList();
 }

@@ -29,7 +29,6 @@ internal sealed record ClusterSettings(string Section)
     public string? TestdbCertificateFile { get; init; }
     public string? TestdbKeyFile { get; init; }
     public IPNetwork[]? TestdbNodes { get; init; }
-
     public bool? Discover { get; init; }
     public bool? PortForward { get; init; }
     public bool ActiveActive { get; init; }

@@ -16,9 +16,9 @@ public sealed class RealProfileTests
         new() { StartsPodsInParallel = true, RecoversByItself = true, ServesWhileTerminating = true, LacksRedb = true };
 
     [Theory]
-    [InlineData(false, "Every call needs error handling.")]
-    [InlineData(true, "Every call needs a timeout.")]
-    public async Task StoryAndLessons_OnAProfile_EndWithWhatTheRoomSaw(bool isCurrent, string takeaway)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task StoryAndLessons_OnAProfile_EndWithWhatTheRoomSaw(bool isCurrent)
     {
         await using var lab = await DemoProgram.Host("0.1", isCurrent ? CurrentOperator : Workshop).WhenHealthyAsync();
         await using var demo = await OwnSetup.Start([.. OwnSetup.Contexts(lab.Kubeconfig), .. OwnSetup.Peers]).WhenHealthyAsync();
@@ -29,9 +29,11 @@ public sealed class RealProfileTests
 
         Assert.True(story.Status() == "succeeded", $"{story}");
         Assert.Equal(!isCurrent, (await demo.OperationsAsync()).Any(operation => $"{operation!["kind"]}" == "repair"));
-        var outage =
-            JsonNode.Parse(await demo.Http.GetStringAsync("/api/v1/live", TestContext.Current.CancellationToken))!["outage"]!;
-        Assert.Equal(takeaway, $"{outage["ending"]!["takeaways"]![1]}");
+        var live = JsonNode.Parse(await demo.Http.GetStringAsync("/api/v1/live", TestContext.Current.CancellationToken))!;
+        // The workshop's database is never silent. One that returns by itself may serve again before any call has timed out.
+        var hasTimedOut = isCurrent && (bool)live["clusters"]![0]!["diagnosis"]!["incident"]!["timedOut"]!;
+        var takeaway = hasTimedOut ? "Every call needs a timeout." : "Every call needs error handling.";
+        Assert.Equal(takeaway, $"{live["outage"]!["ending"]!["takeaways"]![1]}");
         foreach (var lesson in (string[])["lose-one-pod", "break-prepared", "cut-the-link"])
         {
             id = await demo.BeginAsync($$"""{"kind":"lesson","lesson":"{{lesson}}"}""");

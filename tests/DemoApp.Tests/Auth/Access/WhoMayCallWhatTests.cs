@@ -83,9 +83,7 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
                 Expect(call.Value.GetProperty("security")[0].TryGetProperty("presenter", out _), "the passcode, at least as an option");
                 Expect(isForPresenters == answers.TryGetProperty("401", out _), "401");
                 Expect(answers.TryGetProperty("429", out _), "429");
-                Expect(
-                    answers.EnumerateObject().All(answer => answer.Name == "2XX" || answer.Value.TryGetProperty("content", out _)),
-                    "a schema for each answer");
+                Expect(answers.EnumerateObject().All(answer => answer.Value.TryGetProperty("content", out _)), "a schema for each answer");
                 Expect(name is not ("POST /api/v1/operations" or "POST /api/v1/operations/{id}/undo" or "POST /api/v1/sites/{cluster}/cart")
                     || call.Value.GetProperty("parameters").EnumerateArray().Any(one => one.GetProperty("name").GetString() == "Idempotency-Key"), "Idempotency-Key");
 

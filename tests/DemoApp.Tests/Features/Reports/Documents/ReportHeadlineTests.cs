@@ -32,6 +32,10 @@ public sealed class ReportHeadlineTests
     }
 
     [Fact]
+    public void Headline_OfARunInWhichNothingBroke_HasFiguresOfZero() => Assert.Equal(
+        new HeadlineFigures("demo-clustera", 0, 0, 0, 0, WritesLost: null), ReportHeadline.Measure(Samples.Visited("ok ok ok")));
+
+    [Fact]
     public void Sentence_DuringTheOutage_IsInThePresent() => Assert.Equal(
         "The shop in demo-clustera has been down for 2 s; no acknowledged write has been lost so far.",
         ReportHeadline.Sentence(Samples.Visited("ok 500 504") with { EndedAt = null, Writes = new(5, 0, 0, 0) }));
