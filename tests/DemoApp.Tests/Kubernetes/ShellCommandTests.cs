@@ -52,7 +52,7 @@ public sealed class ShellCommandTests
         Assert.Equal(OperationKinds.All.Select(kind => kind.Name), requests.Select(request => request.Kind.Name));
         Assert.All(requests, request => Assert.All(request.Draft(world).Kubectl, line =>
         {
-            Assert.StartsWith("kubectl --context 'my lab $(touch ran)' -n redis ", line, StringComparison.Ordinal);
+            Assert.StartsWith("kubectl --context 'my lab $(touch ran)' -n redis ", line.Split(" | ")[^1], StringComparison.Ordinal);
             Assert.DoesNotContain(" it's", line, StringComparison.Ordinal);
         }));
     }

@@ -40,8 +40,8 @@ internal sealed record OutageStatus(OutagePhase Phase, string Act, string? Clust
             return new(own.Phase, StoryActs.Of(own), hasIncident ? observed.Cluster : own.Cluster) { Ending = FindClosing(world) };
         }
 
-        var shown = LessonHistory.FindLatest(world) is { Lesson.IsClosed: false } latest ? latest.Id : null;
-        var status = observed with { Lesson = shown, Ending = FindClosing(world) ?? observed.Ending };
+        var shown = LessonHistory.FindLatest(world) is { Lesson.IsClosed: false } latest ? latest : null;
+        var status = observed with { Lesson = shown?.Id, Ending = FindClosing(world) ?? observed.Ending };
         if (LessonHistory.FindCurrent(world) is { Lesson: { } lesson } operation)
         {
             if (operation.IsRunning)
@@ -52,7 +52,9 @@ internal sealed record OutageStatus(OutagePhase Phase, string Act, string? Clust
             var isFailing = world.DiagnoseAll().Any(cluster => cluster.OpenIncident?.IsFailure(world.Now) == true);
             status = isFailing ? status : status with { Ending = lesson.Ending ?? observed.Ending };
         }
-        return status is { Ending.Story: not null, Lesson: null } ? status with { Phase = OutagePhase.Closed } : status;
+        // A lesson that has stopped early has no result, so the closing screen returns.
+        var showsResult = shown?.Status == OperationStatus.Succeeded;
+        return status.Ending?.Story is not null && !showsResult ? status with { Phase = OutagePhase.Closed } : status;
     }
 
     /// <summary>Lists the operations that move on from an ending, the newest first. A part of another one, or a remedy, does not.</summary>
