@@ -59,7 +59,7 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   await captureStage(stage, "4-federate-stage");
   await capturePage(phone, "4-federate-attendee");
   await forward("Repair", "to start Reset");
-  await forward("Reset", "Everything is back");
+  await forward("Reset", "The outage is over");
   await endedRun(lab);
   await sleep(SETTLE_MS);
   await capturePage(page, "6-ending-console");

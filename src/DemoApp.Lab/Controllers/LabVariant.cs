@@ -10,6 +10,7 @@ public sealed record LabVariant
     public bool RefusesUntilRepair { get; init; }
 
     /// <summary>The pods return all at once, as with operators since 7.8.2-6.</summary>
+    /// <remarks>It needs <c>Lab:Bootstrap</c>, because the StatefulSet in a cluster's image is ordered.</remarks>
     public bool StartsPodsInParallel { get; init; }
 
     /// <summary>The database returns from its disk without a person, as with <c>auto_recovery</c>.</summary>

@@ -83,7 +83,8 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     public static DemoProgram Host(string pace, params string[] settings) => new(pace, settings, surroundings: null);
 
     /// <inheritdoc cref="Host(string, string[])"/>
-    public static DemoProgram Host(string pace, LabVariant variant) => new(pace, [], surroundings: null, variant);
+    public static DemoProgram Host(string pace, LabVariant variant) =>
+        new(pace, [$"--Lab:Bootstrap={variant.StartsPodsInParallel}"], surroundings: null, variant);
 
     /// <summary>Starts a process, and waits for nothing. That is slow: use it for signals, kills, commands and the console log.</summary>
     public static DemoProgram Launch(string pace = "0.1", params string[] settings) => new(pace, settings, []);

@@ -73,7 +73,7 @@ public sealed class OutageByAssistantTests(RunningApplication program) : IClassF
             (reader, "submit_finding", new { cluster = "demo-clustera", cause = "none" }, "Nothing is hidden"),
             (reader, "get_operation", new { id = "none" }, "There is no operation none"),
             (reader, "get_report", new { id = "none" }, "list_reports returns the stored ones"),
-            (reader, "get_operation", new { }, "'id'"),
+            (reader, "get_operation", new { }, "The argument id is required"),
             (presenter, "start_operation", new { operation = new { kind = "brake" } }, "There is no kind 'brake'"),
             (presenter, "start_operation", new { operation = new { kind = "break", pods = 1 } }, "break does not accept pods"),
             (presenter, "start_operation", new { operation = new { kind = "break", clusters = "demo-clustera" } }, "clusters must be an array of strings"),

@@ -41,8 +41,9 @@ internal sealed class TestLab : IAsyncDisposable
         var builder = Host.CreateEmptyApplicationBuilder(null);
         var settings = builder.Configuration.GetSection("Lab");
         (settings["DataDirectory"], settings["Pace"], settings["KubernetesPort"], settings["TestdbPort"]) = (folder, "0.01", "0", "0");
-        Addresses = builder.AddLab();
         builder.Services.AddSingleton(this.variant = variant?.Invoke(Clock) ?? new());
+        settings["Bootstrap"] = $"{this.variant.StartsPodsInParallel}";
+        Addresses = builder.AddLab();
         host = builder.Build();
         Home = new(KubernetesClientConfiguration.BuildConfigFromConfigFile(Addresses.Kubeconfig, Scenario.A));
     }

@@ -83,8 +83,7 @@ public sealed class VariantWalkTests
             await lab.UntilHealthyAsync();
         }
 
-        // Pods that terminate go at different times, so the first new one may be ready before the last one starts.
-        Assert.True(sawAllStarting == Has("parallel") || (Has("parallel") && Has("terminating")), $"All started at once: {sawAllStarting}");
+        Assert.Equal(Has("parallel"), sawAllStarting);
         Assert.Equal(Has("no-redb") && Has("no-reaadb"), World.Cluster(A).Databases.IsEmpty);
     }
 
