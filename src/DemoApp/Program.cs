@@ -24,6 +24,10 @@ using DemoApp.Platform.Errors;
 using DemoApp.Platform.Loopback;
 using DemoApp.Redis;
 
+// Code that runs for the first time, such as a report's, holds its thread while it is compiled. With the default of one thread for each
+// core, the shop's requests and the replies of the test's proxy would wait for it.
+ThreadPool.SetMinThreads(Environment.ProcessorCount + 4, Environment.ProcessorCount);
+
 return await StartupErrors.ReportAsync(() => Commands.RunAsync(args, SettingCatalog.All, ServeAsync, AppTestHost.RunAsync));
 
 static Task ServeAsync(StartOptions start)

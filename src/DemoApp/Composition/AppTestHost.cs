@@ -23,8 +23,6 @@ internal static class AppTestHost
     public static async Task<int> RunAsync(AppTestOptions options)
     {
         LoopbackProxyBypass.Install();
-        // With one thread for each core, starting the availability API would hold up the proxy's replies.
-        ThreadPool.SetMinThreads(Environment.ProcessorCount + 4, Environment.ProcessorCount);
         using var stop = new CancellationTokenSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);

@@ -1,4 +1,3 @@
-using DemoApp.Platform.Files;
 using k8s;
 using k8s.Models;
 
@@ -10,7 +9,7 @@ internal static class FederatedService
     public const string Manifest = "k8s/federation/testdb-federated.yaml";
     private const string Selector = "federation.tigera.io/serviceSelector";
 
-    public static V1Service Read() => KubernetesYaml.Deserialize<V1Service>(ManifestFiles.Text(Manifest));
+    public static V1Service Read() => ManifestReader.Read<V1Service>(Manifest);
 
     /// <summary>Returns the manifest for a namespace, with quotes that a reader can recognize.</summary>
     public static string ToJson(string space)

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using DemoApp.Platform.Files;
 using k8s;
 using k8s.Models;
 
@@ -29,7 +28,7 @@ internal sealed class ServiceExport : IKubernetesObject<V1ObjectMeta>
     /// <summary>Reads the manifest, and sets the Service's name, its namespace and the API version that the cluster prefers.</summary>
     public static ServiceExport Of(FederationApi api, string service, string space)
     {
-        var export = KubernetesYaml.Deserialize<ServiceExport>(ManifestFiles.Text(ManifestOf(api.Group)));
+        var export = ManifestReader.Read<ServiceExport>(ManifestOf(api.Group));
         export.ApiVersion = $"{api.Group}/{api.Version}";
         (export.Metadata.Name, export.Metadata.NamespaceProperty) = (service, space);
         return export;

@@ -1,5 +1,6 @@
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Platform.Files;
 using k8s;
 using k8s.Models;
 using Xunit;
@@ -12,6 +13,18 @@ public sealed class FederatedServiceTests
     [Fact]
     public void Manifest_IsDemoAppsOwn() =>
         Assert.True(ManagedByLabel.IsOn(FederatedService.Read().Metadata));
+
+    [Fact]
+    public void Manifests_AreReadAsTheKubernetesClientReadsThem()
+    {
+        AssertSame<V1Service>(FederatedService.Manifest);
+        AssertSame<ServiceExport>(ServiceExport.ManifestOf(ServiceExport.Group));
+        AssertSame<ServiceExport>(ServiceExport.ManifestOf(ServiceExport.GoogleGroup));
+
+        static void AssertSame<T>(string path) => Assert.Equal(
+            KubernetesJson.Serialize(KubernetesYaml.Deserialize<T>(ManifestFiles.Text(path))),
+            KubernetesJson.Serialize(ManifestReader.Read<T>(path)));
+    }
 
     [Theory]
     [InlineData("""{"metadata":{"annotations":{"federation.tigera.io/serviceSelector":"federation == \"yes\""}},"spec":{}}""", false)]
