@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
@@ -44,6 +45,19 @@ public sealed class WayThroughTests
         Play("lose-one-pod", OperationStatus.Cancelled);
 
         Assert.Equal("lose-one-pod", Outage.Lessons?.Next);
+    }
+
+    [Theory]
+    [InlineData(nameof(OperationStatus.Succeeded), false)]
+    [InlineData(nameof(OperationStatus.Cancelled), true)]
+    [InlineData(nameof(OperationStatus.Failed), true)]
+    public void Lesson_AfterATalk_ReturnsToTheClosingScreen_UnlessItHasAResult(string status, bool isClosed)
+    {
+        Talk();
+
+        Play("lose-one-pod", Enum.Parse<OperationStatus>(status));
+
+        Assert.Equal(isClosed, Outage.Phase == OutagePhase.Closed);
     }
 
     [Fact]
