@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace DemoApp.Lab.Network.Faults;
 
 /// <summary>
-/// Keeps the sockets of dead connections open, because closing one would tell its client. A filtered socket cannot see its client
-/// leave either, so sockets are released by age and by count.
+/// Keeps the sockets of dead connections open, because closing one would tell its client. A filtered socket cannot see its client's
+/// FIN either, so sockets are released by age and by count.
 /// </summary>
 internal sealed class DeadSockets : IDisposable
 {

@@ -42,7 +42,7 @@ internal sealed class OpenConnections
             killed = [.. open];
             foreach (var connection in killed)
             {
-                allDropped &= dropPackets && PacketFilter.TryDropAll(connection.Client);
+                allDropped &= dropPackets && PacketFilter.TryAttach(connection.Client);
                 connection.Killed.TrySetResult();
             }
         }

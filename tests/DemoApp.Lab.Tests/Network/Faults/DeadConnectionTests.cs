@@ -11,6 +11,7 @@ public sealed class DeadConnectionTests
 {
     private const int IpProtoTcp = 6;
     private const int TcpUserTimeout = 18;
+    private const int TcpRepair = 19;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -65,6 +66,24 @@ public sealed class DeadConnectionTests
             Assert.False(idle.Poll(TimeSpan.FromSeconds(2.5), SelectMode.SelectRead));
             Assert.False(HearsAnything(sender));
         }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task NewConnection_FromThePortOfADeadOne_Works(bool dropPackets)
+    {
+        Assert.SkipUnless(HasNetAdmin(), "The client must vanish without a packet, which needs CAP_NET_ADMIN.");
+        await using var way = new FaultyWay();
+        var client = (await way.ConnectAsync()).Client;
+        var port = client.LocalEndPoint;
+        await way.Traffic.Connections.KillAsync(dropPackets);
+
+        // In repair mode, the socket closes as it does when the kernel gives up retransmitting its FIN.
+        client.SetRawSocketOption(IpProtoTcp, TcpRepair, BitConverter.GetBytes(1));
+        client.Dispose();
+
+        await AssertNewConnectionWorksAsync(way, port).WaitAsync(TimeSpan.FromSeconds(20), Ct);
     }
 
     [Fact]
@@ -124,9 +143,9 @@ public sealed class DeadConnectionTests
     private static async Task<SocketError> ErrorAsync(Socket client) => (await Assert.ThrowsAsync<SocketException>(
         () => client.ReceiveAsync(new byte[1], Ct).AsTask().WaitAsync(TimeSpan.FromSeconds(30), Ct))).SocketErrorCode;
 
-    private static async Task AssertNewConnectionWorksAsync(FaultyWay way)
+    private static async Task AssertNewConnectionWorksAsync(FaultyWay way, EndPoint? from = null)
     {
-        var (client, server) = await way.ConnectAsync();
+        var (client, server) = await way.ConnectAsync(from);
         await FaultyWay.SendAsync(client, "PING");
         Assert.Equal("PING", await FaultyWay.ReceiveAsync(server));
         await FaultyWay.SendAsync(server, "PONG");

@@ -23,9 +23,10 @@ internal sealed class FaultyWay : IAsyncDisposable
 
     public TrafficShape Traffic { get; } = new();
 
-    public async Task<(Socket Client, Socket Server)> ConnectAsync()
+    public async Task<(Socket Client, Socket Server)> ConnectAsync(EndPoint? from = null)
     {
         var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        client.Bind(from ?? new IPEndPoint(IPAddress.Loopback, 0));
         await client.ConnectAsync(address.Listen, TestContext.Current.CancellationToken);
         return (client, await listener.AcceptSocketAsync(TestContext.Current.CancellationToken));
     }
