@@ -25,6 +25,10 @@ internal static class Patches
         _ => false,
     };
 
+    /// <summary>Returns whether a patch that names a uid was refused because another object has that name now.</summary>
+    public static bool IsTargetReplaced(this HttpOperationException e) =>
+        e.ReadStatus()?.Details?.Causes?.Any(cause => cause.Field == "metadata.uid") == true;
+
     /// <summary>The server's own words, where it had some.</summary>
     public static string Said(this HttpOperationException e) => e.ReadStatus()?.Message ?? e.Message;
 
