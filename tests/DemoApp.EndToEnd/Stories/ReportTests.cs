@@ -32,7 +32,8 @@ public sealed class ReportTests(RecordedStory story) : RecordedStoryTests(story)
         Assert.Contains("Breaking demo-clustera", operations);
         Assert.Contains(operations, text => text!.StartsWith("Reset", StringComparison.Ordinal));
         Assert.Contains(report["seconds"]!["sites"]![1]!["visitor"]!.AsArray(), status => (int?)status == 200);
-        Assert.Equal(0, report["sites"]![1]!["requests"]!["total"]!.GetValue<int>());
+        // The visitor's requests do not count. The fixture's one request may, because it can fall into the second of the break.
+        Assert.InRange(report["sites"]![1]!["requests"]!["total"]!.GetValue<int>(), 0, 1);
         Assert.Contains(report["seconds"]!["sites"]![0]!["lagMs"]!.AsArray(), lag => lag is not null);
     }
 
