@@ -51,7 +51,7 @@ public sealed class StandaloneLab : IAsyncDisposable
 
     public string CaFile => Path.Combine(directory, LabAuthority.AuthorityFile);
 
-    /// <summary>Makes the kernel drop every packet that arrives for the socket, and returns whether that is possible here.</summary>
+    /// <summary>Makes the kernel drop what arrives for the socket, except SYN and RST. Returns whether that is possible here.</summary>
     public static bool TryDropPackets(Socket socket) => PacketFilter.TryAttach(socket);
 
     public Task StartTestdbAsync(CancellationToken ct)
