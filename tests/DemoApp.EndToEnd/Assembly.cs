@@ -3,5 +3,6 @@ using Xunit.v3;
 
 [assembly: FullTier]
 
-// Three tests at a time keep two cores busy, because each one spends part of its time waiting for the lab.
-[assembly: Parallelization(Mode = ParallelMode.Collections, MaxThreads = 3)]
+// The labs share this process. With three tests on two cores, its garbage collections take up to a second. A probe that waits so
+// long reports an outage.
+[assembly: Parallelization(Mode = ParallelMode.Collections, MaxThreads = 2)]

@@ -4,6 +4,7 @@ using DemoApp.Composition;
 using DemoApp.Lab.Controllers;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;
+using DemoApp.Redis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -21,6 +22,9 @@ internal sealed class InProcessHost : IProgramHost
     private readonly StringBuilder output = new();
     private readonly TextWriter log;
     private readonly LabVariant variant;
+
+    // A program that starts holds threads while its code is compiled, and the other programs' probes must not wait for those.
+    static InProcessHost() => ThreadPool.SetMinThreads(32, 32);
 
     public InProcessHost(IReadOnlyList<string> settings, TextWriter log, LabVariant? variant)
     {
@@ -84,6 +88,8 @@ internal sealed class InProcessHost : IProgramHost
     private void ReplaceConsole(WebApplicationBuilder builder)
     {
         builder.Logging.ClearProviders().AddProvider(new OutputLogger(WriteLine));
+        // The log of a failed test has to show whether a database stopped serving, and why.
+        builder.Logging.AddFilter(typeof(TestdbMonitor).FullName, LogLevel.Information);
         builder.Services.AddSingleton<IHostLifetime, NoSignalsLifetime>().AddSingleton(variant);
     }
 
