@@ -3,7 +3,12 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>Every browser on an iPhone is WebKit.</summary>
+/// <summary>
+/// Every browser on an iPhone is WebKit. Nothing runs beside it, because it renders three windows without a GPU. A console that gets no CPU
+/// for five seconds reports a lost connection, and disables its buttons.
+/// </summary>
+[CollectionDefinition(nameof(WebKitTests), DisableParallelization = true)]
+[Collection(nameof(WebKitTests))]
 public sealed class WebKitTests
 {
     [Fact]
