@@ -17,15 +17,21 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
     /// <summary>The names of the scenarios that passed, from the JUnit file.</summary>
     public string[] Passed =>
     [
-        .. XDocument.Load(Path.Combine(Folder, "junit.xml")).Descendants("testcase")
-            .Where(one => one.Element("failure") is null && one.Element("error") is null).Select(one => one.Attribute("name")!.Value),
+        .. Scenarios.Where(one => one.Element("failure") is null && one.Element("error") is null).Select(NameOf),
     ];
+
+    /// <summary>What each scenario observed, by its name.</summary>
+    public Dictionary<string, string> Observed => Scenarios.ToDictionary(NameOf, scenario => scenario.Element("system-out")!.Value);
+
+    private IEnumerable<XElement> Scenarios => XDocument.Load(Path.Combine(Folder, "junit.xml")).Descendants("testcase");
+
+    private static string NameOf(XElement scenario) => scenario.Attribute("name")!.Value;
 }
 
 /// <summary>Starts the runs that the selected tests need, several at a time, because each one mostly waits.</summary>
 public sealed class SideBySide : IAsyncDisposable
 {
-    private readonly SemaphoreSlim slots = new(8);
+    private readonly SemaphoreSlim slots = new(6);
     private readonly Dictionary<string, Task<TestRun>> runs = [];
 
     public SideBySide()
