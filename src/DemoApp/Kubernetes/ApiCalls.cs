@@ -81,6 +81,9 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
     /// <returns>False when it is not there; true when it was done.</returns>
     public static Task<bool> FoundAsync(Func<Task> ask) => UnlessAsync(ask, HttpStatusCode.NotFound);
 
+    /// <returns>Null when it is not there.</returns>
+    public static async Task<T?> FindAsync<T>(Task<T> read) where T : class => await FoundAsync(() => read) ? await read : null;
+
     /// <returns>False when another was quicker, or it is there already.</returns>
     public static Task<bool> UncontestedAsync(Func<Task> ask) => UnlessAsync(ask, HttpStatusCode.Conflict);
 

@@ -20,9 +20,8 @@ internal sealed class ClusterLeases(ApiCalls calls)
         $"Lease {name}",
         async ct =>
         {
-            V1Lease? found = null;
-            await ApiCalls.FoundAsync(
-                async () => found = await calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
+            var found = await ApiCalls.FindAsync(
+                calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
             return found is null ? null : ToState(found);
         },
         CancellationToken.None, Timeout);

@@ -53,9 +53,7 @@ internal sealed class ClusterMaps(ApiCalls calls, ApiReader api)
             $"ConfigMap {name}",
             async limit =>
             {
-                V1ConfigMap? map = null;
-                await ApiCalls.FoundAsync(
-                    async () => map = await calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
+                var map = await ApiCalls.FindAsync(calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
                 return map is null ? null : map.Data?.ToImmutableDictionary() ?? ImmutableDictionary<string, string>.Empty;
             },
             ct);

@@ -69,9 +69,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
         $"ConfigMap {name}",
         async limit =>
         {
-            V1ConfigMap? map = null;
-            await ApiCalls.FoundAsync(
-                async () => map = await calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
+            var map = await ApiCalls.FindAsync(calls.Client.CoreV1.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit));
             return map is null ? null : Of(map);
         },
         ct, Limit);

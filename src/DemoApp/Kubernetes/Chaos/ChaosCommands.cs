@@ -56,10 +56,9 @@ internal sealed class ChaosCommands(ApiCalls calls)
         $"to list {resource}",
         async timeout =>
         {
-            var list = new ChaosList([]);
-            await ApiCalls.FoundAsync(async () => list = await calls.Client.CustomObjects.ListNamespacedCustomObjectAsync<ChaosList>(
+            var list = await ApiCalls.FindAsync(calls.Client.CustomObjects.ListNamespacedCustomObjectAsync<ChaosList>(
                 NetworkChaos.Group, NetworkChaos.Version, calls.Config.Namespace, resource, cancellationToken: timeout));
-            return list.Items.Select(ResourceJson.Read<ChaosResource>)
+            return (list?.Items ?? []).Select(ResourceJson.Read<ChaosResource>)
                 .Select(chaos => Experiment.From(resource, chaos.Model, calls.Config.Rec)).ToArray();
         },
         ct);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Net;
 using System.Text.RegularExpressions;
 using DemoApp.Kubernetes.Resources;
 using k8s;
@@ -63,7 +62,7 @@ internal sealed partial class RedisResources(ApiCalls calls)
 
     /// <summary>A cluster without Redis' operator does not know its kinds, and answers 404.</summary>
     private static async Task<IList<PartialObject>> ItemsAsync(Task<ResourceList> list) =>
-        await ApiCalls.UnlessAsync(() => list, HttpStatusCode.NotFound) ? (await list).Items ?? [] : [];
+        (await ApiCalls.FindAsync(list))?.Items ?? [];
 
     private static async Task<IList<T>> UnlessForbiddenAsync<T>(Task<IList<T>> list)
     {

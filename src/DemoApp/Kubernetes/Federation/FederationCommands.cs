@@ -124,9 +124,9 @@ internal sealed class FederationCommands(ApiCalls calls)
         async limit =>
         {
             var custom = calls.Client.CustomObjects;
-            ServiceExport export = new();
-            if (!await ApiCalls.FoundAsync(async () => export = await custom.GetNamespacedCustomObjectAsync<ServiceExport>(
-                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, limit)))
+            var export = await ApiCalls.FindAsync(custom.GetNamespacedCustomObjectAsync<ServiceExport>(
+                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, limit));
+            if (export is null)
             {
                 return Removal.NotThere;
             }
@@ -197,12 +197,8 @@ internal sealed class FederationCommands(ApiCalls calls)
         ?? throw new ApiAnswerException(
             $"there is no Service {config.Service} in namespace {config.Namespace} of {config.Name}. Set Clusters:n:Service to its name");
 
-    private async Task<V1Service?> FindAsync(string name, CancellationToken ct)
-    {
-        V1Service? found = null;
-        await ApiCalls.FoundAsync(async () => found = await Core.ReadNamespacedServiceAsync(name, config.Namespace, cancellationToken: ct));
-        return found;
-    }
+    private Task<V1Service?> FindAsync(string name, CancellationToken ct) =>
+        ApiCalls.FindAsync(Core.ReadNamespacedServiceAsync(name, config.Namespace, cancellationToken: ct));
 
     /// <param name="value">Null removes the label and its signature.</param>
     private async Task<bool> PatchLabelAsync(string label, string? value, CancellationToken ct)
