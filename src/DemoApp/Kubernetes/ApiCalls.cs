@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using k8s;
 using k8s.Autorest;
+using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
@@ -77,6 +78,8 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
             },
             ct);
     }
+
+    public static V1Patch Merge(object patch) => new(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch);
 
     /// <returns>False when it is not there; true when it was done.</returns>
     public static Task<bool> FoundAsync(Func<Task> ask) => UnlessAsync(ask, HttpStatusCode.NotFound);

@@ -50,7 +50,7 @@ internal sealed class ClusterCommands(ApiCalls calls)
             var data = new Dictionary<string, string> { [ClusterConfig.RouteKey] = service };
             if (!await ApiCalls.FoundAsync(
                 () => Client.CoreV1.PatchNamespacedConfigMapAsync(
-                    Merge(new { data }), ClusterConfig.RouteMap, config.Namespace, cancellationToken: limit)))
+                    ApiCalls.Merge(new { data }), ClusterConfig.RouteMap, config.Namespace, cancellationToken: limit)))
             {
                 var labels = new Dictionary<string, string> { [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue };
                 var map = new V1ConfigMap { Metadata = new() { Name = ClusterConfig.RouteMap, Labels = labels }, Data = data };
@@ -112,7 +112,8 @@ internal sealed class ClusterCommands(ApiCalls calls)
     private Task PatchRecAsync(object patch, CancellationToken ct) => calls.AskAsync(
         "the patch",
         async limit => await Client.CustomObjects.PatchNamespacedCustomObjectAsync(
-            Merge(patch), "app.redislabs.com", "v1", config.Namespace, "redisenterpriseclusters", config.Rec, cancellationToken: limit) is not null,
+            ApiCalls.Merge(patch), "app.redislabs.com", "v1", config.Namespace, "redisenterpriseclusters", config.Rec,
+            cancellationToken: limit) is not null,
         ct);
 
     private Task<bool> DeletePodAsync(string pod, string uid, CancellationToken ct)
@@ -123,6 +124,4 @@ internal sealed class ClusterCommands(ApiCalls calls)
                 Client.CoreV1.DeleteNamespacedPodAsync(pod, config.Namespace, options, cancellationToken: ct), HttpStatusCode.NotFound,
                     HttpStatusCode.Conflict);
     }
-
-    private static V1Patch Merge(object patch) => new(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch);
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Kubernetes.Watches;
 using k8s;
@@ -97,7 +96,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
     private Task<bool> MergeAsync(string name, object patch, CancellationToken ct) => WriteAsync(
         $"ConfigMap {name}",
         limit => ApiCalls.FoundAsync(() => calls.Client.CoreV1.PatchNamespacedConfigMapAsync(
-            new V1Patch(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch), name, space, cancellationToken: limit)),
+            ApiCalls.Merge(patch), name, space, cancellationToken: limit)),
         ct);
 
     private static Dictionary<string, string> LabelsOf(string kind) =>

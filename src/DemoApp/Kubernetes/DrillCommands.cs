@@ -1,7 +1,5 @@
-using System.Text.Json;
 using DemoApp.Kubernetes.Federation;
 using k8s;
-using k8s.Models;
 
 namespace DemoApp.Kubernetes;
 
@@ -31,7 +29,7 @@ internal sealed class DrillCommands(ApiCalls calls)
     public Task CordonAsync(string? reason, CancellationToken ct) => calls.AskAsync(
         $"the patch of node {Node}",
         timeout => Core.PatchNodeAsync(
-            Merge(new
+            ApiCalls.Merge(new
             {
                 metadata = new { annotations = new { maintenance = reason } },
                 spec = new { unschedulable = reason is null ? (bool?)null : true },
@@ -43,7 +41,7 @@ internal sealed class DrillCommands(ApiCalls calls)
     public Task SetMemoryAsync(string? memorySize, CancellationToken ct) => calls.AskAsync(
         $"the patch of REDB {config.Database}",
         timeout => ApiCalls.FoundAsync(() => calls.Client.CustomObjects.PatchNamespacedCustomObjectAsync(
-            Merge(new { spec = new { memorySize } }), Group, Version, config.Namespace, Redbs, config.Database,
+            ApiCalls.Merge(new { spec = new { memorySize } }), Group, Version, config.Namespace, Redbs, config.Database,
             cancellationToken: timeout)),
         ct);
 
@@ -92,8 +90,6 @@ internal sealed class DrillCommands(ApiCalls calls)
     private Task<bool> PatchServiceAsync(string name, object patch, CancellationToken ct) => calls.AskAsync(
         $"the patch of Service {name}",
         timeout => ApiCalls.FoundAsync(() => Core.PatchNamespacedServiceAsync(
-            Merge(patch), name, config.Namespace, cancellationToken: timeout)),
+            ApiCalls.Merge(patch), name, config.Namespace, cancellationToken: timeout)),
         ct);
-
-    private static V1Patch Merge(object patch) => new(JsonSerializer.Serialize(patch), V1Patch.PatchType.MergePatch);
 }

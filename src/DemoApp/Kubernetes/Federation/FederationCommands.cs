@@ -1,4 +1,3 @@
-using System.Text.Json;
 using k8s;
 using k8s.Models;
 
@@ -208,8 +207,7 @@ internal sealed class FederationCommands(ApiCalls calls)
             labels = new Dictionary<string, string?> { [label] = value },
             annotations = new Dictionary<string, string?> { [Signature] = value is null ? null : label },
         };
-        var patch = new V1Patch(JsonSerializer.Serialize(new { metadata }), V1Patch.PatchType.MergePatch);
-        await Core.PatchNamespacedServiceAsync(patch, config.Service, config.Namespace, cancellationToken: ct);
+        await Core.PatchNamespacedServiceAsync(ApiCalls.Merge(new { metadata }), config.Service, config.Namespace, cancellationToken: ct);
         return true;
     }
 }
