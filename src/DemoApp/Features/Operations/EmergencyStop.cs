@@ -130,25 +130,20 @@ internal sealed partial class EmergencyStop(
     {
         lock (following)
         {
-            FollowRecords();
-        }
-    }
-
-    private void FollowRecords()
-    {
-        if (records.Find(Name) is { } record)
-        {
-            // What the watch tells late of a stop that was lifted is no new one.
-            if (Read(record) is var stop && stop.Since != lifted && !IsOutdated(stop))
+            if (records.Find(Name) is { } record)
             {
-                seen = true;
-                log.Say(stop);
+                // What the watch tells late of a stop that was lifted is no new one.
+                if (Read(record) is var stop && stop.Since != lifted && !IsOutdated(stop))
+                {
+                    seen = true;
+                    log.Say(stop);
+                }
             }
-        }
-        else if (seen)
-        {
-            seen = false;
-            log.Say(null);
+            else if (seen)
+            {
+                seen = false;
+                log.Say(null);
+            }
         }
     }
 

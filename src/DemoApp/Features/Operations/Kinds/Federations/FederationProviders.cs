@@ -23,17 +23,16 @@ internal static class FederationProviders
         provider => clusters.All(
             cluster => cluster.Federations is not { } found || found.Any(api => api.Product == provider.Product)));
 
-    /// <summary>Returns the provider recorded in the request, so that an operation resumes with the same one after a restart.</summary>
-    public static IFederationProvider? Of(OperationRequest request, ObservedState world) => request.Marks is not { } marks ? Of(world)
-        : All.FirstOrDefault(provider => $"{provider.Product}" == marks.GetValueOrDefault(Mark)) ?? Default;
-
     /// <summary>
-    /// Returns the provider that removes the federation. It has a fallback, because the product may have been uninstalled.
+    /// Returns the provider recorded in the request, so that an operation resumes with the same one after a restart. It has a fallback,
+    /// because the product may have been uninstalled before the federation is removed.
     /// </summary>
-    public static IFederationProvider Back(OperationRequest request, ObservedState world) => Of(request, world) ?? Default;
+    public static IFederationProvider Back(OperationRequest request, ObservedState world) => request.Marks is { } marks
+        ? All.FirstOrDefault(provider => $"{provider.Product}" == marks.GetValueOrDefault(Mark)) ?? Default
+        : Of(world) ?? Default;
 
-    public static ImmutableDictionary<string, string> MarksOf(IFederationProvider? provider) => provider is null
-        ? ImmutableDictionary<string, string>.Empty : ImmutableDictionary<string, string>.Empty.Add(Mark, $"{provider.Product}");
+    public static ImmutableDictionary<string, string> MarksOf(IFederationProvider provider) =>
+        ImmutableDictionary<string, string>.Empty.Add(Mark, $"{provider.Product}");
 
     /// <summary>Returns why the database cannot be federated, or null if it can.</summary>
     public static OperationRefusal? Refusal(ObservedState world)
