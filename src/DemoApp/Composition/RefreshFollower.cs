@@ -59,7 +59,7 @@ internal sealed partial class RefreshFollower(
     /// <summary>Ignores a choice made under another <c>Audience:Refresh</c>, so that changing that setting has an effect.</summary>
     private void OnRecords()
     {
-        if (records.Current.FirstOrDefault(record => record.Name == Name)?.Data is { } data
+        if (records.Find(Name)?.Data is { } data
             && data.GetValueOrDefault("configured") == Configured
             && int.TryParse(data.GetValueOrDefault("seconds"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             && seconds <= RefreshRate.Most

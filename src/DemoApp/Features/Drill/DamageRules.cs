@@ -1,5 +1,6 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;
@@ -13,12 +14,11 @@ internal static class DamageRules
     /// <param name="isStopped">Whether the incident has stopped this cluster's database.</param>
     public static IEnumerable<string> FindInChange(ClusterSnapshot before, ClusterSnapshot after, bool isStopped)
     {
-        var quorum = Quorum.Of(before);
-        if (!isStopped && quorum.Ready >= quorum.Needed && Quorum.IsMissing(after))
+        if (!isStopped && Quorum.Of(before).IsReached && Quorum.IsMissing(after))
         {
             yield return $"The running database in {after.Name} lost its quorum. A real one may then stay down until it is recovered.";
         }
-        if (FindDatabase(before) is { IsPersistent: true } && FindDatabase(after) is { IsPersistent: false })
+        if (DataSource.Database(before) is { IsPersistent: true } && DataSource.Database(after) is { IsPersistent: false })
         {
             yield return $"The database in {after.Name} lost its persistence. On a real cluster a recovery would bring it back empty.";
         }
@@ -64,7 +64,4 @@ internal static class DamageRules
 
     public static string Describe(Outage outage) =>
         $"The {outage.Part} in {outage.Cluster} had been serving, and was down for {Wording.Elapsed(Math.Round(outage.Seconds))}.";
-
-    private static DatabaseSnapshot? FindDatabase(ClusterSnapshot cluster) =>
-        cluster.Databases.FirstOrDefault(database => database.Name == cluster.Database);
 }

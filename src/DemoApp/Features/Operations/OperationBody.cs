@@ -15,20 +15,20 @@ internal static class OperationBody
     {
         if (!request.HasJsonContentType())
         {
-            throw Malformed("Send the request as JSON, with Content-Type: application/json.");
+            throw OperationRefusedException.Malformed("Send the request as JSON, with Content-Type: application/json.");
         }
         if (request.ContentLength > Largest)
         {
-            throw Malformed("The body is larger than 64 KiB.");
+            throw OperationRefusedException.Malformed("The body is larger than 64 KiB.");
         }
         try
         {
             return await request.ReadFromJsonAsync<T>(request.HttpContext.RequestAborted)
-                ?? throw Malformed("The body is null. Send an object.");
+                ?? throw OperationRefusedException.Malformed("The body is null. Send an object.");
         }
         catch (JsonException e)
         {
-            throw Malformed(JsonErrors.Describe(e, typeof(T)));
+            throw OperationRefusedException.Malformed(JsonErrors.Describe(e, typeof(T)));
         }
     }
 
@@ -36,6 +36,4 @@ internal static class OperationBody
     /// <exception cref="OperationRefusedException">There is a body, and it is no JSON of such a request.</exception>
     public static async Task<T?> OptionalBodyAsync<T>(this HttpRequest request) where T : class =>
         request.HttpContext.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true } ? await request.BodyAsync<T>() : null;
-
-    private static OperationRefusedException Malformed(string detail) => new(OperationRefusal.Malformed(detail));
 }
