@@ -60,7 +60,7 @@ internal static class LessonEndpoints
             return TypedResults.Ok(await engine.PlanAsync(request, caller, http.RequestAborted));
         }
 
-        var operation = await engine.StartAsync(request, caller, string.IsNullOrEmpty(key) ? null : key, http.RequestAborted);
+        var operation = await engine.StartAsync(request, caller, key, http.RequestAborted);
         return TypedResults.Accepted($"{http.Request.PathBase}{Address}", Read(http) with { Current = operation.Lesson });
     }
 

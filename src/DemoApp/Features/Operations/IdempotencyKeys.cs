@@ -13,11 +13,11 @@ internal static class IdempotencyKeys
     private const int Digits = 12;
     private const string StoryPrefix = "story-";
 
-    /// <param name="key">Null: none was sent.</param>
+    /// <param name="key">Null or empty: none was sent.</param>
     /// <exception cref="OperationRefusedException">The key is too long.</exception>
     public static string IdOf(string? key)
     {
-        if (key is null)
+        if (string.IsNullOrEmpty(key))
         {
             return Guid.NewGuid().ToString("N")[..Digits];
         }

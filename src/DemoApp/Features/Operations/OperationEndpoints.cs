@@ -78,7 +78,7 @@ internal static class OperationEndpoints
         {
             return TypedResults.Ok(await engine.PlanAsync(request, Caller(http), http.RequestAborted));
         }
-        var view = await engine.StartAsync(request, Caller(http), string.IsNullOrEmpty(key) ? null : key, http.RequestAborted, undoes);
+        var view = await engine.StartAsync(request, Caller(http), key, http.RequestAborted, undoes);
         http.Response.Headers.RetryAfter = "2";
         return TypedResults.Accepted($"{http.Request.PathBase}{Address}/{view.Id}", view);
     }

@@ -22,8 +22,7 @@ internal sealed class OperationTools(OperationEngine engine)
         OperationRequest operation, ClaimsPrincipal user, CancellationToken ct,
         [Description("Any text. If you retry a call with the same key, the operation starts only once.")]
         string? idempotencyKey = null) =>
-        OperationResponse.From(
-            await engine.StartAsync(operation, ToCaller(user), string.IsNullOrEmpty(idempotencyKey) ? null : idempotencyKey, ct));
+        OperationResponse.From(await engine.StartAsync(operation, ToCaller(user), idempotencyKey, ct));
 
     [McpServerTool(Name = "cancel_operation", Title = "Cancel an operation",
         ReadOnly = false, Destructive = false, Idempotent = true, OpenWorld = false)]
