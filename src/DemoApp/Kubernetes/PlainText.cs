@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
@@ -17,12 +16,9 @@ internal static class PlainText
     /// <summary>Rows of a table, pods, endpoints: far beyond any workshop, and still a small message.</summary>
     public const int Most = 100;
 
-    private static readonly SearchValues<char> Usual = SearchValues.Create(
-        " !\"#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`abcdefghijklmnopqrstuvwxyz{|}~");
-
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Of(string? text) =>
-        text is null || (text.Length <= Longest && !text.AsSpan().ContainsAnyExcept(Usual)) ? text : Made(text);
+        text is null || (text.Length <= Longest && !text.AsSpan().ContainsAnyExceptInRange(' ', '~')) ? text : Made(text);
 
     private static string Made(string text)
     {

@@ -12,8 +12,7 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
     private static readonly string[] Needed = ["css/base.css", "css/shop.css", "css/failure.css", "js/shop/failure.js", "js/shop/shop.js"];
 
     /// <summary>Files do not come and go while the program runs.</summary>
-    private string? fault;
-    private bool isLooked;
+    private readonly Lazy<string?> fault = new(() => Missing(environment));
 
     /// <returns>Why not; null: they may.</returns>
     public string? Fault()
@@ -26,14 +25,10 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
         {
             return "starting";
         }
-        if (!isLooked)
-        {
-            (fault, isLooked) = (Missing(), true);
-        }
-        return fault;
+        return fault.Value;
     }
 
-    private string? Missing()
+    private static string? Missing(IWebHostEnvironment environment)
     {
         var missing = Needed.Where(file => !environment.WebRootFileProvider.GetFileInfo(file).Exists).ToArray();
         return missing.Length == 0 ? null : $"files of the pages are missing: {string.Join(", ", missing)}";

@@ -46,13 +46,7 @@ internal sealed class TestdbMeasured(TestdbSites sites, TestdbMonitor monitor, E
     private IEnumerable<TestdbHealth> Services() => sites.All.SelectMany(
         site => new[] { TestdbRoute.Own, site.Route.Service }.Distinct(), (site, service) => monitor[site.Config.Name, service]);
 
-    private static string Word(TestdbStatus status) => status switch
-    {
-        TestdbStatus.Serving => "serving",
-        TestdbStatus.Refused => "refused",
-        TestdbStatus.Silent => "silent",
-        _ => "unknown",
-    };
+    private static string Word(TestdbStatus status) => status.ToString().ToLowerInvariant();
 
     private static double Seconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds() / 1000d;
 }
