@@ -11,9 +11,6 @@ internal sealed record OperationDraft(
 {
     public ImmutableArray<string> WillHappen => [.. Plan.Select(line => line.Text)];
 
-    /// <inheritdoc cref="OperationRefusal.Confirm"/>
-    public string? Confirm => Refusal?.Confirm;
-
     /// <summary>The equivalent commands.</summary>
     public ImmutableArray<string> Kubectl => [.. Steps.Where(step => !step.IsIdle).Select(step => step.Command).OfType<string>()];
 

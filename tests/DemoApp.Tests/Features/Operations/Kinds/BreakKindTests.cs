@@ -28,14 +28,14 @@ public sealed class BreakKindTests
         var draft = Draft("b", confirm, Of(Cluster("a", "RecoveringFirstPod", recovery: true), Cluster("b")));
 
         Assert.Equal(status, draft.Refusal?.Status);
-        Assert.Equal(status is null ? null : "b", draft.Confirm);
+        Assert.Equal(status is null ? null : "b", draft.Refusal?.Confirm);
     }
 
     [Fact]
     public void Draft_OfAClusterWhosePeersDatabaseIsDead_DoesNotCountThePeerAsHealthy()
     {
         var world = Of(Cluster("a"), Cluster("b")) with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
-        Assert.Equal("b", Draft("b", null, world).Confirm);
+        Assert.Equal("b", Draft("b", null, world).Refusal?.Confirm);
     }
 
     [Theory]

@@ -42,8 +42,8 @@ public sealed class GuardTests
         var world = Of(Cluster("a") with { Pods = Nodes }, Cluster("b", "RecoveryReset"));
 
         Assert.Null(Kill(world, 1).Refusal);
-        Assert.Equal("a", Kill(world, 2).Confirm);
-        Assert.Equal("a", Kill(world, 3).Confirm);
+        Assert.Equal("a", Kill(world, 2).Refusal?.Confirm);
+        Assert.Equal("a", Kill(world, 3).Refusal?.Confirm);
         Assert.Null(Kill(world, 3, "a").Refusal);
         Assert.Equal(422, Assert.Throws<OperationRefusedException>(() => Kill(world, 4)).Refusal.Status);
     }

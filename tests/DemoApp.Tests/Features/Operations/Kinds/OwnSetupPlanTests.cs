@@ -40,7 +40,7 @@ public sealed class OwnSetupPlanTests
 
         var draft = new BreakRequest(["a"]).Draft(world);
 
-        Assert.Equal("a", draft.Confirm);
+        Assert.Equal("a", draft.Refusal?.Confirm);
         Assert.DoesNotContain("b keeps serving.", draft.WillHappen);
     }
 

@@ -95,7 +95,7 @@ public sealed class PlanTests
         var lame = Of(Node("a", ready: 2), Node("b"));
         Assert.Contains("1 ready pod remains, so the cluster loses its quorum.", Text(Plan(Kill(1), lame)), StringComparison.Ordinal);
         Assert.Contains("lost for good", Text(Plan(Kill(2), lame)), StringComparison.Ordinal);
-        Assert.Equal("a", Draft(Kill(1), lame with { Breaking = ["b"] }).Confirm);
+        Assert.Equal("a", Draft(Kill(1), lame with { Breaking = ["b"] }).Refusal?.Confirm);
         Assert.Contains("testdb in a is already down, and stays down.", Plan(Kill(1), SilentA));
     }
 

@@ -89,7 +89,7 @@ public sealed class RecoveryGuardTests
     {
         var world = World(Nodes("Error", 3), answers: true);
 
-        Assert.Equal(("a", 409), (Break(world).Confirm, Break(world).Refusal?.Status));
+        Assert.Equal(("a", 409), (Break(world).Refusal?.Confirm, Break(world).Refusal?.Status));
         Assert.Null(Break(world, "a").Refusal);
         Assert.Null(Break(World(Nodes("Error", 0))).Refusal);
     }
@@ -111,7 +111,7 @@ public sealed class RecoveryGuardTests
         var world = World(cluster with { Rec = cluster.Rec! with { License = license, IsPersistent = persistent } }, answers: true);
 
         Assert.Equal(title, Break(world).Refusal?.Title);
-        Assert.Null(Break(world).Confirm);
+        Assert.Null(Break(world).Refusal?.Confirm);
         Assert.Equal(title, Kill(world with { IsLab = true }, 3).Refusal?.Title);
         Assert.Equal(title, Kill(world, 2).Refusal?.Title);
         Assert.Null(Kill(world with { IsLab = true }, 1).Refusal);

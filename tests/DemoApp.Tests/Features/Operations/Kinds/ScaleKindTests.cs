@@ -51,7 +51,7 @@ public sealed class ScaleKindTests
     {
         var draft = Draft(5, Of(Nodes(3)), typed);
 
-        Assert.Equal((asked, asked is null), (draft.Confirm, draft.Refusal is null));
+        Assert.Equal((asked, asked is null), (draft.Refusal?.Confirm, draft.Refusal is null));
         Assert.Contains(draft.WillHappen, sentence => sentence.Contains("cannot be undone", StringComparison.Ordinal));
     }
 

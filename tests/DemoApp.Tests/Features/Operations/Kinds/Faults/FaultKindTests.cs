@@ -164,7 +164,7 @@ public sealed class FaultKindTests
     {
         var world = Healthy with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Refused)] };
 
-        Assert.Equal("a", Draft(Fault("silent"), world).Confirm);
+        Assert.Equal("a", Draft(Fault("silent"), world).Refusal?.Confirm);
         Assert.Null(Draft(Fault("silent") with { Confirm = "a" }, world).Refusal);
         Assert.Null(Draft(Fault("slow"), world).Refusal);
     }
