@@ -13,12 +13,12 @@ const ASK_THE_SHARED_MS = 3000;      // costs nothing, and the worker may have c
  * onChange(message, feed): one message {kind: "cluster" | "operation" | "stop", …} and the feed after it.
  * onStatus({ link, transport, ageMs }): link is "connecting" (nothing yet), "live", "reconnecting" (cut, still fresh) or "stale" (no word for 5 s).
  *   Called when it changes and once a second, for ages to tick.
- * Returns { feed, now(), since(iso), close() }; now() and since() go by the server's clock.
+ * Returns { feed, now(), since(iso) }; now() and since() go by the server's clock.
  */
-export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus = () => {} } = {}) {
+export function subscribe({ onSnapshot, onChange, onStatus }) {
   const clock = createServerClock(() => performance.now());
   let feed = emptyFeed;
-  let transport = null, current = null, worked = false, attempt = 0, timer = 0, closed = false;
+  let transport = null, current = null, worked = false, attempt = 0, timer = 0;
   let heardAt = null, openedAt = 0, lastLink = null, hubHasWorked = false;
 
   function connect() {
@@ -63,7 +63,7 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
 
   /** The transports take turns while the server is down, so the fallback may be the first to reach it again. */
   function returnToHub() {
-    const shouldReturn = hubHasWorked && transport === "sse" && !closed;
+    const shouldReturn = hubHasWorked && transport === "sse";
     hubHasWorked = transport === "signalr";
     if (!shouldReturn) return;
     transport = null;
@@ -77,7 +77,6 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
   }
 
   function report() {
-    if (closed) return;
     const ageMs = heardAt === null ? null : performance.now() - heardAt;
     lastLink = link(ageMs);
     onStatus({ link: lastLink, transport, ageMs });
@@ -100,7 +99,6 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
 
   // Back from another tab, from sleep or from a dead network: do not wait for the timer.
   function hurry() {
-    if (closed) return;
     if (document.visibilityState === "hidden") return tick();
     const lastSign = Math.max(openedAt, heardAt ?? 0);
     if (current === null || performance.now() - lastSign > STALE_AFTER_MS / 2) {
@@ -109,7 +107,7 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
     }
   }
 
-  const ticking = setInterval(tick, 1000);
+  setInterval(tick, 1000);
   window.addEventListener("online", hurry);
   window.addEventListener("pageshow", hurry);
   window.addEventListener("pagehide", rest);
@@ -120,14 +118,5 @@ export function subscribe({ onSnapshot = () => {}, onChange = () => {}, onStatus
     get feed() { return feed; },
     now: () => clock.now(),
     since: (at) => clock.since(at),
-    close() {
-      closed = true;
-      rest();
-      clearInterval(ticking);
-      window.removeEventListener("online", hurry);
-      window.removeEventListener("pageshow", hurry);
-      window.removeEventListener("pagehide", rest);
-      document.removeEventListener("visibilitychange", hurry);
-    },
   };
 }
