@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { emptyFeed, epochOf, reduce, resumePoint } from "../../wwwroot/js/shared/feed-state.js";
+import { emptyFeed, reduce, resumePoint } from "../../wwwroot/js/shared/feed-state.js";
 
 const snapshot = (sequence, more = {}) => ({
   kind: "snapshot", sequence, at: "2026-01-01T00:00:00Z", mode: "lab",
@@ -75,8 +75,6 @@ test("Feed_KindOfANewerApplication_IsPassedOver", () => {
 test("ResumePoint_KnownEpoch_IsEpochAndSequence", () => {
   assert.equal(resumePoint({ ...play(snapshot(7)).feed, epoch: "e-1" }), "e-1-7");
   assert.equal(resumePoint(play(snapshot(7)).feed), null);
-  assert.equal(epochOf("e-1-7"), "e-1");
-  assert.equal(epochOf(null), null);
 });
 
 test("an emergency stop comes with the snapshot, is told as a change, and is lifted by one", () => {

@@ -47,12 +47,6 @@ export function resumePoint(feed) {
   return feed.epoch === null || feed.sequence === null ? null : `${feed.epoch}-${feed.sequence}`;
 }
 
-/** The epoch of an event id "<epoch>-<sequence>"; the epoch itself may hold dashes. */
-export function epochOf(id) {
-  const dash = id ? id.lastIndexOf("-") : -1;
-  return dash > 0 ? id.slice(0, dash) : null;
-}
-
 function fromSnapshot(message) {
   return {
     epoch: message.epoch ?? null,

@@ -6,7 +6,7 @@ const PATIENCE_MS = 5000;
 let policy = null, isAbsent = typeof SharedWorker !== "function";
 
 /**
- * Calls onMessage(object, id) and finally onEnd(), or onAbsent() if no worker starts.
+ * Calls onMessage(object) and finally onEnd(), or onAbsent() if no worker starts.
  * Returns null if that is already known, as in old browsers and with blocked storage.
  */
 export function joinShared({ onMessage, onEnd, onAbsent }) {
@@ -25,7 +25,7 @@ export function joinShared({ onMessage, onEnd, onAbsent }) {
   const stream = { close, isShared: undefined };  // That is unknown until the worker's first message.
   port.onmessage = ({ data }) => {
     if (data === "end") return give(onEnd);
-    if (data !== "here") return onMessage(data.message, data.id);
+    if (data !== "here") return onMessage(data.message);
     clearTimeout(timer);
     stream.isShared = true;
   };

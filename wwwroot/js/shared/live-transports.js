@@ -1,4 +1,4 @@
-// The two transports of the feed. Each opens one stream, calls onMessage(object, id) for each message and then onEnd() once, and never retries.
+// The two transports of the feed. Each opens one stream, calls onMessage(object) for each message and then onEnd() once, and never retries.
 import { joinShared } from "./live-shared.js";
 import { rooted } from "./root.js";
 
@@ -31,7 +31,7 @@ function openOwnEvents(after, { onMessage, onEnd }) {
   const end = once(() => { source.close(); onEnd(); });
   source.onmessage = (event) => {
     const message = parse(event.data);
-    if (message) onMessage(message, event.lastEventId || null);
+    if (message) onMessage(message);
   };
   source.onerror = end;
   return { close: () => source.close(), isShared: false };
@@ -51,7 +51,7 @@ function openHub(after, { onMessage, onEnd }) {
   connection.onclose(end);
   connection.start().then(() => {
     if (closed) return void connection.stop();
-    connection.stream("Feed", after).subscribe({ next: (item) => { if (!closed) onMessage(item, null); }, error: fail, complete: end });
+    connection.stream("Feed", after).subscribe({ next: (item) => { if (!closed) onMessage(item); }, error: fail, complete: end });
   }).catch(fail);
   return { close() { closed = true; end(); } };
 }

@@ -1,6 +1,6 @@
 // One stream of the feed for all tabs of a browser. Over HTTP/1.1 a browser opens six connections to a host, and every stream holds one.
-// A tab sends "join" and receives { message, id }, starting with a snapshot. It gets "end" if the stream breaks, and joins again.
-import { emptyFeed, epochOf, reduce, resumePoint } from "./feed-state.js";
+// A tab sends "join" and receives { message }, starting with a snapshot. It gets "end" if the stream breaks, and joins again.
+import { emptyFeed, reduce, resumePoint } from "./feed-state.js";
 import { rooted } from "./root.js";
 
 const MUTE_MS = 2500;           // The server sends a message every second.
@@ -47,7 +47,7 @@ function end() {
   joined.clear();
 }
 
-function receive({ data, lastEventId: id }) {
+function receive({ data }) {
   let message;
   try {
     message = JSON.parse(data);
@@ -59,15 +59,15 @@ function receive({ data, lastEventId: id }) {
     feed = emptyFeed;           // Without a resume point, the next stream begins with a snapshot.
     return end();
   }
-  feed = next.epoch === null ? { ...next, epoch: epochOf(id) } : next;
+  feed = next;
   [isHeard, lastSign, lastAt] = [true, performance.now(), message.at ?? lastAt];
   for (const [port, isUpToDate] of joined) {
-    if (isUpToDate) port.postMessage({ message, id });
+    if (isUpToDate) port.postMessage({ message });
     else bringUpToDate(port);
   }
 }
 
 function bringUpToDate(port) {
   joined.set(port, true);
-  port.postMessage({ message: { kind: "snapshot", at: lastAt, ...feed }, id: resumePoint(feed) });
+  port.postMessage({ message: { kind: "snapshot", at: lastAt, ...feed } });
 }

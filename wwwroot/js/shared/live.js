@@ -1,5 +1,5 @@
 // The feed for a page: subscribe({ onSnapshot, onChange, onStatus }). Reconnects for ever, resumes where it was, says how old its last word is.
-import { emptyFeed, epochOf, reduce, resumePoint, STALE_AFTER_MS } from "./feed-state.js";
+import { emptyFeed, reduce, resumePoint, STALE_AFTER_MS } from "./feed-state.js";
 import { createServerClock } from "./server-clock.js";
 import { retryDelay } from "./backoff.js";
 import { chooseTransport, openTransport } from "./live-transports.js";
@@ -28,7 +28,7 @@ export function subscribe({ onSnapshot, onChange, onStatus }) {
     worked = false;
     openedAt = performance.now();
     const mine = (current = openTransport(transport, resumePoint(feed), {
-      onMessage: (message, id) => { if (mine === current) receive(message, id); },
+      onMessage: (message) => { if (mine === current) receive(message); },
       onEnd: () => { if (mine === current) retry(); },
     }));
     report();
@@ -42,7 +42,7 @@ export function subscribe({ onSnapshot, onChange, onStatus }) {
     report();
   }
 
-  function receive(message, id) {
+  function receive(message) {
     heardAt = performance.now();
     const result = reduce(feed, message);
     if (result.change === "gap") {
@@ -51,8 +51,7 @@ export function subscribe({ onSnapshot, onChange, onStatus }) {
     }
     worked = true;
     attempt = 0;
-    const epoch = message.epoch ?? epochOf(id);
-    feed = epoch !== null && result.feed.epoch !== epoch ? { ...result.feed, epoch } : result.feed;
+    feed = result.feed;
     if (message.kind === "heartbeat" || clock.now() === null) clock.heard(message.at);
     reloadIfUpgraded(feed.assetVersion);
     if (result.change === "snapshot") onSnapshot(feed);
