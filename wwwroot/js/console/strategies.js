@@ -1,8 +1,8 @@
 // @ts-check
 // Shows the server's comparison of the routes to a broken database.
+import { getJson } from "../shared/api.js";
 import { el, keyed, setText } from "../shared/dom.js";
 import { duration, latency, timeOfDay } from "../shared/format.js";
-import { rooted } from "../shared/root.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 
 const POLL_MS = 1000;
@@ -20,8 +20,8 @@ export function createStrategies() {
     el("h2", { id: "strategies-title" }, "Routes compared"), about, table);
 
   pollWhileVisible(element, async () => {
-    const comparison = await read();
-    if (comparison === null) return;
+    const comparison = await getJson("/api/v1/strategies");
+    if (comparison === null) return; // The last table stays.
     const { strategies } = comparison;
     table.hidden = strategies.length === 0;
     setText(about, table.hidden ? EMPTY : `${describe(comparison)} ${NOTE}`);
@@ -36,15 +36,6 @@ export function createStrategies() {
 /** @param {string} name */
 function createRow(name) {
   return el("tr", {}, el("th", { scope: "row" }, el("code", {}, name), el("small")), ...COLUMNS.map(() => el("td.number")));
-}
-
-async function read() {
-  try {
-    const response = await fetch(rooted("/api/v1/strategies"), { cache: "no-store", headers: { Accept: "application/json" } });
-    return response.ok ? await response.json() : null;
-  } catch {
-    return null; // The header reports the lost connection, and the last table stays.
-  }
 }
 
 function describe({ site, startedAt, endedAt, running }) {

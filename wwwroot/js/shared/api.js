@@ -1,16 +1,20 @@
 // What the console asks of the application by HTTP. Failures come back as a sentence, never as an exception.
 import { rooted } from "./root.js";
 
-/** { presenter: boolean }, or null when the application did not answer. */
-export async function whoAmI() {
-  const answer = await call("/api/v1/me", {});
+/** Returns the body, or null if the request failed. The page's header already reports a lost connection. */
+export async function getJson(path, signal) {
+  const answer = await call(path, { signal });
   return answer.ok ? answer.body : null;
 }
 
+/** { presenter: boolean }, or null when the application did not answer. */
+export function whoAmI() {
+  return getJson("/api/v1/me");
+}
+
 /** Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings. */
-export async function getInvitation(toForm = false) {
-  const answer = await call(`/stage/invitation${toForm ? "?form" : ""}`, {});
-  return answer.ok ? answer.body : null;
+export function getInvitation(toForm = false) {
+  return getJson(`/stage/invitation${toForm ? "?form" : ""}`);
 }
 
 /** The plan of an operation: { ok, body: plan } or { ok: false, status, sentence }. */
@@ -100,8 +104,8 @@ async function call(url, options) {
   try {
     response = await fetch(rooted(url), { cache: "no-store", credentials: "same-origin", ...options, headers: { Accept: "application/json", ...options.headers } });
     text = await response.text();  // an answer may still be cut, or no longer be wanted, after its first line came
-  } catch (error) {
-    return { ok: false, status: 0, aborted: error?.name === "AbortError", sentence: "DemoApp did not respond." };
+  } catch {
+    return { ok: false, status: 0, sentence: "DemoApp did not respond." };
   }
   const body = read(text);
   if (response.ok && (body !== null || text === "")) return { ok: true, status: response.status, body };

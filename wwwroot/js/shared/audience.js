@@ -1,6 +1,6 @@
 // The room in one line: how many there are, and what their last refresh got.
+import { getJson } from "./api.js";
 import { el, setText } from "./dom.js";
-import { rooted } from "./root.js";
 
 const EVERY_MS = 1000, TIMEOUT_MS = 4000, PROMPT_MS = 15_000;
 
@@ -47,15 +47,8 @@ export function refreshWords(answers, seconds) {
 }
 
 /** What the application knows of them, or null when it did not answer: the link's own words say that nothing comes. */
-export async function askAudience(tiles = 0) {
-  try {
-    const response = await fetch(`${rooted("/api/v1/audience")}?tiles=${tiles}`, {
-      cache: "no-store", headers: { Accept: "application/json" }, signal: AbortSignal.timeout(TIMEOUT_MS),  // a dead network says nothing
-    });
-    return response.ok ? await response.json() : null;
-  } catch {
-    return null;
-  }
+export function askAudience(tiles = 0) {
+  return getJson(`/api/v1/audience?tiles=${tiles}`, AbortSignal.timeout(TIMEOUT_MS));  // a dead network says nothing
 }
 
 /** Asks only while it is looked at. */

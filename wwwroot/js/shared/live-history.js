@@ -1,7 +1,7 @@
 // @ts-check
 // Keeps the last minutes of the timeline. The diagram and the bands of a page share this one poller.
+import { getJson } from "./api.js";
 import { emptyHistory, extendHistory, historyOf, trimHistory } from "./history.js";
-import { rooted } from "./root.js";
 
 const POLL_MS = 1000, TIMEOUT_MS = 5000, MINUTES = 15, KEPT_MS = MINUTES * 60_000;
 
@@ -23,16 +23,10 @@ export function liveHistory(feed) {
 async function poll() {
   const base = history, isFirst = base === emptyHistory;
   [isPolling, polledAt] = [true, performance.now()];
-  try {
-    const query = isFirst ? `minutes=${MINUTES}` : `after=${lastSecond}&events=${lastEvent}`;
-    const response = await fetch(`${rooted("/api/v1/timeline")}?${query}`, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
-    const answer = response.ok ? await response.json() : null;
-    if (answer !== null && history === base) accept(answer, isFirst);
-  } catch {
-    // The page already reports a lost connection, and the next call retries.
-  } finally {
-    isPolling = false;
-  }
+  const query = isFirst ? `minutes=${MINUTES}` : `after=${lastSecond}&events=${lastEvent}`;
+  const answer = await getJson(`/api/v1/timeline?${query}`, AbortSignal.timeout(TIMEOUT_MS));
+  isPolling = false;
+  if (answer !== null && history === base) accept(answer, isFirst);
 }
 
 function accept(answer, isFirst) {

@@ -1,7 +1,7 @@
 // @ts-check
 // Reads /api/v1/timeline incrementally. The timeline is not part of the feed, because the feed goes to every phone in the room.
+import { getJson } from "./api.js";
 import { emptyData, extend } from "./chart-data.js";
-import { rooted } from "./root.js";
 
 const KEPT_SECONDS = 3600, TIMEOUT_MS = 10_000;
 
@@ -23,15 +23,8 @@ export function createTimelineClient() {
   async function read() {
     const lastSecond = data.at.at(-1), resetsBefore = resets;
     const from = lastSecond === undefined ? `minutes=${KEPT_SECONDS / 60}` : `after=${lastSecond}`;
-    let body;
-    try {
-      const url = `${rooted("/api/v1/timeline")}?${from}&events=${lastEvent}`;
-      const response = await fetch(url, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
-      if (!response.ok) return null;
-      body = await response.json();
-    } catch {
-      return null; // The page's header already reports the lost connection.
-    }
+    const body = await getJson(`/api/v1/timeline?${from}&events=${lastEvent}`, AbortSignal.timeout(TIMEOUT_MS));
+    if (body === null) return null;
     if (body.lastEvent < lastEvent) reset();
     if (resets !== resetsBefore) return null;
     data = extend(data, body, KEPT_SECONDS);
