@@ -2,7 +2,7 @@
 // Starts a cluster's next action. In the lab one click is enough. The plan comes first, in a dialog, if the clusters are real, if it has a
 // warning, or if a guard objects.
 import { planOperation, startOperation } from "../shared/api.js";
-import { el, setText } from "../shared/dom.js";
+import { el, setNotice, setText } from "../shared/dom.js";
 import { controls } from "./connection.js";
 import { createPlanner } from "./planner.js";
 
@@ -43,7 +43,7 @@ export function createActionDialog({ onSignedOut }) {
     setText(title, action.label);
     setText(confirm, action.name);
     planner.onChoice();
-    if (response) planner.showError(response.sentence);
+    if (response) setNotice(planner.error, response.sentence);
     document.body.append(dialog);
     dialog.showModal();
   }

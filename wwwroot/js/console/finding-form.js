@@ -1,7 +1,7 @@
 // @ts-check
 // In hidden mode, a team submits what it thinks caused the outage. This needs no sign-in.
 import { submitFinding } from "../shared/api.js";
-import { el, setSentence } from "../shared/dom.js";
+import { el, setNotice, setSentence } from "../shared/dom.js";
 import { timeOfDay } from "../shared/format.js";
 import { controls } from "./connection.js";
 import { createSelect } from "./form-fields.js";
@@ -29,8 +29,7 @@ export function createFindingForm(onSubmitted) {
       cluster: cluster.value(), kind: kind.value() || null, cause: cause.value, by: team.value, device: deviceId(),
     });
     button.disabled = false;
-    error.hidden = response.ok;
-    setSentence(error, response.ok ? "" : `Not submitted. ${response.sentence}`);
+    setNotice(error, response.ok ? "" : `Not submitted. ${response.sentence}`);
     setSentence(receipt, response.ok
       ? `Submitted at ${timeOfDay(response.body.at)} as ${response.body.by}. Your last finding counts.` : "");
     if (!response.ok) return;

@@ -1,7 +1,7 @@
 // @ts-check
 // What the lessons add to the guide: the lines to say in a talk, the ways on beside the filled button, and the clicker.
 import { closeLesson } from "../shared/api.js";
-import { el, keyed, setSentence } from "../shared/dom.js";
+import { el, keyed, setNotice } from "../shared/dom.js";
 import { createLessonClicker } from "../shared/lessons.js";
 import { onSingleClick } from "./cluster-actions.js";
 import { controls } from "./connection.js";
@@ -20,13 +20,7 @@ export function createLessonGuide({ notes, onAction, onSignedOut }) {
   async function report(request) {
     const response = await request;
     if (response.status === 401) return onSignedOut();
-    showError(response.ok ? "" : response.sentence);
-  }
-
-  /** @param {string} text */
-  function showError(text) {
-    setSentence(error, text);
-    error.hidden = text === "";
+    setNotice(error, response.ok ? "" : response.sentence);
   }
 
   /** The line for a result claims what was announced, so another result has none. @param {Lesson | null} lesson */
@@ -57,7 +51,7 @@ export function createLessonGuide({ notes, onAction, onSignedOut }) {
     /** Outside a talk the keys are left to the page, so that they scroll it. @param {KeyboardEvent} event */
     onKey(event) {
       const command = isTalk ? clicker.commandOf(event, canScroll(ways)) : null;
-      if (command === "scroll") showError("Page Down scrolls this window. To start the lesson, press → or the button.");
+      if (command === "scroll") setNotice(error, "Page Down scrolls this window. To start the lesson, press → or the button.");
       if (command === null || command === "scroll") return;
       event.preventDefault();
       if (!event.repeat && command !== "wait") void report(clicker.send(command));
@@ -66,7 +60,7 @@ export function createLessonGuide({ notes, onAction, onSignedOut }) {
     show(feed, lesson) {
       isTalk = Boolean(feed.outage.ending?.story);
       const screen = clicker.show(feed);
-      if (screen !== shown) showError("");
+      if (screen !== shown) setNotice(error, "");
       shown = screen;
       showLines(lines, linesOf(lesson));
       const found = waysOf(feed, lesson);

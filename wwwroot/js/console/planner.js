@@ -1,7 +1,7 @@
 // @ts-check
 // Keeps the plan of a panel's request up to date, and starts the operation.
 import { planOperation, startOperation } from "../shared/api.js";
-import { el, sentence, setSentence } from "../shared/dom.js";
+import { el, sentence, setNotice } from "../shared/dom.js";
 import { createGuard } from "./act-guard.js";
 
 /** @import { Feed, OperationRequest } from "./types.js" */
@@ -46,7 +46,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
   }
 
   function onChoice() {
-    showError(null);
+    setNotice(error, null);
     guard.clear();
     replan();
   }
@@ -91,13 +91,13 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     if (!canStart() || body === null) return null;
     starting = true;
     render();
-    showError(null);
+    setNotice(error, null);
     const response = await startOperation(confirmed(body));
     starting = false;
     if (response.ok) guard.clear();
     else if (response.status === 401) onSignedOut();
-    else if (response.status === 0) showError(`${response.sentence} If the operation did start, its result will appear here.`);
-    else showError(`Not started. ${response.sentence}`);
+    else if (response.status === 0) setNotice(error, `${response.sentence} If the operation did start, its result will appear here.`);
+    else setNotice(error, `Not started. ${response.sentence}`);
     plannedRequest = "";
     replan();
     return response.ok ? response.body : null;
@@ -112,14 +112,8 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     return body !== null && guard.typed() ? { ...body, confirm: guard.typed() } : body;
   }
 
-  /** @param {string | null} text */
-  function showError(text) {
-    setSentence(error, text);
-    error.hidden = !text;
-  }
-
   return {
-    guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart, showError,
+    guard: guard.element, error, reasons, effects, observe, onChoice, start, canStart,
     isRefused: () => plan?.allowed === false && !plan.confirm,
     /** Returns whether the lists still show the plan of an earlier choice. */
     isOutdated: () => JSON.stringify(request()) !== plannedChoice,

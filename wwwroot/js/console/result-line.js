@@ -1,36 +1,31 @@
 // Shows an operation's result at the button that started it, with Cancel while it runs and Undo while that is possible.
 import { cancelOperation, planUndo, undoOperation } from "../shared/api.js";
 import { controls } from "./connection.js";
-import { el, setSentence, setText } from "../shared/dom.js";
+import { el, setNotice, setSentence, setText } from "../shared/dom.js";
 import { resultSentence } from "./results.js";
 
 export function createResultLine({ onSignedOut }) {
   const title = el("p.result-title"), words = el("p.result-words", { role: "status" });
-  const cancel = el("button.button-quiet", { type: "button", onclick: () => press(() => cancelOperation(shown.id)) }, "Cancel");
+  const cancel = el("button.button-quiet", { type: "button", onclick: press }, "Cancel");
   const error = el("p.act-error", { role: "alert", hidden: true });
   const undo = createUndo({ onSignedOut });
   const cancelling = controls("span", cancel);
   const element = el("div.result", { hidden: true }, title, words, cancelling, undo.element, error);
   let shown = null;
 
-  async function press(what) {
+  async function press() {
     cancel.disabled = true;
-    const answer = await what();
+    const answer = await cancelOperation(shown.id);
     cancel.disabled = false;
     if (answer.status === 401) return onSignedOut();
-    say(answer.ok ? null : answer.sentence);
-  }
-
-  function say(sentence) {
-    setSentence(error, sentence);
-    error.hidden = !sentence;
+    setNotice(error, answer.ok ? null : answer.sentence);
   }
 
   return {
     element,
     /** `operation` may be null. If `named` is set, the result names it, because the button above would start another. */
     show(operation, operations, named) {
-      if (operation?.id !== shown?.id) say(null);
+      if (operation?.id !== shown?.id) setNotice(error, null);
       shown = operation;
       element.hidden = operation === null;
       if (operation === null) return;
@@ -65,8 +60,7 @@ export function createUndo({ onSignedOut, word = "Undo" }) {
 
   function say(sentence, may) {
     planned = may;
-    setSentence(said, sentence);
-    said.hidden = !sentence;
+    setNotice(said, sentence);
     setText(button, may ? `Confirm ${word.toLowerCase()}` : word);
   }
 

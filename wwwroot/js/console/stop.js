@@ -1,5 +1,5 @@
 // The emergency stop: one press stops, the reason is asked for afterwards. While it holds everyone sees it, and why.
-import { el, setSentence } from "../shared/dom.js";
+import { el, setNotice, setSentence } from "../shared/dom.js";
 import { liftStop, stopEverything } from "../shared/api.js";
 import { controls } from "./connection.js";
 import { timeOfDay } from "../shared/format.js";
@@ -38,8 +38,7 @@ export function createStop({ onSignedOut }) {
     const answer = await what();
     press.disabled = lift.disabled = tell.disabled = false;
     if (answer.status === 401) onSignedOut();
-    setSentence(error, answer.ok ? "" : answer.sentence);
-    error.hidden = answer.ok;
+    setNotice(error, answer.ok ? "" : answer.sentence);
     refresh();
     return answer.ok;
   }

@@ -2,7 +2,7 @@
 // What a story adds to the guide: its act and its time, what to say, what comes next, and the controls.
 import { TITLES } from "../shared/acts.js";
 import { cancelOperation, getInvitation, tellStory } from "../shared/api.js";
-import { el, keyed, mark, setSentence, setText } from "../shared/dom.js";
+import { el, keyed, mark, setNotice, setSentence, setText } from "../shared/dom.js";
 import { rooted } from "../shared/root.js";
 import { actLine, currentAct, forwardCommand, isTold, nextLine } from "../shared/story.js";
 import { clusterState } from "../shared/words.js";
@@ -42,8 +42,7 @@ export function createTalkView({ notes, onSignedOut }) {
     if (command === "wait") return mark(instruction);
     const response = await (command === "stop" ? cancelOperation(story.id) : tellStory(story.id, command));
     if (response.status === 401) return onSignedOut();
-    setSentence(error, response.ok ? "" : response.sentence);
-    error.hidden = response.ok;
+    setNotice(error, response.ok ? "" : response.sentence);
     clearTimeout(errorTimer);
     errorTimer = setTimeout(() => { error.hidden = true; }, ERROR_MS);
   }

@@ -4,7 +4,7 @@ import { createFindingForm } from "../console/finding-form.js";
 import { createSelect } from "../console/form-fields.js";
 import { getDrill, getFindings, giveUp, startOperation, takeHint } from "../shared/api.js";
 import { createDiagram } from "../shared/diagram.js";
-import { el, keyed, sentence, setSentence, setText } from "../shared/dom.js";
+import { el, keyed, sentence, setNotice, setSentence, setText } from "../shared/dom.js";
 import { subscribe } from "../shared/live.js";
 import { rooted } from "../shared/root.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
@@ -65,8 +65,7 @@ async function poll() {
 /** @param {Promise<any>} request */
 async function act(request) {
   const response = await request;
-  part("error").hidden = response.ok;
-  setSentence(part("error"), response.ok ? "" : response.sentence);
+  setNotice(part("error"), response.ok ? "" : response.sentence);
   await poll();
 }
 

@@ -43,6 +43,12 @@ export function setSentence(node, text) {
   return true;
 }
 
+/** As setSentence, for a line such as an error that is hidden while it has no text. */
+export function setNotice(node, text) {
+  setSentence(node, text);
+  node.hidden = !text;
+}
+
 const MARK_MS = 300;
 const calm = typeof matchMedia === "function" ? matchMedia("(prefers-reduced-motion: reduce)") : { matches: true };
 
