@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answeredWords, clock, leadOf, outcomeOf, tallyOf } from "../../wwwroot/js/drill/drill-words.js";
+import { answeredWords, leadOf, outcomeOf, tallyOf } from "../../wwwroot/js/drill/drill-words.js";
+import { clockOf } from "../../wwwroot/js/shared/format.js";
 import { withoutCause, withoutDiagnosis } from "../../wwwroot/js/shared/conceal.js";
 
 const debrief = {
@@ -9,7 +10,7 @@ const debrief = {
 };
 
 test("the clock shows minutes and whole seconds", () => {
-  assert.deepEqual([0, 59.9, 125, 3600].map(clock), ["0:00", "0:59", "2:05", "60:00"]);
+  assert.deepEqual([0, 59.9, 125, 3600].map(clockOf), ["0:00", "0:59", "2:05", "60:00"]);
 });
 
 test("the headline tells a solved drill from one that was given up", () => {

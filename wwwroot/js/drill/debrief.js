@@ -2,7 +2,8 @@
 // The debrief of a drill that is over.
 import { showCopyLines } from "../console/copy-line.js";
 import { el, sentence } from "../shared/dom.js";
-import { clock, outcomeOf } from "./drill-words.js";
+import { clockOf } from "../shared/format.js";
+import { outcomeOf } from "./drill-words.js";
 
 /** @import { Debrief } from "./drill-words.js" */
 
@@ -17,7 +18,8 @@ export function commandList(commands) {
 /** @param {Debrief} debrief @returns {HTMLElement[]} */
 export function debriefParts(debrief) {
   const events = debrief.events.map(({ seconds, kind, cluster, text }) =>
-    el("li", { data: { kind } }, el("span.soft", {}, clock(seconds)), el("span", {}, ...sentence(cluster ? `${cluster}: ${text}` : text))));
+    el("li", { data: { kind } }, el("span.soft", {}, clockOf(seconds)),
+      el("span", {}, ...sentence(cluster ? `${cluster}: ${text}` : text))));
   const findings = debrief.findings.map(({ team, verdict, cluster, text }) =>
     el("li", {}, el("b", {}, el("bdi", {}, team), `: ${verdict}. `), `${cluster}, `, el("bdi", {}, text)));
   return [

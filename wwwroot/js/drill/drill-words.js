@@ -27,11 +27,6 @@ const TEAM_TASK = "The presenter types the kubectl commands. Say what your team 
 /** The verdicts of findings, best first, with their marks. */
 export const VERDICT_MARKS = new Map([["right", "✓"], ["incomplete", "◐"], ["unverified", "?"], ["wrong", "✗"]]);
 
-/** @param {number} seconds @returns {string} such as 2:05 */
-export function clock(seconds) {
-  return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;
-}
-
 /**
  * @param {Drill} drill
  * @param {boolean} isHidden whether an outage outside a drill would be hidden

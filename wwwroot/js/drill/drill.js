@@ -5,12 +5,13 @@ import { createSelect } from "../console/form-fields.js";
 import { getDrill, getFindings, giveUp, startOperation, takeHint } from "../shared/api.js";
 import { createDiagram } from "../shared/diagram.js";
 import { el, keyed, sentence, setNotice, setSentence, setText } from "../shared/dom.js";
+import { clockOf } from "../shared/format.js";
 import { subscribe } from "../shared/live.js";
 import { rooted } from "../shared/root.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 import { conditionLists } from "./conditions.js";
 import { commandList, debriefParts } from "./debrief.js";
-import { clock, leadOf } from "./drill-words.js";
+import { leadOf } from "./drill-words.js";
 import { findOwn, rememberFinding, verdictParts } from "./verdict.js";
 
 const POLL_MS = 500;
@@ -76,7 +77,7 @@ function show() {
   const [headline, lead] = leadOf(drill, feed.hiddenMode, document.body.dataset.role === "team");
   setSentence(part("headline"), headline);
   setSentence(part("lead"), isLost ? "DemoApp does not respond. A drill resumes when it is back." : lead);
-  setText(part("clock"), isRunning ? clock(drill.seconds) : "");
+  setText(part("clock"), isRunning ? clockOf(drill.seconds) : "");
   keyed(part("shops"), feed.clusters.map(({ name }) => name),
     (name) => el("a", { href: rooted(`/sites/${encodeURIComponent(name)}`), target: "_blank" }, `Shop in ${name}`));
 
@@ -132,6 +133,6 @@ function showNext({ available, incidents, restoring, needsReset, debrief }, isBu
   setText(startButton, debrief ? "Next" : "Start a drill");
   resetButton.hidden = !needsReset;
   const titles = incidents.map(({ number, title, bestSeconds }) =>
-    `${number}. ${title}${bestSeconds === null ? "" : ` (best ${clock(bestSeconds)})`}`);
+    `${number}. ${title}${bestSeconds === null ? "" : ` (best ${clockOf(bestSeconds)})`}`);
   incident.show(["The next unsolved one", ...titles], incident.value());
 }

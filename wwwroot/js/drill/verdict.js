@@ -1,30 +1,21 @@
 // @ts-check
 // What a team's phone shows once the answer is known.
 import { el, sentence } from "../shared/dom.js";
+import { getPreference, setPreference } from "../shared/preferences.js";
 import { VERDICT_MARKS } from "./drill-words.js";
 
 /** @import { TeamFinding } from "./drill-words.js" */
 
 const KEY = "lastFinding";
-let submitted = "";
 
 /** Notes which finding is this phone's, also for after a reload. @param {{ by: string, at: string }} receipt */
 export function rememberFinding({ by, at }) {
-  submitted = `${at} ${by}`;
-  try {
-    localStorage.setItem(KEY, submitted);
-  } catch {
-    // Without storage the finding is known until the page is reloaded.
-  }
+  setPreference(KEY, `${at} ${by}`);
 }
 
 /** @param {TeamFinding[]} findings @returns {TeamFinding | undefined} the one that this phone submitted last */
 export function findOwn(findings) {
-  try {
-    submitted = localStorage.getItem(KEY) ?? submitted;
-  } catch {
-    // The variable has all that is known.
-  }
+  const submitted = getPreference(KEY);
   return findings.find(({ team, at }) => `${at} ${team}` === submitted);
 }
 

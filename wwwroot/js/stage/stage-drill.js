@@ -1,9 +1,10 @@
 // @ts-check
 // The stage while the cause is hidden: the symptom, how many teams have answered, and the answer once the presenter presses A.
-import { VERDICT_MARKS, answeredWords, clock, tallyOf } from "../drill/drill-words.js";
+import { VERDICT_MARKS, answeredWords, tallyOf } from "../drill/drill-words.js";
 import { verdictBadge } from "../drill/verdict.js";
 import { getDrill, getFindings, revealAnswer } from "../shared/api.js";
 import { el, loadStyle, sentence } from "../shared/dom.js";
+import { clockOf } from "../shared/format.js";
 import { isLetter } from "../shared/keys.js";
 import { asset } from "../shared/root.js";
 
@@ -58,7 +59,7 @@ export function createStageDrill(diagram) {
 
       const answered = notice || `${answeredWords(round?.teams ?? 0)}${round?.open ? " Key A reveals the answer." : ""}`;
       if (drill?.status === "preparing") return ["Drill", "Preparing the incident."];
-      if (drill?.status === "running") return [`Drill ${clock(drill.seconds)}`, `${drill.symptom} ${answered}`];
+      if (drill?.status === "running") return [`Drill ${clockOf(drill.seconds)}`, `${drill.symptom} ${answered}`];
       if (drill?.restoring) return [drill.status === "solved" ? "Solved" : "Drill over", "Restoring the lab. Key A shows the answer."];
       return ["Find the cause", answered];
     },
