@@ -1,4 +1,5 @@
 using System.Globalization;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Redis;
@@ -77,12 +78,12 @@ internal static class ReportHeadline
         // Reports of earlier releases have no downtime if no attendee saw the shop return. They do have the database's.
         if (ShopsDown(report) is [_, ..] shops && (shops.All(site => Downtime(site) is not null) || DatabasesDown(report) is []))
         {
-            return ReportWords.List(shops.Select((site, index) =>
+            return Wording.List(shops.Select((site, index) =>
                 Down(report, $"{(index == 0 ? "The" : "the")} shop in {site.Site}", Downtime(site), IsShopStillDown(site))));
         }
         if (DatabasesDown(report) is [_, ..] databases)
         {
-            var outages = ReportWords.List(databases.Select(site =>
+            var outages = Wording.List(databases.Select(site =>
                 Down(report, $"testdb in {site.Site}", DatabaseDowntime(report, site), site.Times.RepairedAt is null)));
             return databases.All(site => WasServedElsewhere(report, site.Site)) ? $"{outages}, but no shop went down" : outages;
         }
@@ -148,7 +149,7 @@ internal static class ReportHeadline
         return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
     }
 
-    private static string Names(SiteReport[] sites) => ReportWords.List(sites.Select(site => site.Site));
+    private static string Names(SiteReport[] sites) => Wording.List(sites.Select(site => site.Site));
 }
 
 /// <summary>The figures at the top of the report's page.</summary>

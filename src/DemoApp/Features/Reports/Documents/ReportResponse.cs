@@ -9,22 +9,21 @@ namespace DemoApp.Features.Reports.Documents;
 /// Streams a report in chunks. The report of a long outage has hundreds of kilobytes, and a single write would grow the server's pooled
 /// buffers by that much.
 /// </summary>
-internal sealed class ReportResponse(string mediaType, int status, Func<PipeWriter, CancellationToken, Task> write) : IResult
+internal sealed class ReportResponse(string mediaType, Func<PipeWriter, CancellationToken, Task> write) : IResult
 {
     private const int ChunkSize = 8 * 1024;
 
     public static ReportResponse Json(Report report, string mediaType) => new(
-        mediaType, StatusCodes.Status200OK, (body, cancellationToken) => JsonSerializer.SerializeAsync(body, report, LiveMessage.Options, cancellationToken));
+        mediaType, (body, cancellationToken) => JsonSerializer.SerializeAsync(body, report, LiveMessage.Options, cancellationToken));
 
     public static ReportResponse Workbook(Report report, string mediaType) => new(
-        mediaType, StatusCodes.Status200OK, (body, cancellationToken) => WorkbookReport.WriteAsync(report, body.AsStream(leaveOpen: true), cancellationToken));
+        mediaType, (body, ct) => WorkbookReport.WriteAsync(report, body.AsStream(leaveOpen: true), ct));
 
-    public static ReportResponse Text(string text, string mediaType, int status = StatusCodes.Status200OK) => new(
-        mediaType, status, (body, cancellationToken) => WriteAsync(text, body, cancellationToken));
+    public static ReportResponse Text(string text, string mediaType) => new(
+        mediaType, (body, cancellationToken) => WriteAsync(text, body, cancellationToken));
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
-        httpContext.Response.StatusCode = status;
         httpContext.Response.ContentType = mediaType;
         await write(httpContext.Response.BodyWriter, httpContext.RequestAborted);
     }

@@ -80,13 +80,6 @@ internal static class ReportWords
         var whole => DurationText.ForPeople(whole),
     };
 
-    /// <summary>Joins items as "a, b and c".</summary>
-    public static string List(IEnumerable<string> items) => items.ToArray() switch
-    {
-        [_, .., var last] all => $"{string.Join(", ", all[..^1])} and {last}",
-        var all => string.Concat(all),
-    };
-
     public static string Milliseconds(double? ms) => ms is null ? NotSeen : string.Create(CultureInfo.InvariantCulture, $"{ms:0.#} ms");
 
     public static string At(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);

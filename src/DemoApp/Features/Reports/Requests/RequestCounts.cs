@@ -8,8 +8,6 @@ internal readonly record struct RequestCounts(int Ok, int Refused, int Silent, i
 {
     public int Total => Ok + Refused + Silent + Busy + Other;
 
-    public int Failed => Refused + Silent;
-
     public RequestCounts With(int status) => status switch
     {
         < 400 => this with { Ok = Ok + 1 },
