@@ -1,5 +1,5 @@
 // Shows the charts and events below the replay, up to its current position.
-import { el, keyed, setText } from "../shared/dom.js";
+import { el, keyed } from "../shared/dom.js";
 import { timeOfDay } from "../shared/format.js";
 import { emptyData, extend } from "../shared/chart-data.js";
 import { createPlots } from "../shared/chart-plots.js";
@@ -26,9 +26,8 @@ export function createRecord({ charts, events }, { report, span }) {
 
   function showEvents() {
     const seen = eventsAt(report, offset).map(spoken).filter(Boolean).slice(0, MOST_EVENTS);
-    keyed(events, seen.map((event) => String(event.sequence)), () => el("li", {}, el("time"), el("code"), el("span"))).forEach(({ node, isNew }, i) => {
-      if (isNew) fill(node, seen[i]);
-    });
+    const byKey = new Map(seen.map((event) => [String(event.sequence), event]));
+    keyed(events, [...byKey.keys()], (key) => createRow(byKey.get(key)));
   }
 
   async function prepare() {
@@ -49,14 +48,8 @@ export function createRecord({ charts, events }, { report, span }) {
   };
 }
 
-function fill(node, event) {
-  const [time, cluster, words] = node.children;
-  time.dateTime = event.at;
-  setText(time, timeOfDay(event.at, IS_UTC));
-  setText(cluster, event.cluster ?? "");
-  setText(words, event.by ? `${event.text}, by ${event.by}` : event.text);
-  if (event.state) {
-    words.className = "state";
-    words.dataset.state = event.state;
-  }
+function createRow({ at, cluster, text, state, by }) {
+  const words = by ? `${text}, by ${by}` : text;
+  return el("li", {}, el("time", { datetime: at }, timeOfDay(at, IS_UTC)), el("code", {}, cluster ?? ""),
+    state ? el("span.state", { data: { state } }, words) : el("span", {}, words));
 }
