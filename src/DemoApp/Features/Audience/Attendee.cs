@@ -5,15 +5,12 @@ namespace DemoApp.Features.Audience;
 /// <summary>
 /// What this process remembers of one attendee. Records are immutable and swapped whole; the lock is held for the swap only.
 /// </summary>
-internal sealed class Attendee(int number)
+internal sealed class Attendee
 {
     private readonly Lock gate = new();
     private ImmutableArray<Acknowledgements> sites = [];
     private ImmutableArray<WriteRecord> records = [];
     private AttendeeOutcome? last;
-
-    /// <summary>In the order they came. The cookie is a secret and stays out of what others see.</summary>
-    public int Number { get; } = number;
 
     public AttendeeOutcome? Last => Volatile.Read(ref last);
 
@@ -28,7 +25,7 @@ internal sealed class Attendee(int number)
         }
     }
 
-    public void Answered(Outcome outcome, string site, DateTimeOffset at) => Volatile.Write(ref last, new(Number, outcome, site, at));
+    public void Answered(Outcome outcome, string site, DateTimeOffset at) => Volatile.Write(ref last, new(outcome, site, at));
 
     public Acknowledgements Acknowledged(string site)
     {
@@ -113,7 +110,7 @@ internal sealed class Attendee(int number)
 /// <param name="Count">Acknowledged by this process; the others are known from the attendee's cookie.</param>
 internal readonly record struct Acknowledgements(Claim Claim, long Count);
 
-internal sealed record AttendeeOutcome(int Number, Outcome Outcome, string Site, DateTimeOffset At)
+internal sealed record AttendeeOutcome(Outcome Outcome, string Site, DateTimeOffset At)
 {
     /// <summary>A request can meet a new state shortly before the prober confirms it.</summary>
     private static readonly TimeSpan ProbeDelay = TimeSpan.FromSeconds(2);

@@ -13,7 +13,6 @@ internal sealed class AttendeeRoster(AudienceOptions options, TimeProvider time)
     private readonly int half = Math.Max(1, options.Most / 2);
     private ConcurrentDictionary<string, Attendee> young = NewGeneration();
     private ConcurrentDictionary<string, Attendee> old = NewGeneration();
-    private int numbers;
     private int places;
     private long acknowledged;
 
@@ -71,7 +70,7 @@ internal sealed class AttendeeRoster(AudienceOptions options, TimeProvider time)
                 Volatile.Write(ref young, NewGeneration());
                 places = 0;
             }
-            var attendee = old.TryGetValue(id, out var back) ? back : new Attendee(++numbers);
+            var attendee = old.TryGetValue(id, out var back) ? back : new Attendee();
             young[id] = attendee;
             places++;
             return attendee;

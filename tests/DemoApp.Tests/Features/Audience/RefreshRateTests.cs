@@ -50,7 +50,7 @@ public sealed class RefreshRateTests
     public void Attendee_IsStale_UnlessTheirRequestMetTheCurrentState(object outcome, double secondsAfterChange, bool isStale)
     {
         var change = clock.GetUtcNow();
-        var last = new AttendeeOutcome(1, (Outcome)outcome, "a", change.AddSeconds(secondsAfterChange));
+        var last = new AttendeeOutcome((Outcome)outcome, "a", change.AddSeconds(secondsAfterChange));
         Assert.Equal(isStale, last.IsStale(Outcome.Refused, change));
     }
 }

@@ -53,7 +53,7 @@ public sealed class WriteRecordTests
     [Fact]
     public void Look_ThatBeganBeforeAnother_ShowsWhatItFound_AndIsNotRemembered()
     {
-        var attendee = new Attendee(1);
+        var attendee = new Attendee();
         attendee.See(new("site-a", "site-a", Own: true, Writes: 7, Here: 7) { Issued = 7 }, Start, LostAfter);
 
         var older = attendee.See(new("site-a", "site-a", Own: true, Writes: 6, Here: 5) { Issued = 6 }, Start, LostAfter);

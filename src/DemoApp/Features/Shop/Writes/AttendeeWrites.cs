@@ -34,7 +34,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
             return Begin(context, site, id, attendee, isChange: true);
         }
         return quota.TryTakeUnit(context, hasCookie: false)
-            ? Begin(context, site, CartCookie.Give(context), new(0), isChange: true)
+            ? Begin(context, site, CartCookie.Give(context), new Attendee(), isChange: true)
             : throw OverQuota(context, "Keep the cookie named cart, and send it with each request.");
     }
 

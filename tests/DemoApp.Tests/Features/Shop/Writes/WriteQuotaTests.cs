@@ -21,7 +21,7 @@ public sealed class WriteQuotaTests
     public void Attendee_UsesAUnitForEachBlockOfWrites_UntilTheirMarksStopGrowing(int units, int allowedOf5000)
     {
         using var quota = Create(units);
-        var (http, attendee, writes) = (From("192.0.2.1"), new Attendee(1), 0);
+        var (http, attendee, writes) = (From("192.0.2.1"), new Attendee(), 0);
 
         for (; writes < 5000 && quota.TryWrite(http, attendee); writes++)
         {
