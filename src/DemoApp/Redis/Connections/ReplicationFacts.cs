@@ -4,8 +4,7 @@ using System.Globalization;
 namespace DemoApp.Redis.Connections;
 
 /// <summary>What an Active-Active database says of its links: how far each peer is behind what it has sent.</summary>
-/// <param name="Site">Its own name among the peers; null: it is no such database, or does not say.</param>
-internal sealed record ReplicationFacts(string? Site, ImmutableArray<PeerFacts> Peers)
+internal sealed record ReplicationFacts(ImmutableArray<PeerFacts> Peers)
 {
     public static ReplicationFacts Parse(string info)
     {
@@ -15,12 +14,11 @@ internal sealed record ReplicationFacts(string? Site, ImmutableArray<PeerFacts> 
             var pairs = text.Split(',').Select(pair => pair.Split('=', 2)).Where(pair => pair.Length == 2);
             var fields = pairs.ToLookup(pair => pair[0], pair => pair[1]);
             peers.Add(new(
-                fields["site"].FirstOrDefault() ?? "",
                 fields["link"].FirstOrDefault() == "up",
                 Number(fields["backlog"]),
                 TimeSpan.FromMilliseconds(Number(fields["lag_ms"]))));
         }
-        return new(DatabaseFacts.Field(info, "site"), peers.ToImmutable());
+        return new(peers.ToImmutable());
     }
 
     private static long Number(IEnumerable<string> values) =>
@@ -28,4 +26,4 @@ internal sealed record ReplicationFacts(string? Site, ImmutableArray<PeerFacts> 
 }
 
 /// <param name="Backlog">Effects sent and not acknowledged.</param>
-internal sealed record PeerFacts(string Site, bool Up, long Backlog, TimeSpan Lag);
+internal sealed record PeerFacts(bool Up, long Backlog, TimeSpan Lag);

@@ -7,6 +7,6 @@ public sealed class ReplicationFactsTests
 {
     [Fact]
     public void Peers_AreReadFromTheLabsSection() => Assert.Equal(
-        new("b", Up: true, 12, TimeSpan.FromMilliseconds(300)),
+        new(Up: true, 12, TimeSpan.FromMilliseconds(300)),
         Assert.Single(ReplicationFacts.Parse("site:a\r\npeers:1\r\npeer0:site=b,link=up,backlog=12,lag_ms=300\r\n").Peers));
 }
