@@ -29,17 +29,8 @@ internal static class RateLimiting
         services.AddSingleton(provider => CreateLimiter(provider.GetRequiredService<RateLimitOptions>()));
         services.AddOptions<RateLimiterOptions>()
             .Configure<PartitionedRateLimiter<HttpContext>>((options, limiter) => options.GlobalLimiter = limiter);
-        return services.AddRateLimiter(options =>
-        {
-            options.RejectionStatusCode = StatusCodes.Status429TooManyRequests;
-            // The response has no body yet: FailuresMiddleware adds the page or the problem document.
-            options.OnRejected = (context, _) =>
-            {
-                context.HttpContext.Response.Headers.RetryAfter = "1";
-                context.HttpContext.Response.Headers.CacheControl = "no-store";
-                return ValueTask.CompletedTask;
-            };
-        });
+        // FailuresMiddleware adds Retry-After, and the page or the problem document.
+        return services.AddRateLimiter(options => options.RejectionStatusCode = StatusCodes.Status429TooManyRequests);
     }
 
     private static PartitionedRateLimiter<HttpContext> CreateLimiter(RateLimitOptions limits)
