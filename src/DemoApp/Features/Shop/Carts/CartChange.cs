@@ -16,43 +16,35 @@ internal sealed record CartChange(CartAction Action, Product? Product, int Quant
 {
     public const int MostOfOne = 99;
 
+    /// <exception cref="BadHttpRequestException">422, with the sentence that says why it is no change.</exception>
     public static CartChange Demand(string? action, string? product, string? quantity)
     {
-        var (change, mistake) = Read(action, product, quantity);
-        return change ?? throw new BadHttpRequestException(mistake!, StatusCodes.Status422UnprocessableEntity);
-    }
-
-    /// <summary>The change, or the sentence that says why not.</summary>
-    private static (CartChange? Change, string? Mistake) Read(string? action, string? product, string? quantity)
-    {
-        CartAction? wish = action switch
+        var wish = action switch
         {
             null or "" or "add" => CartAction.Add,
             "set" => CartAction.Set,
             "remove" => CartAction.Remove,
             "order" => CartAction.Order,
-            _ => null,
+            _ => throw Mistake("The action must be add, set, remove or order."),
         };
-        if (wish is null)
-        {
-            return (null, "The action must be add, set, remove or order.");
-        }
         if (wish == CartAction.Order)
         {
-            return (new(CartAction.Order, null, 0), null);
+            return new(CartAction.Order, null, 0);
         }
         if (Catalogue.Find(product) is not { } found)
         {
-            return (null, $"There is no such product. The IDs are {string.Join(", ", Catalogue.Products.Select(known => known.Id))}.");
+            throw Mistake($"There is no such product. The IDs are {string.Join(", ", Catalogue.Products.Select(known => known.Id))}.");
         }
         if (wish == CartAction.Remove)
         {
-            return (new(CartAction.Remove, found, 0), null);
+            return new(CartAction.Remove, found, 0);
         }
         var least = wish == CartAction.Set ? 0 : 1;
         var amount = string.IsNullOrEmpty(quantity) && wish == CartAction.Add ? "1" : quantity;
         return int.TryParse(amount, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count >= least && count <= MostOfOne
-            ? (new(count == 0 ? CartAction.Remove : wish.Value, found, count), null)
-            : (null, $"The quantity must be a whole number from {least} to {MostOfOne}.");
+            ? new(count == 0 ? CartAction.Remove : wish, found, count)
+            : throw Mistake($"The quantity must be a whole number from {least} to {MostOfOne}.");
     }
+
+    private static BadHttpRequestException Mistake(string sentence) => new(sentence, StatusCodes.Status422UnprocessableEntity);
 }

@@ -16,23 +16,19 @@ internal static class RequestId
 
     private const int Longest = 64;
     private const string Rule = "The request ID must have 1 to 64 characters: A-Z, a-z, 0-9, '-', '_' or '.'.";
-    private static readonly string Process = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private static readonly SearchValues<char> Allowed =
         SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.");
 
     private static int count;
 
     /// <summary>Names this process among all that write to testdb.</summary>
-    public static string Writer => Process;
+    public static string Writer { get; } = RandomNumberGenerator.GetHexString(8, lowercase: true);
 
-    public static string Make() => string.Create(CultureInfo.InvariantCulture, $"{Process}{Interlocked.Increment(ref count):x8}");
+    public static string Make() => string.Create(CultureInfo.InvariantCulture, $"{Writer}{Interlocked.Increment(ref count):x8}");
 
     /// <summary>What the caller named the change; a fresh id when it did not.</summary>
-    public static string Demand(string? given) =>
-        Read(given) ?? throw new BadHttpRequestException(Rule, StatusCodes.Status422UnprocessableEntity);
-
-    /// <summary>Null when it is none: it becomes part of a field's name.</summary>
-    private static string? Read(string? given)
+    /// <exception cref="BadHttpRequestException">422: it is not fit to become part of a field's name.</exception>
+    public static string Demand(string? given)
     {
         if (string.IsNullOrEmpty(given))
         {
@@ -40,6 +36,8 @@ internal static class RequestId
         }
         // As a header it is a quoted string.
         var id = given is ['"', .. var inner, '"'] ? inner : given;
-        return id.Length is > 0 and <= Longest && !id.AsSpan().ContainsAnyExcept(Allowed) ? id : null;
+        return id.Length is > 0 and <= Longest && !id.AsSpan().ContainsAnyExcept(Allowed)
+            ? id
+            : throw new BadHttpRequestException(Rule, StatusCodes.Status422UnprocessableEntity);
     }
 }
