@@ -10,12 +10,10 @@ internal static class CookieText
     {
         foreach (var header in request.Headers.Cookie)
         {
-            var rest = header.AsSpan();
-            while (!rest.IsEmpty)
+            var cookies = header.AsSpan();
+            foreach (var range in cookies.Split(';'))
             {
-                var end = rest.IndexOf(';');
-                var pair = (end < 0 ? rest : rest[..end]).Trim();
-                rest = end < 0 ? [] : rest[(end + 1)..];
+                var pair = cookies[range].Trim();
                 if (pair.Length > name.Length && pair[name.Length] == '=' && pair.StartsWith(name, StringComparison.Ordinal))
                 {
                     return pair[(name.Length + 1)..];

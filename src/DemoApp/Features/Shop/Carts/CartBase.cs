@@ -29,8 +29,8 @@ internal sealed class CartBase
             return;
         }
         (At, Lines) = (entry.At, entry.Lines);
-        OrderCount = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "orders"u8)) ?? 0;
-        Since = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "since"u8)) ?? 0;
+        OrderCount = CartLines.FindNumber(Lines.Span, "orders") ?? 0;
+        Since = CartLines.FindNumber(Lines.Span, "since") ?? 0;
         Cancellations = Encoding.UTF8.GetString(CartLines.Find(Lines.Span, "cancelled"u8)).Split('+', StringSplitOptions.RemoveEmptyEntries);
         var encoded = CartLines.Find(Lines.Span, "known"u8);
         known = new long[Base64.GetMaxDecodedFromUtf8Length(encoded.Length) / sizeof(long)];
@@ -39,7 +39,7 @@ internal sealed class CartBase
             known = [];
         }
         // A base of an earlier release remembers nothing.
-        horizon = CartEntry.ParseNumber(CartLines.Find(Lines.Span, "horizon"u8)) ?? At + 1;
+        horizon = CartLines.FindNumber(Lines.Span, "horizon") ?? At + 1;
     }
 
     public long At { get; }

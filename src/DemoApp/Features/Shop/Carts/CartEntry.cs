@@ -34,7 +34,7 @@ internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, i
     public string Request => Field.Name.ToString().Split(':')[0].Split('@')[^1];
 
     /// <summary>How many orders the cart had when this one was placed. Null for an order of an earlier release.</summary>
-    public long? OrdersBefore => ParseNumber(CartLines.Find(Lines.Span, "after"u8));
+    public long? OrdersBefore => CartLines.FindNumber(Lines.Span, "after");
 
     public static HashEntry ForChange(string request, CartChange change, long at) =>
         new($"{at}@{request}:{(change.Action == CartAction.Add ? 'a' : 's')}:{change.Product!.Id}:{change.Quantity}", at);
