@@ -13,17 +13,9 @@ internal static class DatabaseFacts
         ReplicationFacts.Parse(await InfoAsync(database, "active-active"));
 
     /// <summary>CLIENT LIST; empty: it may not be asked.</summary>
-    public static async Task<string> ClientsAsync(IDatabase database)
-    {
-        try
-        {
-            return (string?)await database.ExecuteAsync("CLIENT", "LIST") ?? "";
-        }
-        catch (RedisServerException)
-        {
-            return "";
-        }
-    }
+    public static Task<string> ClientsAsync(IDatabase database) => AskAsync(database, "CLIENT", "LIST");
+
+    public static Task<string> InfoAsync(IDatabase database, string section) => AskAsync(database, "INFO", section);
 
     public static string? Field(string info, string name)
     {
@@ -37,11 +29,11 @@ internal static class DatabaseFacts
         return null;
     }
 
-    public static async Task<string> InfoAsync(IDatabase database, string section)
+    private static async Task<string> AskAsync(IDatabase database, string command, string argument)
     {
         try
         {
-            return (string?)await database.ExecuteAsync("INFO", section) ?? "";
+            return (string?)await database.ExecuteAsync(command, argument) ?? "";
         }
         catch (RedisServerException)
         {
