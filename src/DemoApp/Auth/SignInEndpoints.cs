@@ -83,9 +83,9 @@ internal static class SignInEndpoints
                 http, "Wrong passcode. Use the one printed at startup, or the setting Presenter:Passcode.",
                 StatusCodes.Status401Unauthorized);
         }
-        var signedIn = await BeginAsync(http);
+        await http.BeginSessionAsync(Presenter.AnyName);
         browsers.Remember(http);
-        return signedIn;
+        return TypedResults.LocalRedirect("~/admin");
     }
 
     /// <summary>Signs in, whichever way the presenter was known.</summary>
@@ -93,12 +93,6 @@ internal static class SignInEndpoints
     public static Task BeginSessionAsync(this HttpContext http, string name, string? link = null) => http.SignInAsync(
         Scheme, http.RequestServices.GetRequiredService<PresenterSessions>().Begin(Scheme, name, link),
             new AuthenticationProperties { IsPersistent = true });
-
-    private static async Task<IResult> BeginAsync(HttpContext http)
-    {
-        await http.BeginSessionAsync(Presenter.AnyName);
-        return TypedResults.LocalRedirect("~/admin");
-    }
 
     private static async Task<IResult> SignOutAsync(HttpContext http, PresenterSessions sessions)
     {

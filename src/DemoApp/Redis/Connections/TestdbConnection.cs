@@ -85,7 +85,10 @@ internal sealed partial class TestdbConnection(
             var fresh = await FirstAsync(now, cancellationToken);
             settings = now;
             fresh.ConnectionFailed += (_, _) => Broken?.Invoke();
-            Retire(Interlocked.Exchange(ref current, fresh));
+            if (Interlocked.Exchange(ref current, fresh) is { } old)
+            {
+                _ = RetireAsync(old);
+            }
             return null;
         }
         catch (TimeoutException error) when (error is not RedisTimeoutException)
@@ -216,14 +219,6 @@ internal sealed partial class TestdbConnection(
         string[] select = ["SELECT", $"{access.Address.ToOptions().DefaultDatabase ?? 0}"];
         var result = await RawPing.SendCommandAsync(select, access, null, options.ProbeLimit, time, cancellationToken);
         return result.Talks ? result : null;
-    }
-
-    private void Retire(ConnectionMultiplexer? old)
-    {
-        if (old is not null)
-        {
-            _ = RetireAsync(old);
-        }
     }
 
     private async Task RetireAsync(ConnectionMultiplexer old)
