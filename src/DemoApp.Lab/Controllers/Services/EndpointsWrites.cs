@@ -1,4 +1,5 @@
 using System.Net;
+using DemoApp.Lab.Controllers.Services.Slices;
 using k8s;
 using k8s.Models;
 
@@ -17,5 +18,26 @@ internal static class EndpointsWrites
             ? client.CoreV1.CreateNamespacedEndpointsAsync(wanted, ns, cancellationToken: cancellationToken)
             : client.CoreV1.ReplaceNamespacedEndpointsAsync(wanted, name, ns, cancellationToken: cancellationToken);
         return write.Unless(HttpStatusCode.Conflict);
+    }
+
+    public static async Task WriteAsync(this IKubernetes client, SlicePlan plan, string? ns, CancellationToken cancellationToken)
+    {
+        var discovery = client.DiscoveryV1;
+        foreach (var slice in plan.Create)
+        {
+            await discovery.CreateNamespacedEndpointSliceAsync(slice, ns, cancellationToken: cancellationToken);
+        }
+
+        foreach (var slice in plan.Update)
+        {
+            await discovery.ReplaceNamespacedEndpointSliceAsync(slice, slice.Metadata.Name, ns, cancellationToken: cancellationToken)
+                .Unless(HttpStatusCode.Conflict);
+        }
+
+        foreach (var slice in plan.Delete)
+        {
+            await discovery.DeleteNamespacedEndpointSliceAsync(slice.Metadata.Name, ns, cancellationToken: cancellationToken)
+                .Unless(HttpStatusCode.NotFound);
+        }
     }
 }

@@ -64,7 +64,7 @@ internal sealed class ImportWriter(ClusterContext cluster)
         {
             var contents =
                 SliceContent.Group((view.Endpoints.GetValueOrDefault(name)?.Subsets ?? []).SelectMany(MirroredSlices.EndpointsOf));
-            await ApplyAsync(SlicePlan.For(SliceMetadata(name, source), contents, own[source]), cancellationToken);
+            await cluster.Client.WriteAsync(SlicePlan.For(SliceMetadata(name, source), contents, own[source]), ns, cancellationToken);
         }
     }
 
@@ -95,24 +95,6 @@ internal sealed class ImportWriter(ClusterContext cluster)
         NamespaceProperty = ns,
         Labels = new Dictionary<string, string> { [ServiceLabel] = name, [ClusterLabel] = source, [SliceNames.ManagedBy] = Manager },
     };
-
-    private async Task ApplyAsync(SlicePlan plan, CancellationToken cancellationToken)
-    {
-        foreach (var slice in plan.Create)
-        {
-            await cluster.Client.DiscoveryV1.CreateNamespacedEndpointSliceAsync(slice, ns, cancellationToken: cancellationToken);
-        }
-        foreach (var slice in plan.Update)
-        {
-            await cluster.Client.DiscoveryV1.ReplaceNamespacedEndpointSliceAsync(
-                slice, slice.Metadata.Name, ns, cancellationToken: cancellationToken)
-                .Unless(HttpStatusCode.Conflict);
-        }
-        foreach (var slice in plan.Delete)
-        {
-            await DeleteAsync(slice, cancellationToken);
-        }
-    }
 
     private Task DeleteAsync(V1EndpointSlice slice, CancellationToken cancellationToken) =>
         cluster.Client.DiscoveryV1.DeleteNamespacedEndpointSliceAsync(slice.Metadata.Name, ns, cancellationToken: cancellationToken)

@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Lab.Controllers.Watching;
 using k8s;
 using k8s.Models;
@@ -54,28 +53,7 @@ internal sealed class SliceController(ClusterContext cluster, Informers informer
         var own = $"{SliceNames.Service}={of.Name},{SliceNames.ManagedBy}={manager}";
         var there = await cluster.Client.DiscoveryV1.ListNamespacedEndpointSliceAsync(
             of.Namespace, labelSelector: own, cancellationToken: cancellationToken);
-        await WriteAsync(of.Namespace, plan(there.Items), cancellationToken);
-    }
-
-    private async Task WriteAsync(string? ns, SlicePlan plan, CancellationToken cancellationToken)
-    {
-        var discovery = cluster.Client.DiscoveryV1;
-        foreach (var slice in plan.Create)
-        {
-            await discovery.CreateNamespacedEndpointSliceAsync(slice, ns, cancellationToken: cancellationToken);
-        }
-
-        foreach (var slice in plan.Update)
-        {
-            await discovery.ReplaceNamespacedEndpointSliceAsync(slice, slice.Metadata.Name, ns, cancellationToken: cancellationToken)
-                .Unless(HttpStatusCode.Conflict);
-        }
-
-        foreach (var slice in plan.Delete)
-        {
-            await discovery.DeleteNamespacedEndpointSliceAsync(slice.Metadata.Name, ns, cancellationToken: cancellationToken)
-                .Unless(HttpStatusCode.NotFound);
-        }
+        await cluster.Client.WriteAsync(plan(there.Items), of.Namespace, cancellationToken);
     }
 
     private static string? Label(V1EndpointSlice slice, string key) => slice.Metadata.Labels.ValueOf(key);
