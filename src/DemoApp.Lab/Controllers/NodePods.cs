@@ -10,9 +10,8 @@ internal static class NodePods
     /// <param name="rec">Its name.</param>
     public static bool IsNodeOf(this V1Pod pod, string ns, string rec) =>
         pod.Metadata.NamespaceProperty == ns
-        && pod.Metadata.Labels is { } labels
-        && labels.TryGetValue(LabNames.RoleLabel, out var role) && role == LabNames.NodeRole
-        && labels.TryGetValue(LabNames.ClusterLabel, out var cluster) && cluster == rec;
+        && pod.GetLabel(LabNames.RoleLabel) == LabNames.NodeRole
+        && pod.GetLabel(LabNames.ClusterLabel) == rec;
 
     /// <summary>Ready, and not on its way out.</summary>
     public static bool IsReady(this V1Pod pod) =>

@@ -41,5 +41,5 @@ internal sealed class ChaosResource : IKubernetesObject<V1ObjectMeta>
     public Random Chance => new(Metadata.Uid.GetHashCode(StringComparison.Ordinal));
 
     [JsonIgnore]
-    public bool IsPaused => Metadata.Annotations?.TryGetValue(PauseAnnotation, out var paused) == true && paused == "true";
+    public bool IsPaused => this.GetAnnotation(PauseAnnotation) == "true";
 }

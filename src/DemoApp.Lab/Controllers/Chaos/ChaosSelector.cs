@@ -31,5 +31,5 @@ internal sealed record ChaosSelector(
     public bool Matches(V1Pod pod) => Pods.Count > 0
         ? Pods.GetValueOrDefault(pod.Metadata.NamespaceProperty)?.Contains(pod.Metadata.Name) == true
         : Namespaces.Contains(pod.Metadata.NamespaceProperty)
-          && Labels.All(l => pod.Metadata.Labels?.TryGetValue(l.Key, out var value) == true && value == l.Value);
+          && Labels.All(l => pod.GetLabel(l.Key) == l.Value);
 }

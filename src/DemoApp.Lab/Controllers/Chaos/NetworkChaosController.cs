@@ -1,4 +1,5 @@
 using DemoApp.Lab.Controllers.Watching;
+using k8s.Models;
 using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Controllers.Chaos;
@@ -57,7 +58,7 @@ internal sealed class NetworkChaosController(
     {
         var pods = informers.Pods.Current.Values.Where(clients.Matches).ToArray();
         return pods.Length == 0 ? "spec.target: no pod matches its selector"
-            : pods.Any(pod => pod.Metadata.Labels?.TryGetValue(LabNames.RoleLabel, out var role) == true && role == LabNames.NodeRole)
+            : pods.Any(pod => pod.GetLabel(LabNames.RoleLabel) == LabNames.NodeRole)
                 ? "spec.target: selects database nodes; only the way of other pods to them is supported here"
             : null;
     }

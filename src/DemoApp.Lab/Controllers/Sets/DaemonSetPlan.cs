@@ -67,6 +67,5 @@ internal sealed record DaemonSetPlan(IReadOnlyList<V1Node> Create, IReadOnlyList
 
     private static string? NodeOf(V1Pod pod) => pod.Spec.NodeName;
 
-    private static string? HashOf(V1Pod pod) =>
-        pod.Metadata.Labels is { } labels && labels.TryGetValue("controller-revision-hash", out var hash) ? hash : null;
+    private static string? HashOf(V1Pod pod) => pod.GetLabel("controller-revision-hash");
 }

@@ -33,9 +33,9 @@ internal sealed class SliceController(ClusterContext cluster, Informers informer
     /// <summary>Every name that has Endpoints, or a mirror that may have to go.</summary>
     private ObjectKey[] Mirrored() =>
     [
-        .. informers.EndpointSlices.Everywhere.Values.Where(s => Label(s, SliceNames.ManagedBy) == SliceNames.Mirroring)
-            .Where(s => Label(s, SliceNames.Service) is not null)
-            .Select(s => new ObjectKey(s.Metadata.NamespaceProperty, Label(s, SliceNames.Service)!))
+        .. informers.EndpointSlices.Everywhere.Values.Where(s => s.GetLabel(SliceNames.ManagedBy) == SliceNames.Mirroring)
+            .Where(s => s.GetLabel(SliceNames.Service) is not null)
+            .Select(s => new ObjectKey(s.Metadata.NamespaceProperty, s.GetLabel(SliceNames.Service)!))
             .Union(informers.Endpoints.Everywhere.Keys),
     ];
 
@@ -44,7 +44,7 @@ internal sealed class SliceController(ClusterContext cluster, Informers informer
         ObjectKey of, string manager, Func<IEnumerable<V1EndpointSlice>, SlicePlan> plan, CancellationToken cancellationToken)
     {
         var seen = informers.EndpointSlices.In(of.Namespace)
-            .Where(s => Label(s, SliceNames.Service) == of.Name && Label(s, SliceNames.ManagedBy) == manager);
+            .Where(s => s.GetLabel(SliceNames.Service) == of.Name && s.GetLabel(SliceNames.ManagedBy) == manager);
         if (plan(seen).IsEmpty)
         {
             return;
@@ -55,6 +55,4 @@ internal sealed class SliceController(ClusterContext cluster, Informers informer
             of.Namespace, labelSelector: own, cancellationToken: cancellationToken);
         await cluster.Client.WriteAsync(plan(there.Items), of.Namespace, cancellationToken);
     }
-
-    private static string? Label(V1EndpointSlice slice, string key) => slice.Metadata.Labels.ValueOf(key);
 }

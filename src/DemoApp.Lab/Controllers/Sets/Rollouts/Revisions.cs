@@ -48,8 +48,7 @@ internal static class Revisions
         annotations.All(a => obj.Metadata.Annotations is { } there && there.TryGetValue(a.Key, out var value) && value == a.Value);
 
     private static int? Number(IKubernetesObject<V1ObjectMeta> obj, string annotation) =>
-        obj.Metadata.Annotations is { } all && all.TryGetValue(annotation, out var text)
-        && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+        int.TryParse(obj.GetAnnotation(annotation), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -16,8 +16,7 @@ internal static class SetPod
         && int.TryParse(pod.Metadata.Name.AsSpan(set.Metadata.Name.Length + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var n)
             ? n : -1;
 
-    public static string? Revision(V1Pod pod) =>
-        pod.Metadata.Labels is { } labels && labels.TryGetValue(RevisionLabel, out var revision) ? revision : null;
+    public static string? Revision(V1Pod pod) => pod.GetLabel(RevisionLabel);
 
     public static V1Pod Of(V1StatefulSet set, V1PodTemplateSpec template, int ordinal, string revision)
     {
