@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Lab.Controllers.Watching;
 using k8s;
 using k8s.Models;
@@ -44,7 +43,7 @@ internal sealed class PodChaosController(ClusterContext cluster, Informers infor
             var (ns, name, uid) = (pod.Metadata.NamespaceProperty, pod.Metadata.Name, pod.Metadata.Uid);
             var options = new V1DeleteOptions { GracePeriodSeconds = plan.GracePeriodSeconds, Preconditions = new() { Uid = uid } };
             await cluster.Client.CoreV1.DeleteNamespacedPodAsync(name, ns, options, cancellationToken: ct)
-                .Unless(HttpStatusCode.NotFound).Unless(HttpStatusCode.Conflict);
+                .UnlessOvertaken();
             await objects.TellAsync(chaos, "Applied", $"Successfully apply chaos for {ns}/{name}", ct);
         }
     }

@@ -1,4 +1,3 @@
-using System.Net;
 using DemoApp.Lab.Controllers.Services;
 using DemoApp.Lab.Controllers.Watching;
 using k8s;
@@ -79,8 +78,7 @@ internal sealed partial class FederationController(ClusterContext cluster, Infor
                 seen.Name, cluster.Namespace,
                 new V1DeleteOptions { Preconditions = new() { Uid = seen.Uid, ResourceVersion = seen.ResourceVersion } },
                 cancellationToken: cancellationToken)
-            .Unless(HttpStatusCode.NotFound)
-            .Unless(HttpStatusCode.Conflict);
+            .UnlessOvertaken();
 
     private async Task WarnOnceAsync(V1Service service, string why, CancellationToken cancellationToken)
     {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using DemoApp.Lab.Hosting.Data;
 
 namespace DemoApp.Lab.Hosting.Apis;
 
@@ -19,7 +20,6 @@ internal static class KubeletCertificate
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, true));
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], false));
         var made = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(1));
-        // Windows' TLS takes no key that lives in memory only.
-        return OperatingSystem.IsWindows() ? X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), null) : made;
+        return LabAuthority.ForServing(made);
     }
 }
