@@ -6,7 +6,5 @@ namespace DemoApp.Lab.Network;
 internal sealed class PortTakenException(IPEndPoint address, Exception inner)
     : IOException($"{address} is taken by another program.", inner)
 {
-    public IPEndPoint Address { get; } = address;
-
-    public int Port => Address.Port;
+    public int Port { get; } = address.Port;
 }

@@ -11,8 +11,6 @@ internal sealed class SpecReader(JsonElement of, string path, List<string> mista
 {
     private readonly HashSet<string> known = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<string> Mistakes => mistakes;
-
     public IReadOnlyList<string> Fields => [.. of.EnumerateObject().Select(p => p.Name)];
 
     public void Refuse(string field, string why) => mistakes.Add($"{path}{field}: {why}");

@@ -17,10 +17,11 @@ internal static class Templates
 
     public static bool Same(V1PodTemplateSpec left, V1PodTemplateSpec right) => Canonical(left) == Canonical(right);
 
-    public static string Hash(V1PodTemplateSpec template, int collisions = 0) => Hash(Canonical(template) + collisions, HashLength);
-
-    public static string Hash(string text, int length) =>
-        string.Concat(SHA256.HashData(Encoding.UTF8.GetBytes(text)).Take(length).Select(b => Alphabet[b % Alphabet.Length]));
+    public static string Hash(V1PodTemplateSpec template, int collisions = 0)
+    {
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(Canonical(template) + collisions));
+        return string.Concat(digest.Take(HashLength).Select(b => Alphabet[b % Alphabet.Length]));
+    }
 
     /// <summary>A copy nobody else has in hand.</summary>
     public static T Copy<T>(T value) => KubernetesJson.Deserialize<T>(KubernetesJson.Serialize(value));

@@ -22,7 +22,7 @@ internal static class Resizing
             return Rollout.Size(only) == rollout.Replicas ? Resized(rollout, only) : [new RolloutStep.Scale(only, rollout.Replicas)];
         }
 
-        return active.Length == 0 || rollout.IsRecreate || !IsDue(rollout) ? [] : Proportional(rollout, active);
+        return rollout.IsRecreate || !IsDue(rollout) ? [] : Proportional(rollout, active);
     }
 
     /// <summary>The size is right and only said wrongly.</summary>
