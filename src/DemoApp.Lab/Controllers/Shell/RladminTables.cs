@@ -14,7 +14,8 @@ internal static class RladminTables
     {
         if (options.IssuesOnly)
         {
-            view = new([.. view.Nodes.Where(n => !n.Up)], view.Database is { Phase: DatabasePhase.Active } ? null : view.Database);
+            var database = view.Database is { Phase: DatabasePhase.Active } ? null : view.Database;
+            view = view with { Nodes = [.. view.Nodes.Where(n => !n.Up)], Database = database };
         }
 
         return options.Section switch

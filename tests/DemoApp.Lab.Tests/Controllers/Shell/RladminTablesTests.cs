@@ -119,6 +119,10 @@ public sealed class RladminTablesTests
     }
 
     [Fact]
+    public void Status_IssuesOnly_KeepsTheNameOfTheDatabase() => Assert.Matches(
+        "db:2 +orders ", Status(View(DatabasePhase.Awaiting) with { DatabaseName = "orders" }, "databases", "issues_only"));
+
+    [Fact]
     public void Status_ExtraAll_AddsColumns() => Assert.Matches(
         @"(?s)HOSTNAME\s+MASTERS\s+SLAVES\s+SHARDS.*demo-clustera-0\s+1\s+0\s+1 .*REDIS_VERSION.*:11069\s+7\.4\n",
         Status(View(DatabasePhase.Active), "extra", "all"));
