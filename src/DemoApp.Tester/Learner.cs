@@ -150,8 +150,10 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
 
         bool IsReady()
         {
+            // The exit code is read once and first, so that an exit is never reported before its cause has been looked for.
+            var exitCode = application.ExitCode;
             var tls = lab.Log.TlsProblem?.At >= application.StartedAt ? lab.Log.TlsProblem : null;
-            var (exchanges, now) = (Exchanges, application.ExitCode is null ? Now : TimeSpan.MaxValue);
+            var (exchanges, now) = (Exchanges, exitCode is null ? Now : TimeSpan.MaxValue);
             var mismatch = Mismatches.FindUnexpectedPassword(exchanges, Options, now) ?? Mismatches.Find(exchanges, tls, now)
                 ?? Mismatches.FindOtherMaster(exchanges, Options, lab.Log.RequestedMaster, now);
             if (mismatch is not null)
@@ -159,7 +161,7 @@ internal sealed class Learner(TestLab lab, Application application, TextWriter o
                 throw new AppTestException(mismatch);
             }
             CheckRefusals();
-            if (application.ExitCode is { } code)
+            if (exitCode is { } code)
             {
                 var when = isRestarted ? "after its restart for the next scenario" : "before the test began";
                 throw new AppTestException($"The command exited with code {code} {when}. It must keep running.{SeedRemark}{LastError}");
