@@ -85,11 +85,23 @@ internal sealed class TestdbPipeline
         try
         {
             // StackExchange.Redis cannot take a command back, so a timeout only ends the wait. The command may still run.
-            var result = await commands(attempt.Database, attempt.Member.Route).WaitAsync(context.CancellationToken);
+            var reply = commands(attempt.Database, attempt.Member.Route).WaitAsync(context.CancellationToken);
+            // While Redis is silent, hundreds of requests time out in a second. Throwing for each would delay their answers.
+            await ((Task)reply).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (reply.IsCanceled)
+            {
+                return Fail(new TaskCanceledException(reply));
+            }
+            var result = await reply;
             selector.ReportSuccess(attempt);
             return Outcome.FromResult<object>(result);
         }
         catch (Exception error)
+        {
+            return Fail(error);
+        }
+
+        Outcome<object> Fail(Exception error)
         {
             TestdbTrace.SetError(span, error);
             selector.ReportFailure(attempt, error);
