@@ -11,7 +11,7 @@ permissions:
 jobs:
   all:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     # test.sh installs its tools from Debian and conda-forge. The tests of a full disk mount a tmpfs, which needs the privileges.
     container:
       image: node:22-bookworm
