@@ -25,8 +25,8 @@ def run(variant, **options):
     threading.Thread(target=work, args=(f"redis-py-{variant}", options)).start()
 
 
-# The default retry delay is random, so the slowest of many workers counts.
-for _ in range(24):
+# The default retry delay is random, and makes about one worker in five late. The slowest counts, so there must be many.
+for _ in range(72):
     run("defaults")
 run("timeout", socket_timeout=1, retry=Retry(NoBackoff(), 0))
 run("reconnect", retry=Retry(NoBackoff(), 0))
