@@ -17,7 +17,7 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
     /// <summary>The names of the scenarios that passed, from the JUnit file.</summary>
     public string[] Passed =>
     [
-        .. Scenarios.Where(one => one.Element("failure") is null && one.Element("error") is null).Select(NameOf),
+        .. Scenarios.Where(scenario => scenario.Element("failure") is null && scenario.Element("error") is null).Select(NameOf),
     ];
 
     /// <summary>What each scenario observed, by its name.</summary>

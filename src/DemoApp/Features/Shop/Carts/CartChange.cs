@@ -41,9 +41,11 @@ internal sealed record CartChange(CartAction Action, Product? Product, int Quant
         }
         var least = wish == CartAction.Set ? 0 : 1;
         var amount = string.IsNullOrEmpty(quantity) && wish == CartAction.Add ? "1" : quantity;
-        return int.TryParse(amount, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count >= least && count <= MostOfOne
-            ? new(count == 0 ? CartAction.Remove : wish, found, count)
-            : throw Mistake($"The quantity must be a whole number from {least} to {MostOfOne}.");
+        if (!int.TryParse(amount, NumberStyles.None, CultureInfo.InvariantCulture, out var count) || count < least || count > MostOfOne)
+        {
+            throw Mistake($"The quantity must be a whole number from {least} to {MostOfOne}.");
+        }
+        return new(count == 0 ? CartAction.Remove : wish, found, count);
     }
 
     private static BadHttpRequestException Mistake(string sentence) => new(sentence, StatusCodes.Status422UnprocessableEntity);
