@@ -41,7 +41,7 @@ internal static class PhoneLoadTime
             Figure.AtMost("requests for a refresh of the shop or the fail page", Math.Max(refresh.Requests, failureRefresh.Requests), 3),
             Figure.AtMost("time until a refresh is complete", Math.Max(refresh.Seconds, failureRefresh.Seconds), 0.6, "s"),
             Figure.AtMost("time until the first visit is complete", first.Seconds, 2, "s", $"{first.Requests} requests"),
-            Figure.AtMost("time until the first fail page has its pods and cause", firstFailure.Seconds, 0.8, "s"),
+            Figure.AtMost("time until the first fail page shows the pods and the cause", firstFailure.Seconds, 0.8, "s"),
             Figure.WithoutLimit("time until a refresh of the console is complete", consoleRefresh.Seconds, "s", Compare(firstConsole)),
             Figure.WithoutLimit("time until a refresh of the stage is complete", stageRefresh.Seconds, "s", Compare(firstStage)),
         ];
