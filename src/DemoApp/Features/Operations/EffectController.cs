@@ -1,8 +1,12 @@
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Operations.Stories;
 
 namespace DemoApp.Features.Operations;
 
-/// <summary>Notes on each finished operation whether its result is outdated, and which kind would undo it.</summary>
+/// <summary>
+/// Notes on each finished operation whether its result is outdated, which kind would undo it, and what a story has left behind. These are
+/// one update, so that no client sees an undo without the damage that it would repair.
+/// </summary>
 internal sealed class EffectController(OperationLog log, OperationRegistry registry, OperationGuards guards) : IOperationController
 {
     public Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
@@ -18,8 +22,20 @@ internal sealed class EffectController(OperationLog log, OperationRegistry regis
         var isLatest = OperationOrder.IsLatest(view, log.Current);
         var outdated = OperationOrder.IsOutdated(view, log.Current, () => origin is null || view.Kind.IsInEffect(view, origin, world));
         var undo = isLatest && origin is not null && view.Kind.IsInEffect(view, origin, world) ? FindUndo(view, origin, world) : null;
-        log.Note(view.Id, known => known with { Undo = undo, Outdated = outdated });
+        log.Note(view.Id, known => known with { Undo = undo, Outdated = outdated, Story = WithDrift(known.Story, isLatest, world) });
         return Task.CompletedTask;
+    }
+
+    private static StoryView? WithDrift(StoryView? story, bool isLatest, ObservedState world)
+    {
+        if (story is null)
+        {
+            return null;
+        }
+
+        var left = isLatest ? StateDrift.Of(world) : [];
+        // Records compare arrays by reference, so an equal copy would be published as a change.
+        return story.Left.SequenceEqual(left) ? story : story with { Left = left };
     }
 
     private OperationKind? FindUndo(OperationView view, OperationOrigin origin, ObservedState world)

@@ -7,8 +7,7 @@ internal static class StoryEndpoints
 {
     public static IServiceCollection AddStories(this IServiceCollection services) => services
         .AddSingleton<StoryRunner>()
-        .AddSingleton<StoryMailbox>()
-        .AddSingleton<IOperationController, StoryDriftController>();
+        .AddSingleton<StoryMailbox>();
 
     public static void MapStories(RouteGroupBuilder everyone, RouteGroupBuilder presenter)
     {
