@@ -130,7 +130,6 @@ tools() { # what the tests need and the build does not, so both can go on at onc
   need firefox-esr firefox-esr
   need WebKitWebDriver webkit2gtk-driver
   need Xvfb xvfb
-  ldconfig -p 2>/dev/null | grep libnss_wrapper >/dev/null || need libnss-wrapper libnss-wrapper
   need redis-server redis-server
   need redis-cli redis-tools
   need curl curl

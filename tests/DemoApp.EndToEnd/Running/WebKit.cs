@@ -8,13 +8,14 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Running;
 
-/// <summary>
-/// Debian's WebKit on a virtual display, driven by WebDriver. It knows this machine as <see cref="Host"/>, because a loopback address is a
-/// secure context and a room's address is none.
-/// </summary>
+/// <summary>Debian's WebKit on a virtual display, driven by WebDriver.</summary>
 internal sealed class WebKit : IAsyncDisposable
 {
-    public const string Host = "shop.test";
+    /// <summary>
+    /// A room's address is no secure context, but 127.0.0.1 is one. Its IPv4-mapped form is not, and needs no name lookup. A host name would
+    /// need nss_wrapper, which sometimes fails when WebKit looks up IPv4 and IPv6 at the same time.
+    /// </summary>
+    private const string Host = "[::ffff:127.0.0.1]";
 
     /// <summary>
     /// WebDriver has no access to the console, so this runs with every look at a page. A module that failed before the first look fails
@@ -62,6 +63,10 @@ internal sealed class WebKit : IAsyncDisposable
         await SwitchToAsync(window);
         await SendAsync("window/rect", new { width, height });
         await SendAsync("url", new { url = new UriBuilder(address) { Host = Host }.Uri });
+        // The driver reports no error for a page that did not load. The browser shows the reason on about:blank.
+        await Until.SeenAsync(
+            address, () => ReadAsync("`${location.href} ${document.body?.innerText}`"),
+            page => page.StartsWith("http:", StringComparison.Ordinal));
         return window;
     }
 
@@ -118,16 +123,13 @@ internal sealed class WebKit : IAsyncDisposable
         string? FindDisplay() => screen.Text.Split('\n', StringSplitOptions.TrimEntries).FirstOrDefault(line => int.TryParse(line, out _));
         await Until.TrueAsync("the display's number", () => FindDisplay() is not null, () => screen.Text);
 
-        var (hosts, port) = (Path.Combine(home, "hosts"), FreePort());
-        await File.WriteAllTextAsync(hosts, $"127.0.0.1 {Host} localhost\n");
+        var port = FreePort();
         Start("WebKitWebDriver", [$"--port={port}"], new()
         {
             ["DISPLAY"] = $":{FindDisplay()}",
             ["HOME"] = home,
             // uPlot fails in a browser whose language is C.
             ["LC_ALL"] = "en_US.UTF-8",
-            ["LD_PRELOAD"] = "libnss_wrapper.so",
-            ["NSS_WRAPPER_HOSTS"] = hosts,
             // A container has neither a GPU nor the namespaces that the sandbox needs.
             ["WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS"] = "1",
             ["WEBKIT_DISABLE_COMPOSITING_MODE"] = "1",
