@@ -11,7 +11,7 @@ public sealed class RemovalTests
     public void Page_OnTheLabInOtherClusters_NamesAllThatTheLabLeavesThere()
     {
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "lab-cluster.md"));
-        var removal = page[page.IndexOf("**To remove it**", StringComparison.Ordinal)..page.IndexOf("### Who does what there", StringComparison.Ordinal)];
+        var removal = page[page.IndexOf("**To remove the lab**", StringComparison.Ordinal)..page.IndexOf("### Who does what there", StringComparison.Ordinal)];
 
         var left = from file in Directory.GetFiles(Path.Combine(Checkout.Root, "src", "DemoApp.Lab", "Hosting", "Manifests"), "*.yaml")
                    let manifest = Body.FromYaml(File.ReadAllText(file))
