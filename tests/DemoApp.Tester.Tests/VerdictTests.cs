@@ -57,6 +57,27 @@ public sealed class VerdictTests
     }
 
     [Theory]
+    [InlineData("|x+x+x+x+x+x+x+x+", true)]
+    [InlineData("|+x+x+x+x+x+x+x+x", true)]
+    [InlineData("|+x++x++x++x++x++", true)]
+    [InlineData("|xxxxxxxxxxxxxx++", false)]
+    [InlineData("|+x+", false)]
+    [InlineData("|x+x+++++++", false)]
+    public void Pool_IsToldOfReadOnly_OnlyWhileItKeepsAConnectionToTheReplica(string commands, bool keepsIt)
+    {
+        var seen = Observe("++|++++++++++++++++", (Incr, commands));
+        seen = seen with
+        {
+            Modes = [(seen.BeganAt, ProxyMode.ReadOnly)],
+            Exchanges = [.. seen.Exchanges.Select(exchange => exchange with { Connection = exchange.Succeeded ? 2 : 1 })],
+        };
+
+        var failure = Assert.Single(Decide(seen).Failures);
+
+        Assert.Equal(keepsIt, failure.Contains("now gets READONLY.\nThe client must replace each connection", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("|.?", Verdict.Passed)]
     [InlineData("|.+.*", Verdict.Passed)]
     [InlineData("|.+", Verdict.Failed)]

@@ -62,11 +62,24 @@ internal sealed record Observation(
     /// <summary>Whether it still waits for its response, and may yet get it in time.</summary>
     public bool IsUndecided(RequestSample request) => request.IsOpen && request.GetWait(Now) <= Options.MaxWait;
 
-    /// <summary>Returns the last reply to that work since the database's return, if it was an error.</summary>
+    /// <summary>Returns the error that the work still gets after the database's return, if any.</summary>
     public Exchange? FindError(Expectation expected)
     {
-        var last = Exchanges.LastOrDefault(exchange => exchange.RepliedAt >= ReturnedAt && expected.Matches(exchange));
-        return last?.Error is null ? null : last;
+        var replies = Exchanges.Where(exchange => exchange.RepliedAt >= ReturnedAt && expected.Matches(exchange)).ToList();
+        if (replies is [.., { Error: not null } last])
+        {
+            return last;
+        }
+
+        // A client may keep one connection to a replica while its others succeed, so the last reply alone does not tell.
+        var refusal = replies.FindLast(reply => reply.ErrorCode is "READONLY" or "EXECABORT");
+        if (refusal is null || replies[^1].SentAt - refusal.SentAt > expected.MaxPause)
+        {
+            return null;
+        }
+        var firstRefusal = replies.First(reply => reply.Connection == refusal.Connection && reply.Error is not null);
+        var alternates = replies.Exists(reply => reply.Succeeded && reply.SentAt > firstRefusal.SentAt && reply.SentAt < refusal.SentAt);
+        return alternates ? refusal : null;
     }
 
     private TimeSpan GetRestartTime(Expectation expected) => Baseline.DeclaredWorkers
