@@ -24,6 +24,14 @@ public sealed class FailurePageTests
     }
 
     [Theory]
+    [InlineData(0.9, "a moment")]
+    [InlineData(119, "119 s")]
+    [InlineData(120, "2 min")]
+    [InlineData(239, "3 min")]
+    public async Task Duration_IsInWholeMinutes_FromTwoMinutesOn(double seconds, string text) => Assert.Contains(
+        $">{text}</time>", await RenderAsync(Outage with { Since = Noon.AddSeconds(-seconds) }), StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("demo-clustera", "<code class=\"whole\">")]
     [InlineData("a-cluster-with-a-name-that-fits-no-line-of-a-phone", "<code>")]
     public async Task Name_InTheSentence_StaysWholeWhereItFits(string site, string tag) => Assert.Contains(

@@ -33,8 +33,13 @@ public sealed class FailurePageModel
     /// <summary>The word that the console and the stage also use for this kind of outage.</summary>
     internal string State => Failure.Kind == FailureKind.NoAnswer ? "Silent" : "Down";
 
-    internal string OutageDuration =>
-        (int)(Failure.At - Failure.Since!.Value).TotalSeconds is >= 1 and var seconds ? $"{seconds} s" : "a moment";
+    /// <summary>The format must match that of failure.js, which keeps counting after the page has loaded.</summary>
+    internal string OutageDuration => (int)(Failure.At - Failure.Since!.Value).TotalSeconds switch
+    {
+        < 1 => "a moment",
+        < 120 and var seconds => $"{seconds} s",
+        var seconds => $"{seconds / 60} min",
+    };
 
     /// <summary>Splits the failure's sentence into plain text and the names of services and clusters, which the page sets as code.</summary>
     internal IEnumerable<(string Text, bool IsName)> SentenceParts()
