@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
@@ -12,7 +11,10 @@ internal static class ProcessFamily
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Any other child of this process is an orphan that it has adopted.</summary>
-    private static readonly ConcurrentDictionary<int, bool> Started = new();
+    private static readonly HashSet<int> Started = [];
+
+    /// <summary>A child is in /proc before its id is known here. Without the lock, another thread could stop it as an orphan.</summary>
+    private static readonly Lock StartGate = new();
 
     public static void Start(Process process, bool adoptsOrphans)
     {
@@ -21,8 +23,11 @@ internal static class ProcessFamily
             // Linux then hands a descendant whose parent exits to this process instead of init, so that it can still be found.
             _ = Prctl(SetChildSubreaper, 1, 0, 0, 0);
         }
-        process.Start();
-        Started[process.Id] = true;
+        lock (StartGate)
+        {
+            process.Start();
+            Started.Add(process.Id);
+        }
     }
 
     /// <summary>Sends SIGTERM, and SIGKILL to what is left after the grace period.</summary>
@@ -57,7 +62,15 @@ internal static class ProcessFamily
         return [.. family];
 
         bool IsOrphan(Entry process) =>
-            includesOrphans && OperatingSystem.IsLinux() && process.Parent == Environment.ProcessId && !Started.ContainsKey(process.Id);
+            includesOrphans && OperatingSystem.IsLinux() && process.Parent == Environment.ProcessId && !WasStarted(process.Id);
+    }
+
+    private static bool WasStarted(int id)
+    {
+        lock (StartGate)
+        {
+            return Started.Contains(id);
+        }
     }
 
     private static List<Entry> ReadProc()
