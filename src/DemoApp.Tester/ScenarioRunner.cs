@@ -60,6 +60,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         lab.First.HangUpAfter = scenario.FailsOver
             ? null : WaitRules.FindHangUpDelay(Options, baseline, ClientLibrary.Find(lab.Log.Library));
 
+        using var stalls = new StallMonitor(lab.Time);
         var beganAt = Now;
         var (returnedAt, failover, checkDuring) = await PlayAsync(scenario, ct);
         var observer = new Observer(lab, application, scenario, baseline, beganAt, returnedAt) { Failover = failover };
@@ -67,7 +68,7 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
         seen = seen with { HasLostProcess = processes.Count > 0 && !processes.IsSubsetOf(application.Process!.FindFamily()) };
         if (FindSentinelTrouble(seen) is { } trouble)
         {
-            return new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] };
+            return stalls.AddTo(new(scenario, seen) { Summary = "not as planned", Gaps = [trouble] });
         }
         var result = new Judge(new(seen)).Decide();
         var remarks = await DescribeAsync(seen);
@@ -83,11 +84,11 @@ internal sealed class ScenarioRunner(TestLab lab, Application application)
             await lab.First.SetModeAsync(ProxyMode.Serving, ct);
         }
         var exits = WorkerExit.Describe(application.WorkerExits.Where(exit => exit.At >= beganAt), Options);
-        return result with
+        return stalls.AddTo(result with
         {
             Failures = [.. result.Failures, .. checkDuring.Failures, .. checkAfter.Failures],
             Remarks = [.. result.Remarks, .. remarks, .. exits, .. checkDuring.Output, .. checkAfter.Output],
-        };
+        });
     }
 
     /// <returns>Whether an application that keeps running is ready for another fault.</returns>

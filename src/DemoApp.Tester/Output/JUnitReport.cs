@@ -11,6 +11,7 @@ internal static class JUnitReport
     {
         var suite = OutputTail.ToPlainText(report.Options.Name ?? "demoapp");
         var notRun = report.Options.Scenarios.Skip(report.Results.Count).ToList();
+        var stalled = Math.Round(report.Results.Sum(result => result.Stalled.TotalSeconds), 3);
         return new(new XElement(
             "testsuites",
             new XElement(
@@ -20,6 +21,7 @@ internal static class JUnitReport
                 new XAttribute("failures", report.Count(Verdict.Failed)),
                 new XAttribute("errors", notRun.Count + report.Count(Verdict.NotJudged)),
                 new XAttribute("time", Math.Round(report.Results.Sum(result => result.Duration.TotalSeconds), 3)),
+                new XElement("properties", Property("stalledSeconds", stalled)),
                 report.Results.Select(result => Case(
                     result.Scenario, result.Duration,
                     result.Verdict switch
@@ -39,6 +41,9 @@ internal static class JUnitReport
             new XAttribute("time", Math.Round(duration.TotalSeconds, 3)),
             content);
     }
+
+    private static XElement Property(string name, double value) =>
+        new("property", new XAttribute("name", name), new XAttribute("value", value));
 
     private static XElement Problem(string kind, string message, IEnumerable<string?> lines) =>
         new(kind, new XAttribute("message", message), Join(lines));

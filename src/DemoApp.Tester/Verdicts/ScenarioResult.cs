@@ -39,6 +39,9 @@ internal sealed record ScenarioResult(Scenario Scenario, Observation? Seen)
     /// <summary>The commands behind a worker's failure, for <c>--verbose</c> and the reports.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
+    /// <summary>For how long the test's own process did not run; zero if that was too short to matter.</summary>
+    public TimeSpan Stalled { get; init; }
+
     public Verdict Verdict => this switch
     {
         { Failures: [_, ..] } => Verdict.Failed,
