@@ -205,7 +205,7 @@ report() { # project
   fi
   # xunit prints the reason on the line after each skipped test.
   sed -n '/\[SKIP\]/{n;s/^ */skipped: /;p;}' <<<"$log" | sort | uniq -c
-  grep '^Failure matrix' <<<"$log"
+  grep -E '^(Failure matrix|Repeating the run)' <<<"$log"
   # A runner that died, or found nothing to run, must not pass in silence.
   [ "$code" = 0 ] || [ "$f" != 0 ] || fail "$1 ended with code $code"
   [ "$code" != 0 ] || [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"

@@ -23,7 +23,13 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
     /// <summary>What each scenario observed, by its name.</summary>
     public Dictionary<string, string> Observed => Scenarios.ToDictionary(NameOf, scenario => scenario.Element("system-out")!.Value);
 
-    private IEnumerable<XElement> Scenarios => XDocument.Load(Path.Combine(Folder, "junit.xml")).Descendants("testcase");
+    /// <summary>It is zero if the command wrote no JUnit file, so that the test can show the command's error.</summary>
+    public double StalledSeconds =>
+        File.Exists(JUnit) ? (double)XDocument.Load(JUnit).Descendants("property").Single().Attribute("value")! : 0;
+
+    private string JUnit => Path.Combine(Folder, "junit.xml");
+
+    private IEnumerable<XElement> Scenarios => XDocument.Load(JUnit).Descendants("testcase");
 
     private static string NameOf(XElement scenario) => scenario.Attribute("name")!.Value;
 }
@@ -31,6 +37,8 @@ internal sealed record TestRun(ToolAnswer Answer, string Folder)
 /// <summary>Starts the runs that the selected tests need, several at a time, because each one mostly waits.</summary>
 public sealed class SideBySide : IAsyncDisposable
 {
+    private const int MaxAttempts = 3;
+
     private readonly SemaphoreSlim slots = new(6);
     private readonly Dictionary<string, Task<TestRun>> runs = [];
 
@@ -42,6 +50,7 @@ public sealed class SideBySide : IAsyncDisposable
         Start<SentinelTests>("sentinel", SentinelTests.GetArguments);
         Start<FrameworkTests>("frameworks", FrameworkTests.GetArguments);
         Start<QueueTests>("queues", QueueTests.GetArguments);
+        Start<StallTests>("stalls", StallTests.GetArguments);
         Start<ShapeTests>("shapes", ShapeTests.GetArguments);
     }
 
@@ -67,19 +76,31 @@ public sealed class SideBySide : IAsyncDisposable
         }
     }
 
+    /// <summary>A stall distorts the times, so it causes another attempt, whatever the verdict. A failure alone never does.</summary>
     private async Task<TestRun> RunAsync(string junit, string row, Func<string, AppTestCommand, string, string[]> getArguments)
     {
         await slots.WaitAsync();
         try
         {
-            var (test, folder) = (new AppTestCommand(), Path.GetDirectoryName(junit)!);
-            Array.ForEach(Directory.GetFiles(folder), File.Delete);
-            string[] files = ["--name", row, "--junit", junit, "--report", Path.Combine(folder, "report.html")];
-            return new(await test.RunAsync([.. files, .. getArguments(row, test, folder)]), folder);
+            var run = await RunOnceAsync();
+            for (var attempts = 1; attempts < MaxAttempts && run.StalledSeconds > 0; attempts++)
+            {
+                Console.WriteLine($"Repeating the run {row}, which stalled for {run.StalledSeconds:0.0} s");
+                run = await RunOnceAsync();
+            }
+            return run;
         }
         finally
         {
             slots.Release();
+        }
+
+        async Task<TestRun> RunOnceAsync()
+        {
+            var (test, folder) = (new AppTestCommand(), Path.GetDirectoryName(junit)!);
+            Array.ForEach(Directory.GetFiles(folder), File.Delete);
+            string[] files = ["--name", row, "--junit", junit, "--report", Path.Combine(folder, "report.html")];
+            return new(await test.RunAsync([.. files, .. getArguments(row, test, folder)]), folder);
         }
     }
 }
