@@ -63,18 +63,19 @@ public sealed class VerdictTests
     [InlineData("|xxxxxxxxxxxxxx++", false)]
     [InlineData("|+x+", false)]
     [InlineData("|x+x+++++++", false)]
-    public void Pool_IsToldOfReadOnly_OnlyWhileItKeepsAConnectionToTheReplica(string commands, bool keepsIt)
+    [InlineData("|x+x+x+x+x+x+x+x+", true, "EXECABORT")]
+    public void Pool_IsToldOfReadOnly_OnlyWhileItKeepsAConnectionToTheReplica(string commands, bool keepsIt, string error = "READONLY")
     {
         var seen = Observe("++|++++++++++++++++", (Incr, commands));
         seen = seen with
         {
             Modes = [(seen.BeganAt, ProxyMode.ReadOnly)],
-            Exchanges = [.. seen.Exchanges.Select(exchange => exchange with { Connection = exchange.Succeeded ? 2 : 1 })],
+            Exchanges = [.. seen.Exchanges.Select(one => one.Succeeded ? one with { Connection = 2 } : one with { Error = error })],
         };
 
         var failure = Assert.Single(Decide(seen).Failures);
 
-        Assert.Equal(keepsIt, failure.Contains("now gets READONLY.\nThe client must replace each connection", StringComparison.Ordinal));
+        Assert.Equal(keepsIt, failure.Contains($"now gets {error}.\nThe client must replace each connection", StringComparison.Ordinal));
     }
 
     [Theory]
