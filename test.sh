@@ -22,9 +22,8 @@ results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
 configuration=Debug tier=Full
-# A test that takes longer counts as hung. With DEMOAPP_MATRIX, one test runs all cells of a scenario.
-max_seconds=600
-[ -z "${DEMOAPP_MATRIX:-}" ] || max_seconds=1200
+# A test that takes longer counts as hung. One test may wait for repeated runs of demoapp test, or run all cells of a matrix scenario.
+max_seconds=1200
 prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 # The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
 # Debian has nginx and HAProxy in /usr/sbin, which only root has on the PATH.

@@ -19,7 +19,7 @@ internal sealed class AppTestCommand
     public Dictionary<string, string> Environment => field ??= new() { ["Clusters__0__Name"] = "production", ["PORT"] = $"{port}" };
 
     public Task<ToolAnswer> RunAsync(params string[] arguments) =>
-        Tool.RunAsync(Command[0], [.. Command[1..], .. arguments], TimeSpan.FromMinutes(4), Environment);
+        Tool.RunAsync(Command[0], [.. Command[1..], .. arguments], TimeSpan.FromMinutes(8), Environment);
 
     /// <summary>Restores SIGINT, because a shell starts its background jobs with that signal ignored.</summary>
     public Process Start(params string[] arguments) => Tool.Start("env", ["--default-signal=INT", .. Command, .. arguments], Environment);
