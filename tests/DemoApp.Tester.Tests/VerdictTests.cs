@@ -70,7 +70,7 @@ public sealed class VerdictTests
         seen = seen with
         {
             Modes = [(seen.BeganAt, ProxyMode.ReadOnly)],
-            Exchanges = [.. seen.Exchanges.Select(one => one.Succeeded ? one with { Connection = 2 } : one with { Error = error })],
+            Exchanges = [.. seen.Exchanges.Select(reply => reply.Succeeded ? reply with { Connection = 2 } : reply with { Error = error })],
         };
 
         var failure = Assert.Single(Decide(seen).Failures);
