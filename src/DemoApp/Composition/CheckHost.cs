@@ -17,7 +17,7 @@ internal static class CheckHost
     /// <summary>Leaves time for the program's start and end within 30 seconds.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(26);
 
-    /// <summary>The first probe can come before the password was read, or before a failure was diagnosed.</summary>
+    /// <summary>The first probe can come before a port-forward is ready, or before a failure was diagnosed.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(4);
 
     /// <summary>The other hosted services would listen on a port, or take over stored operations.</summary>

@@ -26,16 +26,17 @@ internal sealed partial class DatabaseFollower(
         var isFirst = true;
         while (site.Config.Redb is { } redb && !cancellationToken.IsCancellationRequested)
         {
-            var access = site.Config.Access;
             string? obstacle = null;
             try
             {
-                var account = await clusters[site.Config.Name].Credentials.ReadAsync(redb, !access.HasPassword, cancellationToken);
+                var needsPassword = !site.Config.Access.HasPassword;
+                var account = await clusters[site.Config.Name].Credentials.ReadAsync(redb, needsPassword, cancellationToken);
                 site.Config.SetRedbInfo(new(account.Port, account.Password, account.RequiresTls));
             }
             catch (Exception error) when (error is not OutOfMemoryException)
             {
-                access.SetError(obstacle = error.Message);
+                obstacle = error.Message;
+                site.Config.SetRedbError(obstacle);
             }
             if (obstacle is not null && obstacle != lastObstacle && !cancellationToken.IsCancellationRequested)
             {

@@ -17,9 +17,13 @@ internal sealed record SiteConfig(
     string Name, string Testdb, string? Federated, string? ShopUrl, AccessFiles? Files = null, string? Redb = null,
     IReadOnlyList<IPNetwork>? Nodes = null)
 {
+    private readonly TaskCompletionSource firstRedbRead = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool hasFederatedAddress = Federated is not null;
 
     public TestdbAccess Access { get; } = new(Testdb, Files ?? AccessFiles.None, Redb, Nodes);
+
+    /// <summary>Completes once the first read of the REDB has succeeded or failed, and at once if the site uses no REDB.</summary>
+    public Task FirstRedbRead => Redb is null ? Task.CompletedTask : firstRedbRead.Task;
 
     public ClusterSettings Settings { get; init; } = new("Clusters:0");
 
@@ -47,6 +51,15 @@ internal sealed record SiteConfig(
     {
         Access.SetRedbInfo(info);
         FederatedAccess.SetRedbInfo(info);
+        firstRedbRead.TrySetResult();
+    }
+
+    /// <inheritdoc cref="TestdbAccess.SetError"/>
+    public void SetRedbError(string reason)
+    {
+        Access.SetError(reason);
+        FederatedAccess.SetError(reason);
+        firstRedbRead.TrySetResult();
     }
 
     /// <summary>Leaves out the addresses, which may contain a password.</summary>

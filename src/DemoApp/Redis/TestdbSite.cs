@@ -170,6 +170,8 @@ internal sealed partial class TestdbSite : IAsyncDisposable
     /// <summary>Probes the current route, and switches when another one is requested. Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        // A probe without the REDB's port and password would report a healthy database as down.
+        await Config.FirstRedbRead.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var draining = Task.CompletedTask;
         while (!cancellationToken.IsCancellationRequested)
         {

@@ -48,6 +48,18 @@ public sealed class TestdbAccessTests
         Assert.Equal((new DnsEndPoint("testdb-federated.redis.svc", 11069), "shared"), (settings.EndPoints[0], settings.Password));
     }
 
+    [Fact]
+    public void Redb_ThatCannotBeRead_IsTheErrorOfTheFederatedServiceToo()
+    {
+        var site = new SiteConfig("a", "shop.redis.svc", null, null, Redb: "shop");
+        site.SetFederatedAddress("testdb-federated.redis.svc", 11069);
+        site.SetRedbError("not allowed");
+
+        var error = Assert.Throws<AccessException>(Assert.Single(site.TargetsOf(TestdbRoute.Federated, [site])).Access.Read);
+
+        Assert.Equal("cannot read the port and password of database shop: not allowed", error.Message);
+    }
+
     [Theory]
     [InlineData("redis://h", "h:6379", null, null, false, null)]
     [InlineData("redis://default:pw@h:1", "h:1", "default", "pw", false, null)]

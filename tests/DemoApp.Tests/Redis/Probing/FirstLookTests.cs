@@ -20,4 +20,34 @@ public sealed class FirstLookTests
         monitor.Observe(new("site-b", TestdbRoute.Own, "b:6379"), new(TestdbStatus.Refused, null, "Connection refused"));
         Assert.True(monitor.Looked.IsCompleted);
     }
+
+    [Theory]
+    [InlineData(null, "connection refused")]
+    [InlineData("not allowed", "not connected: cannot read the port and password of database shop: not allowed")]
+    public async Task Database_WhoseRedbIsBeingRead_IsUnknown_UntilThatHasEnded(string? error, string firstDetail)
+    {
+        var (ct, closed) = (TestContext.Current.CancellationToken, $"127.0.0.1:{FreePort.Next()}");
+        var waiting = new SiteConfig("site-a", closed, null, null, Redb: "shop");
+        var options = new TestdbOptions { Sites = [waiting, new("site-b", closed, null, null)], ProbeLimit = TimeSpan.FromMinutes(1) };
+        var monitor = new TestdbMonitor(options, TimeProvider.System, NullLogger<TestdbMonitor>.Instance);
+        using var sites = new TestdbSites(options, monitor, TimeProvider.System, NullLoggerFactory.Instance);
+        var probes = 0;
+        monitor.Changed += () => Interlocked.Increment(ref probes);
+
+        await sites.StartAsync(ct);
+        await Poll.UntilAsync("several probes of the site without a REDB", () => Volatile.Read(ref probes) >= 4);
+        Assert.Equal((TestdbStatus.Unknown, false), (monitor["site-a"].Status, monitor.Looked.IsCompleted));
+
+        if (error is null)
+        {
+            waiting.SetRedbInfo(new(null, "secret", UsesTls: false));
+        }
+        else
+        {
+            waiting.SetRedbError(error);
+        }
+        await Poll.UntilAsync("the first probe", () => monitor.Looked.IsCompleted);
+        Assert.Equal(firstDetail, monitor["site-a"].Detail);
+        await sites.StopAsync(ct);
+    }
 }
