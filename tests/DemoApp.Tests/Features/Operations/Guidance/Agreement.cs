@@ -16,7 +16,7 @@ internal sealed class Agreement
 
     private readonly Dictionary<(string Cluster, DateTimeOffset BeganAt), DateTimeOffset?> incidents = [];
     private readonly Dictionary<string, long?> generationWhenServing = [];
-    private DateTimeOffset storyAgreedAt;
+    private DateTimeOffset? storyDiffersSince;
 
     public void Check(ObservedState world)
     {
@@ -85,10 +85,14 @@ internal sealed class Agreement
         var waitsNeedlessly = cluster?.Phase == ClusterPhase.AwaitingRepair && story!.Next == StoryActs.Watch;
         if (story is null || (story.Position == act && (!isInOutage || act == alone) && !waitsNeedlessly) || !world.Names.All(world.IsSeen))
         {
-            storyAgreedAt = world.Now;
+            storyDiffersSince = null;
+            return;
         }
+
+        // The lag counts from the first check that sees a difference, because the clock also moves during a press, when no check runs.
+        storyDiffersSince ??= world.Now;
         Assert.True(
-            world.Now - storyAgreedAt <= Lag, $"The story is at {story?.Position}, the stage at {act}, and the cluster at {alone}.");
+            world.Now - storyDiffersSince <= Lag, $"The story is at {story.Position}, the stage at {act}, and the cluster at {alone}.");
     }
 
     private static void CheckStarts(ObservedState world)
