@@ -23,6 +23,8 @@ public sealed class TalkTests
 
         await Browsers.PressAsync(console, "Start the talk");
         await ShowsAsync("Healthy", "This is a real shop", "to start Break");
+        var breakCommand = console.Locator(".copy-lines code:visible", new() { HasText = "clusterRecovery" });
+        await Expect(breakCommand).ToHaveCountAsync(1);
         await Expect(console.GetByRole(AriaRole.Timer)).ToHaveTextAsync("0:00");
 
         // A stage that is not signed in says so. On the console, a list that has the focus does not take the clicker's keys.
@@ -55,6 +57,7 @@ public sealed class TalkTests
         await ShowsAsync("Fail over", "my cart is still there", "to start Repair");
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "needs its own recovery", "to start Reset");
+        await Expect(breakCommand).ToHaveCountAsync(0);
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator(".guide-ending")).ToBeVisibleAsync();

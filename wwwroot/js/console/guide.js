@@ -101,7 +101,9 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
       showNext(cluster, feed);
       lessons.show(feed, room.lesson);
       showOperation(cluster, feed);
-      showCopyLines(kubectl, hasEnded ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
+      // A story has its ending only after the reset. Between the repair and that, the cluster's next command would be another break.
+      const isOver = hasEnded || feed.outage.phase === "Repaired";
+      showCopyLines(kubectl, isOver ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
       void talk.checkPhones(feed.epoch);
       talk.show(story, { closing, clusters: feed.clusters, now });
       storyBar.show(story, feed.operations);

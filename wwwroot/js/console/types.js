@@ -48,6 +48,7 @@
 
 /**
  * @typedef {object} Outage
+ * @property {string} phase
  * @property {string} act
  * @property {string | null} cluster
  * @property {boolean} ended
