@@ -23,7 +23,7 @@ public sealed class CrashTests
             await using var sites = await SiteProcess.StartAsync(directory.FullName, 2, 3, Ct);
             var goal = acknowledged.Sum() + 2_000;
             var writing = Enumerable.Range(0, Writers).Select(w => WriteAsync(sites.EndPoints[w % 2], w)).ToArray();
-            await Sites.UntilAsync(() => Task.FromResult(acknowledged.Sum() >= goal));
+            await Until.SeenAsync("more writes", () => acknowledged.Sum(), count => count >= goal);
             await sites.KillAsync(Ct);
             await Task.WhenAll(writing);
         }
@@ -35,7 +35,8 @@ public sealed class CrashTests
                 for (var w = 0; w < Writers; w++)
                 {
                     var writer = w;
-                    await Sites.UntilAsync(async () => await AskAsync(at, $"GET n{writer}") >= acknowledged[writer]);
+                    await Until.SeenAsync(
+                        "every acknowledged write", () => AskAsync(at, $"GET n{writer}"), count => count >= acknowledged[writer]);
                     Assert.InRange(await AskAsync(at, $"GET n{w}"), acknowledged[w], acknowledged[w] + unanswered[w]);
                 }
             }

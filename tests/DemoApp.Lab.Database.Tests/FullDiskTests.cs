@@ -19,7 +19,7 @@ public sealed class FullDiskTests
         IDatabase[] clients = [await sites.ClientAsync(0), await sites.ClientAsync(1)];
         await clients[0].HashSetAsync("h", "f", "v");
         // A full disk also refuses replicated writes, so the hash must reach the second site first.
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         var done = new long[2];
         await Task.WhenAll(clients.Select((db, n) => IncrementUntilRefusedAsync(db, n, done, fill: disk.Fill)));
 
@@ -35,10 +35,11 @@ public sealed class FullDiskTests
         }
 
         disk.MakeRoom();
-        await Task.WhenAll(clients.Select((db, n) => Sites.UntilAsync(() => WritesAsync(db, $"n{n}"))));
+        await Task.WhenAll(clients.Select((db, n) => Until.TrueAsync("an accepted write", () => WritesAsync(db, $"n{n}"))));
         // A site accepts writes as soon as one volume has caught up; the others may need another probe.
-        await Sites.UntilAsync(() => Task.FromResult(sites.All.All(site => site.DiskProblem is null)));
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await Until.SeenAsync(
+            "no disk problem", () => sites.All.Select(site => site.DiskProblem), problems => problems.All(problem => problem is null));
+        await sites.UntilConvergedAsync();
         for (var n = 0; n < 2; n++)
         {
             Assert.Equal(done[n] + 1, (long)await clients[1 - n].StringGetAsync($"n{n}"));
@@ -74,7 +75,7 @@ public sealed class FullDiskTests
             await sites[0].SnapshotAsync(Ct);
             await db.StringSetAsync("later", "3");
             disk.MakeRoom();
-            await Sites.UntilAsync(() => Task.FromResult(sites[0].DiskProblem is null));
+            await Until.SeenAsync("no disk problem", () => sites[0].DiskProblem, problem => problem is null);
             Assert.Single(log.With($"site0: testdb runs without {pod}: No space left on device"));
             Assert.Single(log.With($"site0: {pod} caught up"));
 
@@ -106,7 +107,7 @@ public sealed class FullDiskTests
         Assert.Equal("v", await db.StringGetAsync("k"));
         Assert.Equal(Refusal, (await Assert.ThrowsAsync<RedisServerException>(() => db.StringSetAsync("k", new string('x', 10_000)))).Message);
         disk.MakeRoom();
-        await Sites.UntilAsync(() => WritesAsync(db, "n"));
+        await Until.TrueAsync("an accepted write", () => WritesAsync(db, "n"));
         Assert.Equal("v", await db.StringGetAsync("k"));
     }
 

@@ -25,7 +25,7 @@ public sealed class LargeValueTests
         _ = transaction.StringSetAsync("two", Random(3));
 #pragma warning restore SER304
         Assert.True(await transaction.ExecuteAsync());
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await AssertAllAsync(a);
         await AssertAllAsync(b);
 
@@ -71,7 +71,7 @@ public sealed class LargeValueTests
         expected[0] &= 0xBF;
         Assert.Equal(expected, (byte[]?)await a.StringGetAsync("k"));
         Assert.InRange((await a.KeyTimeToLiveAsync("k"))!.Value, TimeSpan.FromMinutes(50), TimeSpan.FromHours(1));
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.Equal(expected, (byte[]?)await b.StringGetAsync("k"));
         await a.SetAddAsync("set", "member");
         var wrong = await Assert.ThrowsAsync<RedisServerException>(() => a.StringSetRangeAsync("set", Length, "x"));
@@ -100,7 +100,7 @@ public sealed class LargeValueTests
         await Task.WhenAll(pending);
         await done.CancelAsync();
         var count = await counting;
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.Equal(count, (long)await b.StringGetAsync("n"));
         Assert.Equal((byte[]?)await a.StringGetAsync("k"), (byte[]?)await b.StringGetAsync("k"));
 
@@ -134,7 +134,7 @@ public sealed class LargeValueTests
 
             var goal = acknowledged + 5;
             var writing = WriteAsync(client.GetDatabase());
-            await Sites.UntilAsync(() => Task.FromResult(Volatile.Read(ref acknowledged) >= goal));
+            await Until.SeenAsync("more writes", () => Volatile.Read(ref acknowledged), count => count >= goal);
             await sites.KillAsync(Ct);
             await writing;
         }
@@ -174,7 +174,8 @@ public sealed class LargeValueTests
             await a.GetDatabase().StringSetAsync("k", "v");
             var before = Peak(sites.Id);
             await a.GetDatabase().StringSetRangeAsync("k", (megabytes << 20) - 1, "x");
-            await Sites.UntilAsync(async () => await b.GetDatabase().StringLengthAsync("k") == megabytes << 20);
+            await Until.SeenAsync(
+                "the replicated value", () => b.GetDatabase().StringLengthAsync("k"), length => length == megabytes << 20);
             Assert.InRange((Peak(sites.Id) - before) / megabytes, 0, 3);
         }
 

@@ -106,7 +106,7 @@ public sealed class OutOfMemoryTests
             await a.StringSetAsync(acknowledged[^1], Value);
         }
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await AllThereAsync(b, acknowledged);
         Assert.Equal(Refusal, (await Assert.ThrowsAsync<RedisServerException>(() => b.StringSetAsync("k", "v"))).Message);
     }
@@ -125,7 +125,7 @@ public sealed class OutOfMemoryTests
 
         await db.StringSetAsync("new", new byte[length]);
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.All(sites.All, site => Assert.InRange(site.UsedMemory, length, length + 1000));
     }
 

@@ -17,8 +17,9 @@ public sealed class ReplicationTests
         {
             a.StringIncrementAsync("n"), b.HashIncrementAsync("h", "f", 2), b.StringIncrementAsync("n"),
         }));
-        await Sites.UntilAsync(async () => await a.StringGetAsync("n") == 400 && await b.StringGetAsync("n") == 400);
-        await Sites.UntilAsync(async () => await a.HashGetAsync("h", "f") == 400);
+        await Until.SeenAsync("the replicated value", () => a.StringGetAsync("n"), value => value == 400);
+        await Until.SeenAsync("the replicated value", () => b.StringGetAsync("n"), value => value == 400);
+        await Until.SeenAsync("the replicated value", () => a.HashGetAsync("h", "f"), value => value == 400);
     }
 
     [Fact]
@@ -42,8 +43,9 @@ public sealed class ReplicationTests
             link.Mend();
         }
 
-        await Sites.UntilAsync(async () => await a.StringGetAsync("k") == "b" && await a.HashLengthAsync("h") == 2);
-        await Sites.UntilAsync(async () => await b.HashLengthAsync("h") == 2);
+        await Until.SeenAsync("the replicated value", () => a.StringGetAsync("k"), value => value == "b");
+        await Until.SeenAsync("the replicated value", () => a.HashLengthAsync("h"), value => value == 2);
+        await Until.SeenAsync("the replicated value", () => b.HashLengthAsync("h"), value => value == 2);
         Assert.Equal("b", await b.StringGetAsync("k"));
     }
 
@@ -64,7 +66,7 @@ public sealed class ReplicationTests
         await sites[0].ServeAsync("pod-0", Ct);
         a = await sites.ClientAsync(0);
         await a.StringIncrementAsync("n");
-        await Sites.UntilAsync(async () => (long)await b.StringGetAsync("n") >= 401);
+        await Until.SeenAsync("the replicated count", () => b.StringGetAsync("n"), count => (long)count >= 401);
         Assert.Equal(401, (long)await b.StringGetAsync("n"));
     }
 }

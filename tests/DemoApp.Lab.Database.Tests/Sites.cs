@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using DemoApp.Lab.Database;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -100,28 +99,11 @@ internal sealed class Sites : IAsyncDisposable
         return client.GetDatabase();
     }
 
-    /// <summary>The state of each site by its digests; equal when they agree on all.</summary>
-    public async Task<bool> AgreeAsync()
-    {
-        var digests = new List<(ulong, ulong)>();
-        foreach (var site in All)
-        {
-            digests.Add(await site.Live!.Writer.AskAsync(primary => (primary.Replica.ContentDigest(), primary.Replica.StateDigest())));
-        }
+    /// <summary>Waits until all sites have the same content and the same replication state.</summary>
+    public Task UntilConvergedAsync() => Until.SeenAsync("equal digests", ReadDigestsAsync, digests => digests.Distinct().Count() == 1);
 
-        return digests.Distinct().Count() == 1;
-    }
-
-    /// <summary>Polls until the condition holds, and fails with its source text after <see cref="Timeout"/>.</summary>
-    public static async Task UntilAsync(Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string source = "")
-    {
-        var started = TimeProvider.System.GetTimestamp();
-        while (!await condition())
-        {
-            Assert.True(TimeProvider.System.GetElapsedTime(started) < Timeout, $"Timed out waiting for: {source}");
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Ct);
-        }
-    }
+    public Task<(ulong Content, ulong State)[]> ReadDigestsAsync() => Task.WhenAll(All.Select(async site =>
+        await site.Live!.Writer.AskAsync(primary => (primary.Replica.ContentDigest(), primary.Replica.StateDigest()))));
 
     public async ValueTask DisposeAsync()
     {

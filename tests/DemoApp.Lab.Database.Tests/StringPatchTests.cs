@@ -21,11 +21,11 @@ public sealed class StringPatchTests
         for (var i = 1; i <= 100; i++)
         {
             var site = i / 20 % 2;
-            await Sites.UntilAsync(() => Task.FromResult(sites.Link(1 - site, site).Facts.Backlog == 0));
+            await Until.SeenAsync("no backlog", () => sites.Link(1 - site, site).Facts.Backlog, backlog => backlog == 0);
             Ask(sites, site, command.Replace("#", $"{i}", StringComparison.Ordinal));
         }
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.All(sites.All, site => Assert.InRange(site.Facts.Bytes, 1, 100_000));
         await AssertSameAfterFailoversAsync(sites, Ask(sites, 0, "GET k"));
     }
@@ -40,7 +40,7 @@ public sealed class StringPatchTests
         using var log = new LogLines();
         await using var sites = await Sites.StartAsync(2, nodes: 2, loggers: log);
         Ask(sites, 0, "SETRANGE k 99999 x");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
 
         await SetCutAsync(sites, true);
         Ask(sites, 0, earlier);
@@ -48,7 +48,7 @@ public sealed class StringPatchTests
         var expected = Ask(sites, 1, "SETRANGE k 1 b ; APPEND k b ; GET k");
         await SetCutAsync(sites, false);
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.Empty(log.With(FullState));
         await AssertSameAfterFailoversAsync(sites, expected);
     }
@@ -58,7 +58,7 @@ public sealed class StringPatchTests
     {
         await using var sites = await Sites.StartAsync(2, nodes: 2);
         Ask(sites, 0, "SETRANGE k 999999 x");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
 
         await SetCutAsync(sites, true);
         Ask(sites, 0, "SETBIT k 7 1 ; APPEND k longer");
@@ -66,7 +66,7 @@ public sealed class StringPatchTests
         var expected = Ask(sites, 1, "SETBIT k 4000000 1 ; SETRANGE k 1000009 b ; GET k");
         await SetCutAsync(sites, false);
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.All(sites.All, site => Assert.InRange(site.Facts.Bytes, 1, 10_000));
         await AssertSameAfterFailoversAsync(sites, expected);
     }
@@ -77,7 +77,7 @@ public sealed class StringPatchTests
         using var log = new LogLines();
         await using var sites = await Sites.StartAsync(2, nodes: 3, loggers: log);
         Ask(sites, 0, "SETRANGE k 99999 x");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await SetCutAsync(sites, true);
         Ask(sites, 0, "DEL k");
         await sites[0].StopNodeAsync("pod-0", snapshot: false, Ct);
@@ -85,7 +85,7 @@ public sealed class StringPatchTests
 
         Ask(sites, 1, "MULTI ; INCR n ; APPEND k b ; EXEC");
         await SetCutAsync(sites, false);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.Single(log.With(FullState));
 
         // The node that was down during the merge must be able to replay a patch of the merged string.
@@ -155,7 +155,7 @@ public sealed class StringPatchTests
         }
 
         await SetCutAsync(sites, false);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await AssertSameAfterFailoversAsync(sites, Ask(sites, 0, "GET k"));
     }
 
@@ -172,7 +172,7 @@ public sealed class StringPatchTests
         foreach (var link in sites.All.SelectMany(site => site.Links))
         {
             link.Conditions = new() { Cut = isCut };
-            await Sites.UntilAsync(() => Task.FromResult(link.IsUp != isCut));
+            await Until.SeenAsync("the link's new state", () => link.IsUp, isUp => isUp != isCut);
         }
     }
 

@@ -22,13 +22,6 @@ internal static class KubectlWords
     }
 
     /// <summary>Asks again until kubectl says it: for what the cluster does by itself in its own time.</summary>
-    public static async Task ComesToSayAsync(this RunningApi api, string arguments, Func<string, bool> expected)
-    {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(30));
-        while (!expected((await api.KubectlAsync(arguments)).Text))
-        {
-            patience.Token.ThrowIfCancellationRequested();
-        }
-    }
+    public static Task ComesToSayAsync(this RunningApi api, string arguments, Func<string, bool> expected) =>
+        Until.SeenAsync($"the expected output of kubectl {arguments}", async () => (await api.KubectlAsync(arguments)).Text, expected);
 }

@@ -65,10 +65,7 @@ public sealed class FaultProxyTests : IAsyncLifetime
         using Client old = await Client.ConnectAsync(proxy.Port), blocked = await Client.ConnectAsync(proxy.Port);
         await old.AskAsync(1, "SET k 1");
         await blocked.AskAsync(1, "PING", "BLPOP jobs 0");
-        while (!Work.Contains("BLPOP jobs open"))
-        {
-            await Task.Delay(10, Ct);
-        }
+        await Until.SeenAsync("the blocked command", () => Work, work => work.Contains("BLPOP jobs open"));
 
         await proxy.SetModeAsync(ProxyMode.ReadOnly, Ct);
         var emulated = await old.AskAsync(commands.Length, commands);

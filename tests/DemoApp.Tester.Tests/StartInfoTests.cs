@@ -57,7 +57,7 @@ public sealed class StartInfoTests : IDisposable
     private static async Task<string[]> RunAsync(ProcessStartInfo start)
     {
         await using var process = new ChildProcess(start, [], adoptsOrphans: false, TimeProvider.System);
-        await Poll.UntilAsync("the command has printed and exited", () => process.ExitCode is not null && process.GetOutput() is not []);
+        await Until.TrueAsync("the command has printed and exited", () => process.ExitCode is not null && process.GetOutput() is not []);
         return await process.ReadOutputAsync();
     }
 

@@ -136,7 +136,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
         {
             recorder.Refuse = write =>
             {
-                (IsBookkeeping(write) ? Task.CompletedTask : released.Task).Wait(Until.Patience, ct);
+                (IsBookkeeping(write) ? Task.CompletedTask : released.Task).Wait(Until.Timeout, ct);
                 return null;
             };
         }

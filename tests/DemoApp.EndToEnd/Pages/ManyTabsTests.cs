@@ -43,7 +43,7 @@ public sealed partial class ManyTabsTests(PagesLab lab) : PagesLabTests(lab)
         first.Crash += (_, _) => crashed.TrySetResult();
         var tools = await first.Context.NewCDPSessionAsync(first);
         _ = tools.SendAsync("Page.crash").ContinueWith(_ => { }, TaskScheduler.Default);
-        await crashed.Task.WaitAsync(Until.Patience, TestContext.Current.CancellationToken);
+        await crashed.Task.WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
         await Lab.Program.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
 
         await Expect(second.Locator(".route-service").First).ToHaveTextAsync("group");

@@ -38,7 +38,7 @@ internal sealed class BiDi : IAsyncDisposable
         {
             sending.Release();
         }
-        var result = await answer.Task.WaitAsync(Until.Patience);
+        var result = await answer.Task.WaitAsync(Until.Timeout);
         return result["type"]?.GetValue<string>() == "error"
             ? throw new InvalidOperationException($"{method}: {result["error"]}: {result["message"]}")
             : result["result"]!;

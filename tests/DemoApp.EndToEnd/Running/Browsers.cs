@@ -19,7 +19,7 @@ internal sealed class Browsers : IAsyncDisposable
     public static async Task<Browsers> StartAsync()
     {
         var path = PathTools.Find(Names);
-        Assertions.SetDefaultExpectTimeout((float)Until.Patience.TotalMilliseconds);
+        Assertions.SetDefaultExpectTimeout((float)Until.Timeout.TotalMilliseconds);
         var playwright = await Playwright.CreateAsync();
         return new(playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = path, Args = ["--no-sandbox", "--disable-gpu"] }));
     }
@@ -37,7 +37,7 @@ internal sealed class Browsers : IAsyncDisposable
     public async Task<IPage> OpenAsync(string address, BrowserNewContextOptions how, Func<IBrowserContext, Task>? prepare = null)
     {
         var context = await browser.NewContextAsync(how);
-        context.SetDefaultTimeout((float)Until.Patience.TotalMilliseconds);
+        context.SetDefaultTimeout((float)Until.Timeout.TotalMilliseconds);
         await (prepare?.Invoke(context) ?? Task.CompletedTask);
         var page = await context.NewPageAsync();
         page.PageError += (_, error) => complaints.Enqueue($"{page.Url}: {error}");

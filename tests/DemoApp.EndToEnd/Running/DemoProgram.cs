@@ -52,7 +52,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
 
     public Uri Address => new(ShopAddress().Match(Output).Value);
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { Timeout = Until.Patience };
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { Timeout = Until.Timeout };
 
     /// <summary>The presenter's one-time link, as printed.</summary>
     public string SignInLink => SignIn().Match(Output).Value;

@@ -55,7 +55,7 @@ internal sealed class InProcessHost : IProgramHost
     public async ValueTask DisposeAsync()
     {
         await InterruptAsync();
-        await Exit.WaitAsync(Until.Patience);
+        await Exit.WaitAsync(Until.Timeout);
     }
 
     private async Task<int> RunAsync(IReadOnlyList<string> settings)

@@ -14,7 +14,7 @@ internal sealed class PageWatch : IAsyncDisposable
 
     public PageWatch(DemoProgram program, string path)
     {
-        http = new HttpClient { Timeout = Until.Patience };
+        http = new HttpClient { Timeout = Until.Timeout };
         page = new Uri(program.Address, path);
         loop = LoopAsync();
     }

@@ -28,7 +28,7 @@ internal static partial class Tool
         using var process = Start(program, arguments, environment);
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();
-        using var deadline = new CancellationTokenSource(patience ?? Until.Patience);
+        using var deadline = new CancellationTokenSource(patience ?? Until.Timeout);
         try
         {
             await process.WaitForExitAsync(deadline.Token);

@@ -36,7 +36,7 @@ internal sealed class WebKit : IAsyncDisposable
     private const string TextOf = "(element) => element.innerText ?? element.textContent";
 
     private readonly string home = Directory.CreateTempSubdirectory("demoapp-webkit-").FullName;
-    private readonly HttpClient http = new() { Timeout = Until.Patience };
+    private readonly HttpClient http = new() { Timeout = Until.Timeout };
     private readonly Stack<(Process Process, Lines Output)> started = [];
     private string? session;
 

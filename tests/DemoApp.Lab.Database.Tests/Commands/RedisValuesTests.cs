@@ -47,7 +47,7 @@ public sealed class RedisValuesTests
 
         Assert.All(Samples, sample => Assert.Equal(sample.Reply, client.AskText(sample.Commands)));
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         using var other = new RespClient(sites[1].EndPoint);
         Assert.Equal("*[$top $0]", other.AskText("ZRANGE mixed 0 -1 WITHSCORES"));
     }
@@ -89,8 +89,8 @@ public sealed class RedisValuesTests
 
         Assert.Contains("rdb_changes_since_last_save:0", Info());
         Assert.Contains("# Commandstats is not supported in this lab", Info());
-        await Sites.UntilAsync(
-            () => Task.FromResult(Info().Any(line => line.StartsWith("db0:keys=3,expires=1,avg_ttl=9", StringComparison.Ordinal))));
+        await Until.SeenAsync(
+            "the keyspace", Info, info => info.Any(line => line.StartsWith("db0:keys=3,expires=1,avg_ttl=9", StringComparison.Ordinal)));
 
         string[] Info() => client.Ask("INFO all").Text.Split("\r\n");
     }
@@ -175,7 +175,7 @@ public sealed class RedisValuesTests
         foreach (var (index, worker) in new[] { first, second }.Index())
         {
             worker.Send(["BLPOP", "jobs", "0"]);
-            await Sites.UntilAsync(() => Task.FromResult(Info().Contains($"blocked_clients:{index + 1}")));
+            await Until.SeenAsync("the blocked client", () => Info(), info => info.Contains($"blocked_clients:{index + 1}"));
         }
 
         Assert.Equal(":0", producer.AskText("RPUSH jobs a ; LLEN jobs"));

@@ -16,7 +16,7 @@ public sealed class SmallHyperLogLogTests
             client.Ask("PFADD empty ; PFMERGE union visitors:1 visitors:2 ; COPY union copy");
         }
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await sites[1].StopNodeAsync("pod-0", snapshot: true, Sites.Ct);
         await sites[1].ServeAsync("pod-0", Sites.Ct);
 
@@ -25,7 +25,7 @@ public sealed class SmallHyperLogLogTests
             ["PFCOUNT visitors:999", "PFCOUNT copy", "PFCOUNT empty", "EXISTS empty", "PFADD copy bob"], peer.AskText));
         Assert.All(sites.All, site => Assert.InRange(site.UsedMemory, 1, 100_000));
         Assert.InRange(sites[1].Facts.Bytes, 1, 400_000);
-        Assert.True(await sites.AgreeAsync());
+        Assert.Single((await sites.ReadDigestsAsync()).Distinct());
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class RedisComparisonTests
             Reset(redis, withLargeCollections: round % 3 == 2);
             Reset(here, withLargeCollections: round % 3 == 2);
             var failure = await RunRoundAsync(new Random((round * 10) + protocol), redis, here);
-            await Sites.UntilAsync(sites.AgreeAsync);
+            await sites.UntilConvergedAsync();
             failure ??= CompareData(redis, here) ?? CompareData(redis, there);
             failures.AddRange(failure is null ? [] : [$"round {round}: {failure}"]);
         }
@@ -71,7 +71,8 @@ public sealed class RedisComparisonTests
             {
                 var key = generator.NextKey();
                 Array.ForEach([redis, testdb], client => client.Ask($"PEXPIRE {key} 1"));
-                await Sites.UntilAsync(() => Task.FromResult(redis.AskText($"EXISTS {key}") + testdb.AskText($"EXISTS {key}") == ":0:0"));
+                await Until.SeenAsync(
+                    "the expiry", () => redis.AskText($"EXISTS {key}") + testdb.AskText($"EXISTS {key}"), replies => replies == ":0:0");
             }
 
             var pipeline = Enumerable.Range(0, random.Next(1, 20)).SelectMany(_ => Wrap(generator.Next(), random)).ToArray();

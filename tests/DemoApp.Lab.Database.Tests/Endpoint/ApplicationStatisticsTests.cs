@@ -44,16 +44,18 @@ public sealed partial class ApplicationStatisticsTests
             waiting.EndSending();
         }
 
-        await Sites.UntilAsync(async () => (await ReadInfoAsync(site)).Contains("pending:1\r\n", StringComparison.Ordinal));
+        await Until.SeenAsync(
+            "a pending command", () => ReadInfoAsync(site), info => info.Contains("pending:1\r\n", StringComparison.Ordinal));
         time.Advance(TimeSpan.FromSeconds(2));
-        await Sites.UntilAsync(async () => (await ReadInfoAsync(site)).Contains("pending:0\r\n", StringComparison.Ordinal));
+        await Until.SeenAsync(
+            "no pending command", () => ReadInfoAsync(site), info => info.Contains("pending:0\r\n", StringComparison.Ordinal));
         using var check = await RawClient.ConnectAsync(site);
         await check.AskAsync("PING", "+PONG\r\n");
         using var back = await RawClient.ConnectAsync(site);
         await back.SendAsync(Named);
-        List<Row> rows = [];
-        await Sites.UntilAsync(async () =>
-            (rows = await ReadRowsAsync(site)).Sum(one => one.Held) == 2 && rows.Any(one => one is { Name: "cart", Back: >= 0 }));
+        var rows = await Until.SeenAsync(
+            "the returned client", () => ReadRowsAsync(site),
+            seen => seen.Sum(row => row.Held) == 2 && seen.Any(row => row is { Name: "cart", Back: >= 0 }));
         // Connections that gave up, and those that still waited when the database returned.
         Assert.Equal(
             [("", 1, 0), ("cart", 2, 0), ("ioredis", 1, 1), ("leaky", 1, 0), ("ledger", 1, 1)],
@@ -82,7 +84,7 @@ public sealed partial class ApplicationStatisticsTests
         await AskInVainAsync(site, "HELLO 3\r\n");
         await site.ServeAsync("pod-0", Ct);
 
-        await Sites.UntilAsync(async () => (await ReadRowsAsync(site)).Any(one => one.Unanswered + one.Shared > 0));
+        await Until.SeenAsync("an unanswered command", () => ReadRowsAsync(site), rows => rows.Any(row => row.Unanswered + row.Shared > 0));
         Assert.Equal(
             [("cart", own, shared), ("search", 0, shared)],
             (await ReadRowsAsync(site)).Select(one => (one.Name, one.Unanswered, one.Shared)));
@@ -102,7 +104,7 @@ public sealed partial class ApplicationStatisticsTests
 
         await client.SendAsync("GET k\r\nPUBLISH news x\r\nBLPOP jobs 0\r\n");
 
-        await Sites.UntilAsync(async () => Regex.IsMatch(await ReadInfoAsync(sites[0]), "commands=3,.*name=cart"));
+        await Until.SeenAsync("three commands", () => ReadInfoAsync(sites[0]), info => Regex.IsMatch(info, "commands=3,.*name=cart"));
     }
 
     [Fact]
@@ -135,7 +137,7 @@ public sealed partial class ApplicationStatisticsTests
         await client.SendAsync("SET k v\r\nINCR k\r\nEVALSHA ffffffffffffffffffffffffffffffffffffffff 0\r\nECHO end\r\n");
         await client.ReadUntilAsync("end\r\n");
 
-        await Sites.UntilAsync(async () => (await ReadRowsAsync(sites[0])).Any(one => one is { Name: "cart", Errors: 1 }));
+        await Until.SeenAsync("an error", () => ReadRowsAsync(sites[0]), rows => rows.Any(row => row is { Name: "cart", Errors: 1 }));
     }
 
     [Theory]

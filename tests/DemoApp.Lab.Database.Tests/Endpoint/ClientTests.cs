@@ -40,8 +40,9 @@ public sealed class ClientTests
         Assert.Equal("hello world", await CliAsync(sites[0], "GET", "greeting"));
         Assert.Equal("3", await CliAsync(sites[0], "SADD", "s", "a", "b", "c"));
         Assert.Contains("greeting", await CliAsync(sites[0], "--scan"), StringComparison.Ordinal);
-        await Sites.UntilAsync(async () =>
-            (await CliAsync(sites[0], "INFO", "active-active")).Contains("peer0:site=site1,link=up", StringComparison.Ordinal));
+        await Until.SeenAsync(
+            "the link", () => CliAsync(sites[0], "INFO", "active-active"),
+            info => info.Contains("peer0:site=site1,link=up", StringComparison.Ordinal));
         Assert.Contains("# Active-Active", await CliAsync(sites[0], "INFO"), StringComparison.Ordinal);
         Assert.StartsWith("ERR", await CliAsync(sites[0], "WAIT", "1", "0"), StringComparison.Ordinal);
         Assert.Contains("greeting", await CliAsync(sites[0], "-3", "--scan"), StringComparison.Ordinal);
@@ -97,7 +98,7 @@ public sealed class ClientTests
         await client.SendAsync("SUBSCRIBE a b\r\nPSUBSCRIBE c*\r\nUNSUBSCRIBE a\r\nSET k refused\r\nUNSUBSCRIBE\r\nPUNSUBSCRIBE c*\r\nSET k v\r\n");
         Assert.Contains("-ERR", await client.ReadUntilAsync("+OK\r\n"), StringComparison.Ordinal);
         var there = await sites.ClientAsync(1);
-        await Sites.UntilAsync(async () => await there.StringGetAsync("k") == "v");
+        await Until.SeenAsync("the replicated value", () => there.StringGetAsync("k"), value => value == "v");
     }
 
     private static async Task<string> CliAsync(SiteDatabase site, params string[] args)

@@ -78,7 +78,7 @@ public sealed class DangerousCommandTests
         Assert.Equal(1, await here.StringIncrementAsync("n"));
         Assert.Equal(1, await here.StringGetAsync("n"));
         var there = await sites.ClientAsync(1);
-        await Sites.UntilAsync(async () => await there.StringGetAsync("n") == 1);
+        await Until.SeenAsync("the replicated value", () => there.StringGetAsync("n"), value => value == 1);
     }
 
     [Fact]

@@ -31,8 +31,8 @@ public sealed class KilledClientTests
         using RespClient admin = new(sites[0].EndPoint), worker = new(sites[0].EndPoint);
         var id = worker.Ask("CLIENT ID").Text;
         worker.Send(["BLPOP", "jobs", "0"]);
-        await Sites.UntilAsync(() =>
-            Task.FromResult(admin.AskText("INFO clients").Contains("blocked_clients:1", StringComparison.Ordinal)));
+        await Until.SeenAsync(
+            "a blocked client", () => admin.AskText("INFO clients"), info => info.Contains("blocked_clients:1", StringComparison.Ordinal));
 
         admin.Ask($"MULTI ; CLIENT KILL ID {id} ; RPUSH jobs one ; EXEC");
 

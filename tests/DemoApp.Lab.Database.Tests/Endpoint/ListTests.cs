@@ -21,7 +21,7 @@ public sealed class ListTests
         await waiting.AskAsync("BRPOPLPUSH queue work 0", "$1\r\nc\r\n");
         await waiting.AskAsync("BLMPOP 0 2 none work LEFT COUNT 5", "*2\r\n$4\r\nwork\r\n*2\r\n$1\r\nc\r\n$1\r\nb\r\n");
         await waiting.AskAsync("BLPOP queue work 0.01", "*-1\r\n");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.False(await there.KeyExistsAsync("work"));
     }
 
@@ -66,7 +66,7 @@ public sealed class ListTests
         await using var sites = await Sites.StartAsync(2);
         var clients = new[] { await sites.ClientAsync(0), await sites.ClientAsync(1) };
         await clients[0].ListRightPushAsync("l", [.. Enumerable.Range(0, 100).Select(i => (RedisValue)(i % 10))]);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         sites.Link(0, 1).Cut();
         sites.Link(1, 0).Cut();
         foreach (var (db, name) in clients.Zip(["a", "b"]))
@@ -82,7 +82,7 @@ public sealed class ListTests
 
         sites.Link(0, 1).Mend();
         sites.Link(1, 0).Mend();
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         var list = await clients[0].ListRangeAsync("l");
         Assert.Equal(list, await clients[1].ListRangeAsync("l"));
         Assert.Contains("a29", list);

@@ -19,7 +19,7 @@ public sealed class ManyClientsTests
             await client.SendAsync(i % 2 == 0 ? "*2\r\n$3\r\nGET\r\n$100\r\nk" : $"GET k{i}\r\n");
         }));
 
-        await Sites.UntilAsync(async () => await ClientsAsync(sites) == before);
+        await Until.SeenAsync("the clients' end", () => ClientsAsync(sites), count => count == before);
         using var last = await RawClient.ConnectAsync(sites[0]);
         await last.AskAsync("DBSIZE", ":200\r\n");
     }

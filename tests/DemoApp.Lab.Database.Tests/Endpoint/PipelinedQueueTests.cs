@@ -27,7 +27,8 @@ public sealed class PipelinedQueueTests
 
             batch.Execute();
             Assert.Equal(expected, (await Task.WhenAll(replies)).Select(reply => (string?)reply));
-            await Sites.UntilAsync(async () => (await there.ListRangeAsync("q")).ToStringArray().SequenceEqual(model));
+            await Until.SeenAsync(
+                "the replicated list", () => there.ListRangeAsync("q"), items => items.ToStringArray().SequenceEqual(model));
         }
     }
 
@@ -49,7 +50,7 @@ public sealed class PipelinedQueueTests
         await client.AskAsync("RPUSH q a\r\nRPOP q 3\r\nRPOP q 3", ":1\r\n*1\r\n$1\r\na\r\n*-1\r\n");
         await client.AskAsync("RPUSH q a\r\nPEXPIRE q 20", ":1\r\n:1\r\n");
         var db = await sites.ClientAsync(0);
-        await Sites.UntilAsync(async () => !await db.KeyExistsAsync("q"));
+        await Until.TrueAsync("an empty queue", async () => !await db.KeyExistsAsync("q"));
         await client.AskAsync("LPOP q 1", "*-1\r\n");
     }
 

@@ -15,10 +15,10 @@ public sealed class ScriptTests
         await using var sites = await Sites.StartAsync(2);
         var (here, there) = (await sites.ClientAsync(0), await sites.ClientAsync(1));
         Assert.True(await here.StringSetAsync("lock", "me", TimeSpan.FromMinutes(1), When.NotExists));
-        await Sites.UntilAsync(async () => await there.KeyExistsAsync("lock"));
+        await Until.TrueAsync("the replicated lock", () => there.KeyExistsAsync("lock"));
         Assert.Equal(0, (int)await there.ScriptEvaluateAsync(Unlock, ["lock"], ["you"]));
         Assert.Equal(1, (int)await there.ScriptEvaluateAsync(Unlock, ["lock"], ["me"]));
-        await Sites.UntilAsync(async () => !await here.KeyExistsAsync("lock"));
+        await Until.TrueAsync("the released lock", async () => !await here.KeyExistsAsync("lock"));
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class ScriptTests
             Assert.Equal(i, (int)await writer.ScriptEvaluateAsync(script));
         }
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await stop.CancelAsync();
         await Task.WhenAll(readers);
     }
@@ -72,7 +72,7 @@ public sealed class ScriptTests
         using var client = await RawClient.ConnectAsync(sites[0]);
         await client.SendAsync("MULTI\r\nSET k 5\r\n" + Eval("return redis.call('incr', 'k')") + "GET k\r\nEXEC\r\n");
         await client.ExpectAsync("+OK\r\n+QUEUED\r\n+QUEUED\r\n+QUEUED\r\n*3\r\n+OK\r\n:6\r\n$1\r\n6\r\n");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
     }
 
     [Fact]

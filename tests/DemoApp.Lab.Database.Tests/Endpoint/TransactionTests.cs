@@ -11,7 +11,7 @@ public sealed class TransactionTests
         using var client = await RawClient.ConnectAsync(sites[0]);
         await client.SendAsync("MULTI\r\nSET k 5\r\nINCR k\r\nGET k\r\nHSET h f v\r\nEXEC\r\nGET k\r\n");
         await client.ExpectAsync("+OK\r\n+QUEUED\r\n+QUEUED\r\n+QUEUED\r\n+QUEUED\r\n*4\r\n+OK\r\n:6\r\n$1\r\n6\r\n:1\r\n$1\r\n6\r\n");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class TransactionTests
         await client.AskAsync("WATCH k", "+OK\r\n");
         using var remote = await RawClient.ConnectAsync(sites[1]);
         await remote.AskAsync("SET k theirs", "+OK\r\n");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await client.SendAsync("MULTI\r\nSET k mine\r\nEXEC\r\nGET k\r\n");
         await client.ExpectAsync("+OK\r\n+QUEUED\r\n*-1\r\n$6\r\ntheirs\r\n");
     }

@@ -49,10 +49,10 @@ public sealed class DiskSpaceTests
         Assert.InRange(sites[0].Facts.Bytes, 2 * 2 * 12 * Megabyte, 2 * 2 * 13 * Megabyte);
 
         sites.Link(0, 1).Mend();
-        await Sites.UntilAsync(() => Task.FromResult(sites[0].Facts.Bytes < 2 * 13 * Megabyte));
+        await Until.SeenAsync("smaller files", () => sites[0].Facts.Bytes, bytes => bytes < 2 * 13 * Megabyte);
         client.Run([.. Enumerable.Range(0, 12 * 16).Select(i => new[] { "DEL", $"k{i}" })]);
 
-        await Sites.UntilAsync(() => Task.FromResult(sites.All.All(site => site.Facts.Bytes < Megabyte)));
+        await Until.SeenAsync("small files", () => sites.All.Max(site => site.Facts.Bytes), bytes => bytes < Megabyte);
         Assert.Empty(log.With("is sending its full state"));
     }
 
@@ -72,7 +72,7 @@ public sealed class DiskSpaceTests
         await sites[0].ServeAsync("pod-0", Ct);
         sites.Link(0, 1).Mend();
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         using var peer = new RespClient(sites[1].EndPoint);
         Assert.Equal("$v", peer.AskText("GET k"));
     }

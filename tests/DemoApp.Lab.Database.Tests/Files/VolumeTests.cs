@@ -38,7 +38,7 @@ public sealed class VolumeTests
             await db.StringIncrementAsync("n");
         }
 
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await sites[0].StopNodeAsync("pod-0", snapshot: false, Ct);
         var log = NewestLog(sites);
         var bytes = await File.ReadAllBytesAsync(log, Ct);
@@ -48,7 +48,7 @@ public sealed class VolumeTests
         await sites[0].RecoverAsync("pod-0", fromDisk: true, null, Ct);
         await sites[0].ServeAsync("pod-0", Ct);
         Assert.Equal(21, await (await sites.ClientAsync(0)).StringIncrementAsync("n"));
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
     }
 
     [Fact]

@@ -34,10 +34,10 @@ public sealed class MessageReplicationTests
 
         sites.Link(0, 1).Cut();
         publisher.Ask("PUBLISH news lost");
-        await Sites.UntilAsync(() => Task.FromResult(!sites.Link(0, 1).IsUp));
+        await Until.TrueAsync("a cut link", () => !sites.Link(0, 1).IsUp);
         publisher.Ask("PUBLISH news lost");
         sites.Link(0, 1).Mend();
-        await Sites.UntilAsync(() => Task.FromResult(sites.Link(0, 1).IsUp));
+        await Until.TrueAsync("a restored link", () => sites.Link(0, 1).IsUp);
         publisher.Ask("PUBLISH news delivered");
 
         Assert.Equal("*[$message $news $delivered]", RespClient.Format(subscriber.Read()));
@@ -93,7 +93,7 @@ public sealed class MessageReplicationTests
     private static async Task<Sites> StartAsync(int count)
     {
         var sites = await Sites.StartAsync(count);
-        await Sites.UntilAsync(() => Task.FromResult(sites.All.SelectMany(site => site.Links).All(link => link.IsUp)));
+        await Until.TrueAsync("all links up", () => sites.All.SelectMany(site => site.Links).All(link => link.IsUp));
         return sites;
     }
 }

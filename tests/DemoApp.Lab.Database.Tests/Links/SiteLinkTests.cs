@@ -15,12 +15,12 @@ public sealed class SiteLinkTests
         var (a, b) = (await sites.ClientAsync(0), await sites.ClientAsync(1));
         await a.StringSetAsync("from-a", "1");
         await b.StringSetAsync("from-b", "2");
-        await Sites.UntilAsync(async () => await a.StringGetAsync("from-b") == "2");
+        await Until.SeenAsync("the replicated value", () => a.StringGetAsync("from-b"), value => value == "2");
         Assert.True((await b.StringGetAsync("from-a")).IsNull);
         Assert.Equal(1, sites.Link(0, 1).Facts.Backlog);
         sites.Link(0, 1).Mend();
-        await Sites.UntilAsync(async () => await b.StringGetAsync("from-a") == "1");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await Until.SeenAsync("the replicated value", () => b.StringGetAsync("from-a"), value => value == "1");
+        await sites.UntilConvergedAsync();
     }
 
     [Fact]
@@ -29,10 +29,12 @@ public sealed class SiteLinkTests
         await using var sites = await Sites.StartAsync(2);
         var a = await sites.ClientAsync(0);
         sites.Link(0, 1).Conditions = new LinkConditions { BytesPerSecond = 10_000 };
-        await Sites.UntilAsync(() => Task.FromResult(sites.All.All(site => site.Links[0].IsUp && site.IncomingLag == TimeSpan.Zero)));
+        await Until.SeenAsync(
+            "links without lag", () => sites.All.Select(site => (site.Links[0].IsUp, site.IncomingLag)), links => links.All(link => link == (true, TimeSpan.Zero)));
 
         await a.StringSetAsync("large", new byte[2_000_000]);
-        await Sites.UntilAsync(() => Task.FromResult(sites.Link(0, 1).IsUp && sites[1].IncomingLag > TimeSpan.FromMilliseconds(100)));
+        await Until.SeenAsync(
+            "a lag", () => (sites.Link(0, 1).IsUp, sites[1].IncomingLag), link => link is (true, { TotalMilliseconds: > 100 }));
         Assert.Equal(TimeSpan.Zero, sites[0].IncomingLag);
 
         sites.Link(0, 1).Cut();
@@ -53,7 +55,8 @@ public sealed class SiteLinkTests
 
         var (a, b) = (await sites.ClientAsync(0), await sites.ClientAsync(1));
         await Task.WhenAll(Enumerable.Range(0, 300).SelectMany(_ => new[] { a.StringIncrementAsync("n"), b.StringIncrementAsync("n") }));
-        await Sites.UntilAsync(async () => await a.StringGetAsync("n") == 600 && await b.StringGetAsync("n") == 600);
+        await Until.SeenAsync("the replicated value", () => a.StringGetAsync("n"), value => value == 600);
+        await Until.SeenAsync("the replicated value", () => b.StringGetAsync("n"), value => value == 600);
     }
 
     [Fact]
@@ -62,7 +65,7 @@ public sealed class SiteLinkTests
         await using var sites = await Sites.StartAsync(2);
         var a = await sites.ClientAsync(0);
         await a.StringSetAsync("k0", "0");
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         await sites[1].StopNodeAsync("pod-0", snapshot: false, Ct);
         await a.KeyDeleteAsync("k0");
         await a.StringSetAsync("k1", "1");
@@ -70,8 +73,9 @@ public sealed class SiteLinkTests
         await sites[0].RenewAsync(sites[0].Live!, Ct);
         await sites[1].ServeAsync("pod-0", Ct);
         var b = await sites.ClientAsync(1);
-        await Sites.UntilAsync(async () => await b.StringGetAsync("k1") == "1" && (await b.StringGetAsync("k0")).IsNull);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await Until.SeenAsync("the replicated value", () => b.StringGetAsync("k1"), value => value == "1");
+        await Until.SeenAsync("the replicated deletion", () => b.StringGetAsync("k0"), value => value.IsNull);
+        await sites.UntilConvergedAsync();
     }
 
     [Fact]
@@ -82,9 +86,10 @@ public sealed class SiteLinkTests
         await (await sites.ClientAsync(1)).StringIncrementAsync("n", 3);
         await sites.AddAsync();
         var c = await sites.ClientAsync(2);
-        await Sites.UntilAsync(async () => await c.StringGetAsync("k") == "v" && await c.StringGetAsync("n") == 3);
+        await Until.SeenAsync("the replicated value", () => c.StringGetAsync("k"), value => value == "v");
+        await Until.SeenAsync("the replicated value", () => c.StringGetAsync("n"), value => value == 3);
         await c.StringIncrementAsync("n", 4);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         Assert.Equal(7, (long)await (await sites.ClientAsync(0)).StringGetAsync("n"));
     }
 
@@ -95,7 +100,7 @@ public sealed class SiteLinkTests
         var a = await sites.ClientAsync(0);
         await a.StringSetAsync("mine", "1");
         await a.StringIncrementAsync("n", 5);
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
         foreach (var pod in new[] { "pod-0", "pod-1", "pod-2" })
         {
             await sites[0].StopNodeAsync(pod, snapshot: false, Ct);
@@ -108,6 +113,6 @@ public sealed class SiteLinkTests
         a = await sites.ClientAsync(0);
         Assert.Equal("1", await a.StringGetAsync("mine"));
         Assert.Equal(8, await a.StringIncrementAsync("n"));
-        await Sites.UntilAsync(sites.AgreeAsync);
+        await sites.UntilConvergedAsync();
     }
 }

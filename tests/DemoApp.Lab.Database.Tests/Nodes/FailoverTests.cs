@@ -29,7 +29,7 @@ public sealed class FailoverTests
                 // The endpoint went.
             }
         }).ToArray();
-        await Sites.UntilAsync(() => Task.FromResult(acknowledged > 500));
+        await Until.SeenAsync("500 writes", () => acknowledged, count => count > 500);
         await sites[0].StopNodeAsync("pod-0", snapshot: false, Ct);
         Assert.Equal(EndpointMode.Closed, sites[0].Mode);
         await sites[0].ServeAsync("pod-1", Ct);

@@ -26,7 +26,7 @@ public sealed class KubeletServerTests(RunningKubelet kubelet) : IClassFixture<R
     [Fact]
     public async Task Exec_OverSpdy_IsAgreedOn()
     {
-        using var token = new CancellationTokenSource(TimeSpan.FromSeconds(20), TimeProvider.System);
+        using var token = new CancellationTokenSource(Until.Timeout, TimeProvider.System);
         using var tcp = new TcpClient();
         await tcp.ConnectAsync(kubelet.Address.Host, kubelet.Address.Port, Ct);
 #pragma warning disable CA5359

@@ -14,7 +14,7 @@ namespace DemoApp.Lab.Tests.KubeApi.Spdy;
 public sealed class SpdyFuzzTests
 {
     private const int Cases = 3000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Patience = Until.Timeout;
 
     private static readonly byte[] FirstStream = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, .. SpdyHeaderTests.Bytes(SpdyHeaderTests.First)];
     private static readonly byte[] SecondStream = [0, 0, 0, 3, 0, 0, 0, 0, 0, 0, .. SpdyHeaderTests.Bytes(SpdyHeaderTests.Second)];

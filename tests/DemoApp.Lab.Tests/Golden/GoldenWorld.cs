@@ -151,7 +151,7 @@ internal sealed class GoldenWorld : IAsyncDisposable
         Assert.True(answer.IsSuccessStatusCode, $"{method} {target}: {await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)}");
     }
 
-    private Task EstablishedAsync() => Poll.UntilAsync("the rec", async () =>
+    private Task EstablishedAsync() => Until.TrueAsync("the rec", async () =>
     {
         using var answer = await SendAsync("GET", Rec);
         return answer.IsSuccessStatusCode;

@@ -98,17 +98,8 @@ public sealed class LabControlTests : IAsyncLifetime
 
     private static V1Patch Merge(string patch) => new(patch, V1Patch.PatchType.MergePatch);
 
-    private static async Task WaitAsync<T>(T expected, Func<Task<T>> read)
-    {
-        var actual = await read();
-        for (var tries = 0; tries < 400 && !Equals(expected, actual); tries++)
-        {
-            await Task.Delay(100, Ct);
-            actual = await read();
-        }
-
-        Assert.True(Equals(expected, actual), $"Expected {expected}, but saw {actual}");
-    }
+    private static Task WaitAsync<T>(T expected, Func<Task<T>> read) =>
+        Until.SeenAsync($"{expected}", read, (T actual) => Equals(expected, actual));
 
     private async Task<string> RestoreAsync() =>
         await Control.RestoreCheckpointAsync("one", Ct) is [_, ..] pending ? string.Join(", ", pending) : await DescribeAsync();

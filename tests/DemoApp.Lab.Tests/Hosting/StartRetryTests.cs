@@ -16,7 +16,7 @@ public sealed class StartRetryTests
         var start = StartRetry.RunAsync(
             () => ++attempts <= failures ? throw new HttpRequestException(HttpRequestError.HttpProtocolError) : Task.CompletedTask,
             time, TestContext.Current.CancellationToken);
-        await Poll.UntilAsync("the end of the retries", () =>
+        await Until.TrueAsync("the end of the retries", () =>
         {
             time.Advance(TimeSpan.FromSeconds(1));
             return start.IsCompleted;

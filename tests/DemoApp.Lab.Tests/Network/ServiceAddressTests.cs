@@ -77,7 +77,7 @@ public sealed class ServiceAddressTests
         Assert.Equal(0, await accepted.ReceiveAsync(new byte[1], ct));
 
         var end = client.ReceiveAsync(new byte[1], SocketFlags.None, ct).AsTask();
-        await Poll.UntilAsync("the end of the connection", () =>
+        await Until.TrueAsync("the end of the connection", () =>
         {
             // The minute begins a moment after the end was passed on.
             time.Advance(TimeSpan.FromSeconds(20));

@@ -5,7 +5,6 @@ using System.Web;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Kubernetes.Watches;
-using DemoApp.Tests.Running;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -35,7 +34,7 @@ public sealed class WatchResumeTests : IAsyncLifetime
         running = new ResourceWatch<PartialObject>(api, ResourceQuery.Pods, clock, NullLogger.Instance, (_, next) => status = next)
             .RunAsync(stop.Token);
         Assert.Equal(["list", "watch from 1"], [await NextRequestAsync(), await NextRequestAsync()]);
-        await UntilAsync(() => status.IsStreaming);
+        await Until.SeenAsync("a stream", () => status, seen => seen.IsStreaming);
         clock.Advance(TimeSpan.FromSeconds(5));
     }
 
@@ -57,7 +56,7 @@ public sealed class WatchResumeTests : IAsyncLifetime
         await stream.WriteAsync(Encoding.UTF8.GetBytes($"{lastLine}\n"), Ct);
         await stream.CompleteAsync();
 
-        await UntilAsync(() =>
+        await Until.TrueAsync("the next watch", () =>
         {
             clock.Advance(TimeSpan.FromMilliseconds(10));
             return requests.Reader.Count > 0;
@@ -79,15 +78,13 @@ public sealed class WatchResumeTests : IAsyncLifetime
     {
         clock.Advance(ApiReader.WatchTimeout);
 
-        await UntilAsync(() => status.Error is not null);
+        await Until.SeenAsync("an error", () => status, seen => seen.Error is not null);
         Assert.Equal(("the watch request timed out", true), (status.Error!.Message, status.IsStaleAt(clock.GetUtcNow())));
     }
 
-    private static Task<bool> UntilAsync(Func<bool> holds) => Until.SeenAsync("the watch", () => Task.FromResult(holds()), seen => seen);
-
     private async Task<string> NextRequestAsync()
     {
-        await UntilAsync(() => requests.Reader.Count > 0);
+        await Until.TrueAsync("a request", () => requests.Reader.Count > 0);
         (var request, stream) = await requests.Reader.ReadAsync(Ct);
         return request;
     }

@@ -7,7 +7,6 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.KubeApi;
-using DemoApp.Tests.Running;
 using k8s;
 using k8s.Models;
 using Microsoft.Extensions.Logging;

@@ -84,7 +84,7 @@ public sealed class CredentialTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     /// <summary>A watch is given up after 25 seconds of silence, and begun anew after that.</summary>
-    private static TimeSpan LongerThanSilence => Until.Patience * 2;
+    private static TimeSpan LongerThanSilence => Until.Timeout * 2;
 
     /// <summary>One cluster only, and it need not answer.</summary>
     private async Task<DemoProgram> StartAsync(OwnKubeconfig own)

@@ -88,7 +88,7 @@ internal sealed class ControlPlanes : IDisposable
             }
             return TryKubectlAsync(cluster, $"get --raw {path}");
         },
-        answer => answer.ExitCode == 0, Until.Patience * 2);
+        answer => answer.ExitCode == 0, Until.Timeout * 2);
 
     private Task<ToolAnswer> TryKubectlAsync(string cluster, string arguments) =>
         Tool.RunAsync("kubectl", ["--context", cluster, "-n", "redis", .. arguments.Split(' ')], environment: Environment);

@@ -100,7 +100,7 @@ internal sealed partial class Installation(ControlPlanes clusters)
     private static partial Regex Overlay();
 
     private async Task RunAsync(string script) => (await Tool.RunAsync(
-        "bash", ["-euc", $"cd '{clusters.Folder}'\n{script}"], Until.Patience * 2,
+        "bash", ["-euc", $"cd '{clusters.Folder}'\n{script}"], Until.Timeout * 2,
         new Dictionary<string, string>(clusters.Environment) { ["PASSCODE"] = DemoProgram.Passcode })).Succeeded();
 
     private string PathOf(string name) => Path.Combine(clusters.Folder, name);

@@ -73,14 +73,14 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
 
         await using (var load = new PageLoad(proxy.Retrying, 4, buys: false))
         {
-            await Until.TrueAsync("pages", () => load.Answered > 100);
+            await Until.SeenAsync("pages", () => load.Answered, count => count > 100);
             await replicas[0].KillAsync();
             var ended = await Task.WhenAny(hubs.Select(hub => hub.EndedAsync()));
-            await ended.WaitAsync(Until.Patience, TestContext.Current.CancellationToken);
+            await ended.WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
             using var again = await HubSocket.OpenAsync(proxy.Retrying);
             Assert.Equal(2, again.Snapshot["clusters"]!.AsArray().Count);
             var before = load.Answered;
-            await Until.TrueAsync("more pages", () => load.Answered > before + 200);
+            await Until.SeenAsync("more pages", () => load.Answered, count => count > before + 200);
             Assert.True(load.Failed.IsEmpty, string.Join('\n', load.Failed));
         }
         Array.ForEach(hubs, hub => hub.Dispose());
@@ -105,7 +105,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     {
         await StartAsync(processes: 2);
         await using var load = new PageLoad(proxy.Strict, 4, buys: true);
-        await Until.TrueAsync("pages", () => load.Answered > 100);
+        await Until.SeenAsync("pages", () => load.Answered, count => count > 100);
         // A new process compiles its code during its first write, which can time out on a busy machine.
         load.Failed.Clear();
         foreach (var replica in replicas.Take(2))
@@ -117,7 +117,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
             Assert.Equal(0, await replica.ExitAsync());
         }
         var before = load.Answered;
-        await Until.TrueAsync("more pages", () => load.Answered > before + 100);
+        await Until.SeenAsync("more pages", () => load.Answered, count => count > before + 100);
 
         Assert.True(load.Failed.IsEmpty, string.Join('\n', load.Failed));
     }

@@ -38,7 +38,7 @@ internal sealed class Library : IAsyncDisposable
     /// <returns>Its next line; what it complained of when it ended instead.</returns>
     public async Task<string> NextAsync()
     {
-        using var patience = new CancellationTokenSource(Until.Patience);
+        using var patience = new CancellationTokenSource(Until.Timeout);
         return await process.StandardOutput.ReadLineAsync(patience.Token) ?? await complaints;
     }
 

@@ -46,7 +46,7 @@ public sealed class RedbReconcilerTests
         await stop.CancelAsync();
         await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
-        Task KeepAsync(Func<bool> until) => Poll.UntilAsync("the reconciler's effect", async () =>
+        Task KeepAsync(Func<bool> until) => Until.TrueAsync("the reconciler's effect", async () =>
         {
             if (!until() && informers.Recs.Find("demo-clustera") is { } rec)
             {

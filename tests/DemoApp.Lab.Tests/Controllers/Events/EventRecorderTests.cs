@@ -33,7 +33,7 @@ public sealed class EventRecorderTests
         await events.WarnAsync(about, "kubelet", "Unhealthy", "Not ready", ct);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var sweeping = new EventSweeper(context).RunAsync(stop.Token);
-        await Poll.UntilAsync("only the repeated warning", async () =>
+        await Until.TrueAsync("only the repeated warning", async () =>
             (await client.CoreV1.ListNamespacedEventAsync("default", cancellationToken: ct)).Items is [{ Reason: "Unhealthy", Count: 2 }]);
 
         await stop.CancelAsync();

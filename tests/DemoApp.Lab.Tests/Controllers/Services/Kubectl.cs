@@ -6,8 +6,6 @@ namespace DemoApp.Lab.Tests.Controllers.Services;
 /// <summary>What a person at the keyboard does and sees.</summary>
 internal static class Kubectl
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
-
     public static async Task<string> DoAsync(this RunningApi api, string arguments, string? input = null)
     {
         var (exit, text) = await api.KubectlAsync(arguments, input);
@@ -16,19 +14,8 @@ internal static class Kubectl
     }
 
     /// <summary>Asks until the answer is the expected one: controllers take their time.</summary>
-    public static async Task SeesAsync(this RunningApi api, string arguments, Func<string, bool> expected)
-    {
-        for (var since = TimeProvider.System.GetTimestamp(); ;)
-        {
-            var text = (await api.KubectlAsync(arguments)).Text;
-            if (expected(text))
-            {
-                return;
-            }
-
-            Assert.True(TimeProvider.System.GetElapsedTime(since) < Deadline, $"kubectl {arguments} still says: {text}");
-        }
-    }
+    public static Task SeesAsync(this RunningApi api, string arguments, Func<string, bool> expected) =>
+        Until.SeenAsync($"the expected output of kubectl {arguments}", async () => (await api.KubectlAsync(arguments)).Text, expected);
 
     public static Task SeesAsync(this RunningApi api, string arguments, string expected) =>
         api.SeesAsync(arguments, text => text.Trim() == expected);

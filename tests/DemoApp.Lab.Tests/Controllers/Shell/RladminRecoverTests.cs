@@ -36,7 +36,7 @@ public sealed class RladminRecoverTests
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
         var watching = informers.RunAsync(stop.Token);
         using var database = new DatabaseController(context, informers, new RunningControllers.NodeLedger());
-        await Sites.UntilAsync(() => Task.FromResult(informers.Recs.Find(Rec) is not null));
+        await Until.SeenAsync("the rec", () => informers.Recs.Find(Rec), rec => rec is not null);
 
         var (output, error) = (new StringWriter(), new StringWriter());
         var view = new ClusterView([], new DatabaseView(DatabasePhase.Awaiting, HasFiles: false, HasPeers: true, "endpoint", 1));

@@ -24,7 +24,7 @@ public sealed class ReconcileLoopTests
             return Task.CompletedTask;
         }, stop.Token), CancellationToken.None);
 
-        await running.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        await running.WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
         Assert.Equal(3, rounds);
     }
 }

@@ -99,7 +99,7 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     /// <summary>Advances the clock until the task has completed.</summary>
     private static async Task PassAsync(Task what, FakeTimeProvider clock)
     {
-        await Poll.UntilAsync("the end of the task", () =>
+        await Until.TrueAsync("the end of the task", () =>
         {
             clock.Advance(what.IsCompleted ? TimeSpan.Zero : TimeSpan.FromSeconds(1));
             return what.IsCompleted;
@@ -111,7 +111,7 @@ public sealed class ClusterClaimTests : IAsyncLifetime
     private async Task<Task> BeginWaitingAsync(ClusterClaim claim)
     {
         var acquiring = claim.AcquireAsync(Ct);
-        await Poll.UntilAsync("the first read of the Lease", () => acquiring.IsCompleted || log.With("Waiting up to").Count > 0);
+        await Until.TrueAsync("the first read of the Lease", () => acquiring.IsCompleted || log.With("Waiting up to").Count > 0);
         return acquiring;
     }
 
@@ -119,6 +119,6 @@ public sealed class ClusterClaimTests : IAsyncLifetime
 
     private Task<V1Lease> LeaseAsync() => client.CoordinationV1.ReadNamespacedLeaseAsync(ClaimLease.Name, "redis", cancellationToken: Ct);
 
-    private Task UntilAsync(Func<V1Lease, bool> holds) => Poll.UntilAsync("the expected Lease", async () =>
+    private Task UntilAsync(Func<V1Lease, bool> holds) => Until.TrueAsync("the expected Lease", async () =>
         (await client.CoordinationV1.ListNamespacedLeaseAsync("redis", cancellationToken: Ct)).Items is [var lease] && holds(lease));
 }

@@ -86,16 +86,8 @@ internal sealed class LabOverGiven : IAsyncDisposable
         }
     }
 
-    public async Task AnswersAsync(string command, string answer)
-    {
-        var (seen, endpoints) = (await RedisAsync(command), "");
-        for (var tries = 0; tries < 60 && seen != answer; tries++)
-        {
-            endpoints = (await A.Api.KubectlAsync("-n redis get endpointslices,rec")).Text;
-            seen = await RedisAsync(command);
-        }
-        Assert.True(seen == answer, $"{command}: {seen ?? "no answer"}; {endpoints}");
-    }
+    public Task AnswersAsync(string command, string answer) =>
+        Until.SeenAsync($"{answer} for {command}", () => RedisAsync(command), reply => reply == answer);
 
     private HostApplicationBuilder Builder(string data)
     {

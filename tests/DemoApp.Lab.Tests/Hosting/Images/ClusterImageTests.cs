@@ -10,8 +10,6 @@ namespace DemoApp.Lab.Tests.Hosting.Images;
 public sealed class ClusterImageTests : IDisposable
 {
     private const string Rec = "demo-clustera";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
     private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-image-");
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -25,24 +23,18 @@ public sealed class ClusterImageTests : IDisposable
         var image = PackedCluster.Shape(new PackedCluster(File.ReadLines(Path.Combine(directory.FullName, "unpacked")), Rec).Lines);
         using var host = Lab();
         await host.StartAsync(Ct);
-        PackedCluster installed;
-        var until = DateTime.UtcNow + Patience;
-        do
-        {
-            await Task.Delay(Look, Ct);
-            installed = new(Written(), Rec);
-        }
-        while (PackedCluster.Shape(installed.Lines) != image && DateTime.UtcNow < until);
+
+        await Until.TrueAsync("a cluster that equals its image", () => ReadShape() == image, DescribeDifference);
         await host.StopAsync(Ct);
 
-        if (PackedCluster.Shape(installed.Lines) is var shape && shape != image)
+        string ReadShape() => PackedCluster.Shape(new PackedCluster(Written(), Rec).Lines);
+
+        string DescribeDifference()
         {
             var instead = Path.Combine(Path.GetTempPath(), "cluster.jsonl");
-            await File.WriteAllLinesAsync(instead, installed.Lines, Ct);
-            Assert.Fail(
-                $"An installed cluster is another now than its image. If that was meant, copy {instead} to "
-                + $"src/DemoApp.Lab/Hosting/Manifests.\nIn the image only:\n{Without(image, shape)}\n"
-                + $"In the cluster only:\n{Without(shape, image)}");
+            File.WriteAllLines(instead, new PackedCluster(Written(), Rec).Lines);
+            return $"another cluster. If that was meant, copy {instead} to src/DemoApp.Lab/Hosting/Manifests.\n"
+                + $"In the image only:\n{Without(image, ReadShape())}\nIn the cluster only:\n{Without(ReadShape(), image)}";
         }
     }
 

@@ -81,7 +81,7 @@ public sealed class LabServiceProxyTests
     private static async Task<int> AnswersAsync(IPEndPoint at, int count, int silent = 0)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(TimeSpan.FromSeconds(15));
+        limit.CancelAfter(Until.Timeout);
         var answers = 0;
         await foreach (var ping in Task.WhenEach(Enumerable.Range(0, count).Select(_ => PingAsync(at, limit.Token))))
         {

@@ -39,7 +39,7 @@ internal sealed class FaultyWay : IAsyncDisposable
     {
         var buffer = new byte[4096];
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(20));
+        patience.CancelAfter(Until.Timeout);
         try
         {
             return System.Text.Encoding.ASCII.GetString(buffer, 0, await socket.ReceiveAsync(buffer, patience.Token));

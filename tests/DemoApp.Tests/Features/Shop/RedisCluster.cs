@@ -24,7 +24,7 @@ internal sealed class RedisCluster : IDisposable
         await cluster.nodes[0].ExecuteAsync("CLUSTER", "MEET", "127.0.0.1", cluster.nodes[1].Port);
         foreach (var node in cluster.nodes)
         {
-            await Poll.UntilAsync(
+            await Until.TrueAsync(
                 "a working cluster",
                 async () => $"{await node.ExecuteAsync("CLUSTER", "INFO")}".Contains("cluster_state:ok", StringComparison.Ordinal));
         }

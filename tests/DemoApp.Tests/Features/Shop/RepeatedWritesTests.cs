@@ -119,7 +119,7 @@ public sealed partial class RepeatedWritesTests
         using var redis = new RedisServer();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         redis.Stop();
-        await Until.TrueAsync(() => host.Site.IsBreakerOpen);
+        await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
         await host.GetAsync("/");
 
         redis.Start();
@@ -267,7 +267,7 @@ public sealed partial class RepeatedWritesTests
 
         await host.ShopAsync();
 
-        await Until.TrueAsync(() => testdb.GetDatabase().SortedSetLength(ShopKeys.Orders) == 1);
+        await Until.SeenAsync("the listed order", () => testdb.GetDatabase().SortedSetLengthAsync(ShopKeys.Orders), count => count == 1);
     }
 
     /// <summary>A full database rejects HSET and still runs HDEL. An ACL rule does the same to the compaction alone.</summary>
@@ -309,15 +309,11 @@ public sealed partial class RepeatedWritesTests
     }
 
     /// <summary>Changes start the compaction, which only takes those that are two seconds old.</summary>
-    private static async Task ResendUntilAsync(ShopHost host, Func<bool> holds)
+    private static Task ResendUntilAsync(ShopHost host, Func<bool> holds) => Until.TrueAsync("the compaction", async () =>
     {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!holds())
-        {
-            await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", "line-0"));
-            await Task.Delay(50, deadline.Token);
-        }
-    }
+        await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", "line-0"));
+        return holds();
+    });
 
     private static async Task<int?> AddAsync(ShopHost host, string? key)
     {

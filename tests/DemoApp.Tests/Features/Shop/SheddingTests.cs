@@ -14,7 +14,7 @@ public sealed class SheddingTests
         await using var host = await StartAsync(redis, ("Shop:Queue", "2"));
         redis.Freeze();
         var pending = Enumerable.Range(0, 10).Select(_ => host.GetAsync("/")).ToList();
-        await Until.TrueAsync(() => pending.Count(request => request.IsCompleted) == 8);
+        await Until.SeenAsync("eight responses", () => pending.Count(request => request.IsCompleted), count => count == 8);
         redis.Thaw();
 
         var answers = await Task.WhenAll(pending);

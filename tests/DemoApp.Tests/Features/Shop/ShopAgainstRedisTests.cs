@@ -131,7 +131,7 @@ public sealed class ShopAgainstRedisTests
         Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.FromSeconds(0.9), TimeSpan.MaxValue);
         Assert.Equal("application/problem+json", response.Content.Headers.ContentType!.MediaType);
         Assert.Equal("NoAnswer", JsonDocument.Parse(problem).RootElement.GetProperty("kind").GetString());
-        await Until.TrueAsync(() => host.Site.IsBreakerOpen);
+        await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
         var attempts = host.Site.Attempts[AttemptKind.First];
         for (var request = 0; request < 20; request++)
         {

@@ -83,21 +83,8 @@ internal sealed class ShopHost : IAsyncDisposable
     }
 
     /// <summary>Waits for what the prober observes, not for time to pass.</summary>
-    public async Task UntilAsync(TestdbStatus status, string site = "site-a")
-    {
-        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        void Look()
-        {
-            if (Monitor[site].Status == status)
-            {
-                seen.TrySetResult();
-            }
-        }
-        Monitor.Changed += Look;
-        Look();
-        await seen.Task.WaitAsync(TimeSpan.FromSeconds(15), TestContext.Current.CancellationToken);
-        Monitor.Changed -= Look;
-    }
+    public Task UntilAsync(TestdbStatus status, string site = "site-a") =>
+        Until.SeenAsync($"{status} at {site}", () => Monitor[site], health => health.Status == status);
 
     public async Task<(HttpStatusCode Status, string Body, HttpResponseMessage Response)> GetAsync(string path, string accept = "text/html")
     {

@@ -28,7 +28,7 @@ public sealed class CredentialPluginTests : IDisposable
         using var plugin = Plugin();
         using var impatient = new CancellationTokenSource();
         var first = plugin.GetAuthenticationHeaderAsync(impatient.Token);
-        await Until.TrueAsync(() => Runs == 1);
+        await Until.SeenAsync("the first run", () => Runs, runs => runs == 1);
         await impatient.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         Print("""{"status":{"token":"first","expirationTimestamp":"2030-01-01T00:10:00Z"}}""");
@@ -36,11 +36,11 @@ public sealed class CredentialPluginTests : IDisposable
 
         time.Advance(TimeSpan.FromMinutes(9.5));
         Assert.Equal("first", await TokenAsync(plugin));
-        await Until.TrueAsync(() => Runs == 2);
+        await Until.SeenAsync("the second run", () => Runs, runs => runs == 2);
         Assert.Equal("first", await TokenAsync(plugin));
 
         Print("""{"status":{"token":"second"}}""");
-        await Until.TrueAsync(() => TokenAsync(plugin).Result == "second");
+        await Until.SeenAsync("the new token", () => TokenAsync(plugin), token => token == "second");
         Assert.Equal(2, Runs);
     }
 

@@ -35,7 +35,7 @@ public sealed class ServiceTunnelTests
 
         var (sent, received) = (new byte[50_000], new byte[50_000]);
         new Random(1).NextBytes(sent);
-        await Poll.UntilAsync("the port-forward", () => isOpen);
+        await Until.TrueAsync("the port-forward", () => isOpen);
         tunnel.SetPods([new("rec-1", 11069)], terminating: [new("rec-0", 11069)]);
         foreach (var message in (byte[][])[[0, 0x3d, 0x2b], [1, 0x3d, 0x2b], [0], [0, .. sent]])
         {

@@ -109,7 +109,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
     private async Task ServesAsync()
     {
         using var client = program.Client();
-        client.Timeout = TimeSpan.FromSeconds(10);
+        client.Timeout = Until.Timeout;
         foreach (var path in new[] { "/", "/livez", "/api/v1/live", "/admin" })
         {
             await Until.SeenAsync($"{path} served", async () =>

@@ -47,7 +47,7 @@ public sealed class PageTraceTests : IDisposable
         redis.Freeze();
 
         var silent = await TraceAsync(host, "/");
-        await Features.Shop.Until.TrueAsync(() => host.Site.IsBreakerOpen);
+        await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
         var broken = await TraceAsync(host, "/");
         redis.Thaw();
 
@@ -66,7 +66,7 @@ public sealed class PageTraceTests : IDisposable
         request.Headers.Add("traceparent", $"00-{trace}-{ActivitySpanId.CreateRandom()}-01");
         using var answer = await host.Client.SendAsync(request, TestContext.Current.CancellationToken);
         Activity? page = null;
-        await Features.Shop.Until.TrueAsync(() => (page = ended.FirstOrDefault(
+        await Until.TrueAsync("the page's span", () => (page = ended.FirstOrDefault(
             activity => activity.TraceId == trace && activity.Source.Name == "Microsoft.AspNetCore")) is not null);
         return page!;
     }

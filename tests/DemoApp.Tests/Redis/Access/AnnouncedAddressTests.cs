@@ -43,13 +43,13 @@ public sealed class AnnouncedAddressTests
             Password = "secret",
         };
         await SendAsync("cluster", "addslotsrange", "0", "16383");
-        await Poll.UntilAsync(
+        await Until.TrueAsync(
             "a working cluster", async () => (await SendAsync("cluster", "info")).Contains(":ok", StringComparison.Ordinal));
 
         await using var shop = await ShopHost.StartAsync(
             redis.Port, ("Clusters:0:Testdb", $"127.0.0.1:{redis.Port},password=secret"), ("Clusters:0:TestdbNodes", nodes));
 
-        await Poll.UntilAsync("a page or a call", async () => stranger.Pending() || (await shop.GetAsync("/")).Status == HttpStatusCode.OK);
+        await Until.TrueAsync("a page or a call", async () => stranger.Pending() || (await shop.GetAsync("/")).Status == HttpStatusCode.OK);
         Assert.Equal(goesThere, stranger.Pending());
         folder.Delete(recursive: true);
 

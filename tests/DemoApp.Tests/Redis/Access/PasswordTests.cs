@@ -27,7 +27,7 @@ public sealed class PasswordTests : IDisposable
         var before = await ConnectionsAsync();
         await GiveAsync("second", ">second");
         // The connection is replaced while the old password is still good.
-        await Poll.UntilAsync("a new connection", async () => !(await ConnectionsAsync()).Intersect(before).Any());
+        await Until.TrueAsync("a new connection", async () => !(await ConnectionsAsync()).Intersect(before).Any());
         Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
     }
 

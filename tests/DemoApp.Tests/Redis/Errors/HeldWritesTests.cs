@@ -15,7 +15,7 @@ public sealed class HeldWritesTests
         await using var shop = await ShopHost.ServingAsync(redis.Port);
 
         await admin.GetServers()[0].ExecuteAsync("CLIENT", "PAUSE", 120_000, "WRITE");
-        await Poll.UntilAsync("the diagnosis", async () =>
+        await Until.TrueAsync("the diagnosis", async () =>
             (int)(await shop.GetAsync("/")).Status == 504 && shop.Site.Health.Detail == "answers, but holds back writes");
 
         await admin.GetServers()[0].ExecuteAsync("CLIENT", "UNPAUSE");

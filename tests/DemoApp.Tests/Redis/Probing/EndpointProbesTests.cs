@@ -36,19 +36,6 @@ public sealed class EndpointProbesTests : IDisposable
         two.Dispose();
     }
 
-    private static async Task UntilAsync(EndpointProbes probes, params TestdbStatus[] wanted)
-    {
-        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        void Look()
-        {
-            if (probes.Current.Select(endpoint => endpoint.Status).SequenceEqual(wanted))
-            {
-                seen.TrySetResult();
-            }
-        }
-        probes.Changed += Look;
-        Look();
-        await seen.Task.WaitAsync(TimeSpan.FromSeconds(15), TestContext.Current.CancellationToken);
-        probes.Changed -= Look;
-    }
+    private static Task UntilAsync(EndpointProbes probes, params TestdbStatus[] wanted) => Until.SeenAsync(
+        string.Join(", ", wanted), () => probes.Current.Select(endpoint => endpoint.Status), statuses => statuses.SequenceEqual(wanted));
 }

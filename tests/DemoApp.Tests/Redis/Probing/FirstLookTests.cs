@@ -35,7 +35,7 @@ public sealed class FirstLookTests
         monitor.Changed += () => Interlocked.Increment(ref probes);
 
         await sites.StartAsync(ct);
-        await Poll.UntilAsync("several probes of the site without a REDB", () => Volatile.Read(ref probes) >= 4);
+        await Until.TrueAsync("several probes of the site without a REDB", () => Volatile.Read(ref probes) >= 4);
         Assert.Equal((TestdbStatus.Unknown, false), (monitor["site-a"].Status, monitor.Looked.IsCompleted));
 
         if (error is null)
@@ -46,7 +46,7 @@ public sealed class FirstLookTests
         {
             waiting.SetRedbError(error);
         }
-        await Poll.UntilAsync("the first probe", () => monitor.Looked.IsCompleted);
+        await Until.TrueAsync("the first probe", () => monitor.Looked.IsCompleted);
         Assert.Equal(firstDetail, monitor["site-a"].Detail);
         await sites.StopAsync(ct);
     }

@@ -46,24 +46,9 @@ public sealed class ProbePaceTests : IDisposable
 
         await shop.GetAsync("/");
 
-        await UntilLookedAtSinceAsync(shop.Monitor, asked);
+        // The wait ends before the next regular probe is due.
+        await Until.SeenAsync("a probe", () => shop.Monitor["site-a"], health => health.ObservedAt > asked, TimeSpan.FromSeconds(45));
     }
 
     public void Dispose() => redis.Dispose();
-
-    private static async Task UntilLookedAtSinceAsync(TestdbMonitor monitor, DateTimeOffset since)
-    {
-        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        void Look()
-        {
-            if (monitor["site-a"].ObservedAt > since)
-            {
-                seen.TrySetResult();
-            }
-        }
-        monitor.Changed += Look;
-        Look();
-        await seen.Task.WaitAsync(TimeSpan.FromSeconds(15), TestContext.Current.CancellationToken);
-        monitor.Changed -= Look;
-    }
 }

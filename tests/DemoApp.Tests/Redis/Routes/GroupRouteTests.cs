@@ -70,9 +70,9 @@ public sealed class GroupRouteTests : IDisposable
         await using var mine = await own.ConnectAsync();
         await using var theirs = await other.ConnectAsync();
         RedisKey[] marker = [];
-        await Poll.UntilAsync("a marker", () => (marker = [.. theirs.GetServers()[0].Keys(pattern: "shop:check:*")]).Length == 1);
+        await Until.TrueAsync("a marker", () => (marker = [.. theirs.GetServers()[0].Keys(pattern: "shop:check:*")]).Length == 1);
         var first = await theirs.GetDatabase().StringGetAsync(marker[0]);
-        await Poll.UntilAsync("a second attempt", async () => await theirs.GetDatabase().StringGetAsync(marker[0]) != first);
+        await Until.TrueAsync("a second attempt", async () => await theirs.GetDatabase().StringGetAsync(marker[0]) != first);
         Assert.Equal(other.Port, await WriteAsync(shop));
 
         // Keys alone may arrive by a resync, and one shard's link may be down.
@@ -87,12 +87,12 @@ public sealed class GroupRouteTests : IDisposable
 
         if (mayUseChannels)
         {
-            await Poll.UntilAsync("two heartbeats", async () => await CopyKeysAsync() == own.Port || messages.Count >= 30);
+            await Until.TrueAsync("two heartbeats", async () => await CopyKeysAsync() == own.Port || messages.Count >= 30);
             Assert.Equal(other.Port, await WriteAsync(shop));
             cutChannel = default;
         }
 
-        await Poll.UntilAsync("the failback", async () => await CopyKeysAsync() == own.Port);
+        await Until.TrueAsync("the failback", async () => await CopyKeysAsync() == own.Port);
         Assert.True(TimeProvider.System.GetElapsedTime(returned) >= TimeSpan.FromSeconds(1));
 
         void Relay(ConnectionMultiplexer to, RedisChannel channel, RedisValue value)
@@ -177,7 +177,7 @@ public sealed class GroupRouteTests : IDisposable
     }
 
     private static Task UntilAnsweredByAsync(ShopHost shop, int port) =>
-        Poll.UntilAsync($"a write that port {port} answers", async () => await WriteAsync(shop) == port);
+        Until.TrueAsync($"a write that port {port} answers", async () => await WriteAsync(shop) == port);
 
     private static Task<int> WriteAsync(ShopHost shop) => shop.Site.CallAsync(async (database, route) =>
     {

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
 using DemoApp.Redis;
@@ -31,9 +30,9 @@ public sealed class RouteSwitchTests : IDisposable
         foreach (var service in new[] { TestdbRoute.Federated, TestdbRoute.Own, TestdbRoute.Federated })
         {
             Assert.True(shop.Site.Follow(service));
-            await UntilAsync(shop, () => shop.Site.Route.Service == service);
+            await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == service);
             var before = seen.Count;
-            await UntilAsync(shop, () => seen.Count > before + 50);
+            await shop.Monitor.UntilAsync(() => seen.Count > before + 50);
             Assert.Equal(service, seen.Last().Service);
         }
         await stop.CancelAsync();
@@ -51,12 +50,7 @@ public sealed class RouteSwitchTests : IDisposable
 
         shop.Site.Follow(TestdbRoute.Federated);
 
-        var clock = Stopwatch.StartNew();
-        for (var names = await NamesAsync(client); names.Contains("demoapp-shop"); names = await NamesAsync(client))
-        {
-            Assert.True(clock.Elapsed < TimeSpan.FromSeconds(15), $"Still connected: {string.Join(", ", names)}");
-            await UntilAsync(shop, () => true);
-        }
+        await Until.SeenAsync("a closed connection", () => NamesAsync(client), names => !names.Contains("demoapp-shop"));
     }
 
     [Fact]
@@ -79,7 +73,7 @@ public sealed class RouteSwitchTests : IDisposable
         await using var shop = await StartAsync();
 
         shop.Site.Follow(TestdbRoute.Federated);
-        await UntilAsync(shop, () => shop.Site.Route.Service == TestdbRoute.Federated);
+        await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Federated);
 
         var (status, body, _) = await shop.GetAsync("/");
         Assert.Equal(HttpStatusCode.InternalServerError, status);
@@ -97,7 +91,7 @@ public sealed class RouteSwitchTests : IDisposable
         await shop.UntilAsync(TestdbStatus.Silent);
 
         shop.Site.Follow(TestdbRoute.Federated);
-        await UntilAsync(shop, () => shop.Site is { Route.Service: TestdbRoute.Federated, Health.Status: TestdbStatus.Serving });
+        await shop.Monitor.UntilAsync(() => shop.Site is { Route.Service: TestdbRoute.Federated, Health.Status: TestdbStatus.Serving });
 
         Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
         Assert.Equal(TestdbStatus.Silent, shop.Monitor["site-a"].Status);
@@ -108,7 +102,7 @@ public sealed class RouteSwitchTests : IDisposable
     {
         await using var shop = await StartAsync();
         shop.Site.Follow(TestdbRoute.Federated);
-        await UntilAsync(shop, () => shop.Site.Route.Service == TestdbRoute.Federated);
+        await shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Federated);
 
         own.Stop();
         await shop.UntilAsync(TestdbStatus.Refused);
@@ -143,20 +137,4 @@ public sealed class RouteSwitchTests : IDisposable
 
     private static async Task<string?[]> NamesAsync(ConnectionMultiplexer client) =>
         [.. (await client.GetServers()[0].ClientListAsync()).Select(c => c.Name)];
-
-    /// <summary>Looked at with every PING of the prober.</summary>
-    private static async Task UntilAsync(ShopHost shop, Func<bool> holds)
-    {
-        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        void Look()
-        {
-            if (holds())
-            {
-                seen.TrySetResult();
-            }
-        }
-        shop.Monitor.Changed += Look;
-        await seen.Task.WaitAsync(TimeSpan.FromSeconds(15), Ct);
-        shop.Monitor.Changed -= Look;
-    }
 }

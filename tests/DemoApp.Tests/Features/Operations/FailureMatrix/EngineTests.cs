@@ -82,7 +82,7 @@ public sealed class EngineTests : IAsyncLifetime
             }
             // The recovery starts only now, after the retry has listed the databases.
             using var recovery = await send();
-            await lab.Replica.StallAsync(Poll.UntilAsync("the recovery", () => lab.Replica.State.Serves(A)));
+            await lab.Replica.StallAsync(Until.TrueAsync("the recovery", () => lab.Replica.State.Serves(A)));
             return await Respond(HttpStatusCode.InternalServerError);
         };
 

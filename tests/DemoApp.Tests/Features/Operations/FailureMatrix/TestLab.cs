@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Diagnosis;
@@ -28,8 +27,6 @@ internal sealed class TestLab : IAsyncDisposable
     public static readonly OperationCaller Presenter = new("presenter");
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan RealTick = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan RealTimeout = TimeSpan.FromMinutes(1);
 
     private readonly string folder = Directory.CreateTempSubdirectory("demoapp-matrix-").FullName;
     private readonly List<TestReplica> replicas = [];
@@ -83,10 +80,10 @@ internal sealed class TestLab : IAsyncDisposable
         replica.Intercept = intercept ?? replica.Intercept;
         replicas.Add(replica);
         await replica.StartAsync();
-        await replica.Get<ObservedStates>().Looked.WaitAsync(RealTimeout, Ct);
+        await replica.Get<ObservedStates>().Looked.WaitAsync(Until.Timeout, Ct);
         if (intercept is null)
         {
-            await replica.Get<OperationRegistry>().FirstSync.WaitAsync(RealTimeout, Ct);
+            await replica.Get<OperationRegistry>().FirstSync.WaitAsync(Until.Timeout, Ct);
         }
 
         return replica;
@@ -150,23 +147,22 @@ internal sealed class TestLab : IAsyncDisposable
     /// <param name="within">A deadline on the replicas' clock. Without one, only a minute of real time ends the wait.</param>
     public async Task UntilAsync(string what, Func<Task<bool>> holds, TimeSpan? within = null)
     {
-        var (started, real) = (Clock.GetTimestamp(), Stopwatch.StartNew());
-        while (!await holds())
-        {
-            if (Clock.GetElapsedTime(started) > within || real.Elapsed > RealTimeout)
-            {
-                var operations = Replica.Log.Current.Take(3).Select(view =>
-                    $"{view.Kind} {view.Status} ({view.Result ?? $"{view.Steps.FirstOrDefault(step => !step.IsOver)?.Id}"})");
-                Assert.Fail($"Not seen within {Clock.GetElapsedTime(started).TotalSeconds:0} s: {what}. {string.Join("; ", operations)}");
-            }
+        var started = Clock.GetTimestamp();
+        var polls = 0;
+        await Until.TrueAsync(what, PollAsync, DescribeOperations);
 
-            await Task.Delay(RealTick, TimeProvider.System, Ct);
-            if (!replicas.Any(replica => replica.IsWaitingForApi))
+        async Task<bool> PollAsync()
+        {
+            if (polls++ > 0)
             {
-                // Nothing else happens during most of a slow recovery.
-                var isIdle = variant.SlowRecoveryClock is not null && Replica.State.Diagnoses.Values.Any(cluster => cluster.InRecovery);
-                Clock.Advance(isIdle ? Tick * 10 : Tick);
+                MoveClock();
             }
+            var isSeen = await holds();
+            if (!isSeen && Clock.GetElapsedTime(started) > within)
+            {
+                Assert.Fail($"Not seen within {within} on the replicas' clock: {what}. Last seen: {DescribeOperations()}");
+            }
+            return isSeen;
         }
     }
 
@@ -199,4 +195,18 @@ internal sealed class TestLab : IAsyncDisposable
         host.Dispose();
         Directory.Delete(folder, recursive: true);
     }
+
+    private void MoveClock()
+    {
+        if (replicas.Any(replica => replica.IsWaitingForApi))
+        {
+            return;
+        }
+        // Nothing else happens during most of a slow recovery.
+        var isIdle = variant.SlowRecoveryClock is not null && Replica.State.Diagnoses.Values.Any(cluster => cluster.InRecovery);
+        Clock.Advance(isIdle ? Tick * 10 : Tick);
+    }
+
+    private string DescribeOperations() => string.Join("; ", Replica.Log.Current.Take(3).Select(view =>
+        $"{view.Kind} {view.Status} ({view.Result ?? view.Steps.FirstOrDefault(step => !step.IsOver)?.Id})"));
 }

@@ -1,6 +1,7 @@
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Shop;
+using DemoApp.Tests.Redis;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 
@@ -26,7 +27,7 @@ public sealed class RequestWatchTests
         await RequestAsync(_ =>
         {
             shop.Site.Follow(TestdbRoute.Group);
-            return Until.TrueAsync(() => shop.Site.Route.Service == TestdbRoute.Group);
+            return shop.Monitor.UntilAsync(() => shop.Site.Route.Service == TestdbRoute.Group);
         });
 
         Assert.Equal([(504, TestdbRoute.Own), (200, TestdbRoute.Group)], turns);

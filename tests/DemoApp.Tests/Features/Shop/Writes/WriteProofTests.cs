@@ -87,7 +87,7 @@ public sealed class WriteProofTests
         redis.Stop();
         await host.UntilAsync(TestdbStatus.Refused);
         await host.GetAsync("/");
-        await Until.TrueAsync(() => host.Audience.Outcomes == new OutcomeCounts(0, 1, 0, 0));
+        await Until.SeenAsync("one 500", () => host.Audience.Outcomes, outcomes => outcomes == new OutcomeCounts(0, 1, 0, 0));
         // A failed write is not acknowledged.
         redis.Start();
         await host.UntilAsync(TestdbStatus.Serving);
@@ -107,7 +107,7 @@ public sealed class WriteProofTests
         redis.Freeze();
         Assert.Equal(HttpStatusCode.GatewayTimeout, (await first.GetAsync("/")).Status);
         redis.Thaw();
-        await Until.TrueAsync(() => testdb.GetDatabase().SortedSetLength(key) == 2);
+        await Until.SeenAsync("the late mark", () => testdb.GetDatabase().SortedSetLengthAsync(key), count => count == 2);
         await second.UntilAsync(TestdbStatus.Serving);
         await second.PostAsync("/sites/site-a/cart", ("product", "mug"));
 

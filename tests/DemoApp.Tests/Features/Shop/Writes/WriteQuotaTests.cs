@@ -72,7 +72,7 @@ public sealed class WriteQuotaTests
             await PostAsync(script, $"cart={id}; writes={id[..8]}.2.site-a:{n * 1000}");
         }
 
-        await Until.TrueAsync(() => testdb.SortedSetLength(marks) < WriteMarks.MaxStored);
+        await Until.SeenAsync("trimmed marks", () => testdb.SortedSetLengthAsync(marks), count => count < WriteMarks.MaxStored);
     }
 
     private static WriteQuota Create(int units) => new(

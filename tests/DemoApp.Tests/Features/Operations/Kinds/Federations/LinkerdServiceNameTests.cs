@@ -40,7 +40,8 @@ public sealed class LinkerdServiceNameTests
         await clusters.StartAsync(Ct);
         try
         {
-            await UntilAsync(() => clusters.Current[0] is { Federations: [{ Product: FederationProduct.Linkerd }], Endpoints: [_] });
+            await Until.SeenAsync(
+                "Linkerd's endpoint", () => clusters.Current[0], cluster => cluster is { Federations: [{ Product: FederationProduct.Linkerd }], Endpoints: [_] });
             await FederateAndUnfederateAsync(api, clusters, apis.Home.Commands);
         }
         finally
@@ -61,7 +62,7 @@ public sealed class LinkerdServiceNameTests
         var mirror = Service("shopdb-federated");
         mirror.Metadata.Labels = new Dictionary<string, string> { ["mirror.linkerd.io/mirrored-service"] = "true" };
         await api.CoreV1.CreateNamespacedServiceAsync(mirror, Namespace, cancellationToken: Ct);
-        await UntilAsync(() => steps[1].Check!(World(), false).Over);
+        await Until.SeenAsync("the step's end", () => steps[1].Check!(World(), false), progress => progress.Over);
         Assert.Equal("10.0.0.1:11069", Assert.Single(clusters.Current[0].Federated!.Value).Address);
         Assert.True(FederationRemoval.HasWork(clusters.Current[0], World()));
 
@@ -69,7 +70,8 @@ public sealed class LinkerdServiceNameTests
         Assert.Equal(["removed", "left to the mesh"], [(await ActAsync(removal[0])).Detail, (await ActAsync(removal[1])).Detail]);
         Assert.False(await IsMemberAsync());
         await api.CoreV1.DeleteNamespacedServiceAsync("shopdb-federated", Namespace, cancellationToken: Ct);
-        await UntilAsync(() => FederationSteps.WaitUntilGone(clusters.Current[0], "Linkerd").Check!(World(), false).Over);
+        await Until.SeenAsync(
+            "the removal", () => FederationSteps.WaitUntilGone(clusters.Current[0], "Linkerd").Check!(World(), false), step => step.Over);
 
         ObservedState World() => Worlds.Of(clusters.Current);
 
@@ -104,13 +106,4 @@ public sealed class LinkerdServiceNameTests
         clusters: [{name: a, cluster: {server: '{{{server}}}', insecure-skip-tls-verify: true}}]
         users: [{name: a, user: {token: test}}]
         """;
-
-    private static async Task UntilAsync(Func<bool> holds)
-    {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (!holds())
-        {
-            await Task.Delay(10, timeout.Token);
-        }
-    }
 }
