@@ -20,9 +20,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # A restore for one runtime adds it to the lock files, so these go to obj/. notices.mjs compares the result with the committed lock file.
-# The libraries of an earlier Release build are reused, and ./test.sh --all runs the analyzers. DEMO001 means that the charts are missing.
+# The libraries of an earlier Release build are reused. DEMO001 means that the charts are missing.
 dotnet publish src/DemoApp --runtime "$runtime" --self-contained --output "$work/$name" --verbosity quiet -warnAsError:DEMO001 \
-  -p:PublishReadyToRun=true -p:NuGetLockFilePath=obj/release.lock.json -p:RunAnalyzersDuringBuild=false >&2
+  -p:PublishReadyToRun=true -p:NuGetLockFilePath=obj/release.lock.json >&2
 
 mv "$work/$name/DemoApp$suffix" "$work/$name/demoapp$suffix"
 cp src/DemoApp/Tool.md "$work/$name/README.md"

@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace DemoApp.Platform;
 
-/// <param name="Commit">Null where the sources were built outside a repository and none was named.</param>
+/// <param name="Commit">Null unless the program was packed or published from a repository, or its build named a commit.</param>
 internal sealed record VersionInfo(string Name, string Version, string? Commit, string Runtime)
 {
     public static VersionInfo Own { get; } =

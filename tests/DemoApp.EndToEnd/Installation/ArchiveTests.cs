@@ -29,7 +29,7 @@ public sealed partial class ArchiveTests(UnpackedArchive archive) : IClassFixtur
         Assert.Equal($"{hash}  {Path.GetFileName(archive.File)}\n", await File.ReadAllTextAsync($"{archive.File}.sha256", Cancellation));
 
         var version = Path.GetFileName(archive.File).Split('-')[1];
-        Assert.StartsWith($"DemoApp {version}", (await archive.RunAsync(["--version"])).Succeeded().Output, StringComparison.Ordinal);
+        Assert.Matches($@"^DemoApp {version} \(commit [0-9a-f]{{8}}\)", (await archive.RunAsync(["--version"])).Succeeded().Output);
 
         foreach (var part in new[] { "Microsoft.NETCore.App.Runtime.*", "Microsoft.AspNetCore.App.Runtime.*", "KeraLua", "uplot" })
         {

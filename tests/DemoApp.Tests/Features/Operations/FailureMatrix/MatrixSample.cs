@@ -1,13 +1,12 @@
 using System.Globalization;
-using System.Reflection;
 
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 
-/// <summary>Chooses the cells that run. Each commit gets other cells, and the same commit always gets the same.</summary>
+/// <summary>Chooses the cells that run. The same seed always gives the same cells.</summary>
 internal static class MatrixSample
 {
-    /// <summary>Six hexadecimal digits: DEMOAPP_MATRIX_SEED, or the beginning of the commit that the SDK appends to the version.</summary>
-    public static string Seed { get; } = Environment.GetEnvironmentVariable("DEMOAPP_MATRIX_SEED") ?? ReadCommit() ?? "000001";
+    /// <summary>Hexadecimal digits, such as the beginning of a commit.</summary>
+    public static string Seed { get; } = Environment.GetEnvironmentVariable("DEMOAPP_MATRIX_SEED") ?? "000001";
 
     /// <summary>Every talk depends on these three operations, so they get most of the time.</summary>
     public static int SizeFor(string scenario) => scenario is "break" or "repair" or "reset" ? 16 : 4;
@@ -19,11 +18,5 @@ internal static class MatrixSample
         new Random(int.Parse(Seed, NumberStyles.HexNumber, CultureInfo.InvariantCulture)).Shuffle(shuffled);
         var turns = shuffled.GroupBy(cell => cell.Mishap).SelectMany(byMishap => byMishap.Index());
         return [.. turns.OrderBy(turn => turn.Index).Select(turn => turn.Item)];
-    }
-
-    private static string? ReadCommit()
-    {
-        var version = typeof(MatrixSample).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
-        return version.Split('+') is [_, { Length: >= 6 } commit] ? commit[..6] : null;
     }
 }
