@@ -1,7 +1,7 @@
 // The fail page: refreshes at the room's rate, turns from 500 to 504 when a refresh would, and returns to the shop when testdb responds
 // again. It follows the feed (/js/shared/live.js), and polls GET /api/v1/live while that is unavailable.
 import { showPodsNote, showStatus } from './failure-pods.js';
-import { abortAfter } from './network.js';
+import { abortAfter, chooseFailPageAction } from './network.js';
 import { showStop } from './notice.js';
 import { guardAgainstTheNetwork } from './offline.js';
 import { fieldsOf, followOutbox, outbox } from './outbox-view.js';
@@ -57,9 +57,10 @@ async function refresh() {
   try {
     const response = await fetch(rooted(`/sites/${site}`), { cache: 'no-store', signal: abortAfter(REFRESH_TIMEOUT_MS) });
     await response.text();
-    if (!response.headers.has('X-DemoApp')) suspect();
-    else if (response.ok) leave();
-    else if ([500, 504].includes(response.status) && response.status !== code) turn();
+    const action = chooseFailPageAction({ status: response.status, isFromDemoApp: response.headers.has('X-DemoApp') }, code);
+    if (action === 'checkNetwork') suspect();
+    else if (action === 'returnToShop') leave();
+    else if (action === 'reload') turn();
   } catch {
     suspect();
   }

@@ -1,10 +1,10 @@
 // Submits the shop's forms through the outbox, without a page load. Without JavaScript or storage, the browser submits them.
 import { afterForm, guardClicks } from "./click-guard.js";
 import { isEdited } from "./morph.js";
-import { abortAfter } from "./network.js";
-import { createFlusher } from "./outbox.js";
+import { abortAfter, chooseShopAction } from "./network.js";
+import { createFlusher, readTapResponse } from "./outbox.js";
 import { fieldsOf, followOutbox, outbox, showMessage, showOutbox } from "./outbox-view.js";
-import { askForPage, duringForm, exchange, PATIENCE_MS } from "./page-parts.js";
+import { askForPage, duringForm, exchange, PATIENCE_MS } from "./refresh.js";
 
 const TOO_SOON = "Your cart has just changed. Check it, and press again.";
 const QUANTITY_TYPED = "Not ordered: you changed a quantity. Check, and order again.";
@@ -59,8 +59,8 @@ function send(tap) {
   return duringForm(async () => {
     const outcome = await post(tap);
     if (!outcome) return null;
-    const page = await askForPage(location.pathname);
-    if (page.status === 200 && page.getResponseHeader("X-DemoApp")) exchange(document, page.responseXML);
+    const response = await askForPage(location.pathname);
+    if (chooseShopAction(response) === "update") exchange(document, response.page);
     else onFailure();
     afterForm();
     return outcome;
@@ -68,26 +68,16 @@ function send(tap) {
 }
 
 /** Sends a tap to the shop of this page, which may be another than the one where it was made. Returns null if it should be repeated. */
-async function post({ fields, label, mayHaveArrived }) {
-  try {
-    const response = await fetch(document.getElementById("add").getAttribute("action"), {
-      method: "POST",
-      headers: { accept: "application/json", prefer: "return=representation" },
-      body: new URLSearchParams(fields),
-      signal: abortAfter(PATIENCE_MS),
-    });
-    if (response.headers.has("X-DemoApp") && response.status < 500) {
-      const body = await response.json();
-      if (response.ok) return body;
-      if (response.headers.get("Retry-After") === "1") return null;
-      const doubt = mayHaveArrived ? " An earlier try may have arrived, so check your cart." : "";
-      return { outcome: "rejected", done: false, text: `Not accepted: ${label}. ${body.detail}${doubt}` };
-    }
-  } catch {
-    // No response came, or not a whole one.
-  }
-  onFailure();
-  return null;
+async function post(tap) {
+  const response = await fetch(document.getElementById("add").getAttribute("action"), {
+    method: "POST",
+    headers: { accept: "application/json", prefer: "return=representation" },
+    body: new URLSearchParams(tap.fields),
+    signal: abortAfter(PATIENCE_MS),
+  }).catch(() => null);
+  const { outcome, hasFailed } = await readTapResponse(tap, response);
+  if (hasFailed) onFailure();
+  return outcome;
 }
 
 /** crypto.randomUUID() needs https, which a room does not have. */

@@ -14,6 +14,32 @@ export function verdict(answer, online) {
   return answer.type !== "opaqueredirect" && answer.headers.has(MARKER) ? "here" : "foreign";
 }
 
+/**
+ * Chooses what the open shop does after it has requested its page again.
+ * @param {{status: number, isFromDemoApp: boolean, page: Document | null}} response
+ * @returns {"checkNetwork" | "update" | "stay" | "reload"}
+ */
+export function chooseShopAction({ status, isFromDemoApp, page }) {
+  if (!isFromDemoApp) return "checkNetwork";
+  if (status === 200 && page) return "update";
+  // An attendee who is only told to wait keeps the shop that they see.
+  if (status === 429 || status === 503) return "stay";
+  return "reload";
+}
+
+/**
+ * Chooses what a fail page does after it has requested the shop again.
+ * @param {{status: number, isFromDemoApp: boolean}} response
+ * @param {number | undefined} shownStatus
+ * @returns {"checkNetwork" | "returnToShop" | "stay" | "reload"}
+ */
+export function chooseFailPageAction({ status, isFromDemoApp }, shownStatus) {
+  if (!isFromDemoApp) return "checkNetwork";
+  if (status === 200) return "returnToShop";
+  const isOtherFailure = (status === 500 || status === 504) && status !== shownStatus;
+  return isOtherFailure ? "reload" : "stay";
+}
+
 /** Does what AbortSignal.timeout does from iOS 16 and Chrome 103 on. */
 export function abortAfter(milliseconds) {
   const controller = new AbortController();

@@ -111,3 +111,21 @@ export function createFlusher(flushOnce, maySend, onChange) {
 
 /** Its text is made from all dropped taps together (outbox-message.js). */
 const DROPPED = { outcome: "dropped", done: false, text: "" };
+
+/**
+ * Decides what a response means for a tap. A tap without an outcome is sent again.
+ * @param {Pick<Tap, "label" | "mayHaveArrived">} tap
+ * @param {Response | null} response Null if none came.
+ * @returns {Promise<{outcome: Outcome | null, hasFailed: boolean}>} hasFailed tells an outage from a shop that is only busy.
+ */
+export async function readTapResponse({ label, mayHaveArrived }, response) {
+  const failure = { outcome: null, hasFailed: true };
+  if (!response?.headers.has("X-DemoApp") || response.status >= 500) return failure;
+  // The connection may break before the body is complete.
+  const body = await response.json().catch(() => null);
+  if (!body) return failure;
+  if (response.ok) return { outcome: body, hasFailed: false };
+  if (response.headers.get("Retry-After") === "1") return { outcome: null, hasFailed: false };
+  const doubt = mayHaveArrived ? " An earlier try may have arrived, so check your cart." : "";
+  return { outcome: { outcome: "rejected", done: false, text: `Not accepted: ${label}. ${body.detail}${doubt}` }, hasFailed: false };
+}
