@@ -172,7 +172,7 @@ run() { # project, filters of xunit. Each project is a program; "dotnet test" wo
   local project=$1
   shift
   local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning "$max_seconds" "$@")
-  [ "$tier" = Full ] || command+=(-trait- Tier=Full)
+  [ "$tier" = Full ] || command+=(-trait- Tier=Ci -trait- Tier=Full)
   "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1 &
   local runner=$!
   watchdog "$runner" "$results/$project.log" &
@@ -213,7 +213,7 @@ report() { # project
 windows() { # project, filters of xunit. Wine enforces Windows' rules for open files.
   local project=$1 test
   shift
-  local name=$project.Windows filters=(-trait- Tier=Full "$@")
+  local name=$project.Windows filters=(-trait- Tier=Ci -trait- Tier=Full "$@")
   command -v wine >/dev/null || { skip 1 "wine is missing, so $project did not run as a Windows program"; return; }
   # A restore for one runtime adds it to the lock files, so these go to obj/.
   dotnet build "tests/$project" --configuration "$configuration" --runtime win-x64 --self-contained --verbosity quiet \

@@ -1,7 +1,7 @@
 using Xunit.Sdk;
 using Xunit.v3;
 
-[assembly: FullTier]
+[assembly: CiTier]
 
 // The labs share this process. With three tests on two cores, its garbage collections take up to a second. A probe that waits so
 // long reports an outage.

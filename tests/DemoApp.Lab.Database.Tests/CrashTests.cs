@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database;
 
-[FullTier]
+[CiTier]
 public sealed class CrashTests
 {
     private const int Writers = 6;

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database;
 
-[FullTier]
+[CiTier]
 public sealed class FullDiskTests
 {
     private const string Refusal = "MISCONF Errors writing to the AOF file: No space left on device";

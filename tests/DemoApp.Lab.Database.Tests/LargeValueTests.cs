@@ -113,7 +113,7 @@ public sealed class LargeValueTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Process_KilledWhileItWritesLargeValues_HasTheLastThatWasAcknowledged()
     {
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");
@@ -161,7 +161,7 @@ public sealed class LargeValueTests
 
     /// <summary>Both sites are in one process here, and share the value.</summary>
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Value_OfManyMegabytes_CostsASmallMultipleAtItsPeak()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The peak of a process is read from /proc.");

@@ -121,7 +121,7 @@ public sealed class StringPatchTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    [FullTier]
+    [CiTier]
     public async Task Patches_InThreeClustersWithCutsAndFailovers_ConvergeAndAreOnEveryNode(int seed)
     {
         var random = new Random(seed);

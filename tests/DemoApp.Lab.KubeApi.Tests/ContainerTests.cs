@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
-[FullTier]
+[CiTier]
 public sealed class ContainerTests : IAsyncLifetime
 {
     private RunningApi api = null!;

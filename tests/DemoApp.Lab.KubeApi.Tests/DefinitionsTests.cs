@@ -2,7 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
-[FullTier]
+[CiTier]
 public sealed class DefinitionsTests : IAsyncLifetime
 {
     private const string Definition = """

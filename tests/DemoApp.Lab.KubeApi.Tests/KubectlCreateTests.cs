@@ -3,7 +3,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi;
 
 /// <summary>Every subcommand of <c>kubectl create</c>, and what else sends typed objects, which kubectl 1.32 does as protobuf.</summary>
-[FullTier]
+[CiTier]
 public sealed class KubectlCreateTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi;
 
 /// <summary>What charts, old clients and those of other languages ask for, and kubectl does not.</summary>
-[FullTier]
+[CiTier]
 public sealed class OtherClientsTests : IAsyncLifetime
 {
     private const string ConfigMaps = "api/v1/namespaces/default/configmaps";

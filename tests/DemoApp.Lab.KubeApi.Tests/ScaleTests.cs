@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
-[FullTier]
+[CiTier]
 public sealed class ScaleTests : IAsyncLifetime
 {
     private const string Crd = """

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi;
 
-[FullTier]
+[CiTier]
 public sealed class ServiceAddressTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -9,7 +9,7 @@ using Xunit;
 namespace DemoApp.Tester.Tests;
 
 /// <summary>The proxy in front of a real redis-server.</summary>
-[FullTier]
+[CiTier]
 public sealed class FaultProxyTests : IAsyncLifetime
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-proxy-");

@@ -7,7 +7,7 @@ namespace DemoApp.Tester.Tests;
 public sealed class ProcessFamilyTests
 {
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Process_ThatAnotherThreadIsStarting_IsNoOrphan()
     {
         var starting = Task.Run(

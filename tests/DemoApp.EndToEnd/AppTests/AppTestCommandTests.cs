@@ -4,7 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary><c>demoapp test</c> with a worker, and when there is no verdict. <see cref="ExampleTests"/> has the services.</summary>
-[Long]
+[StartsEarly]
 public sealed class AppTestCommandTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-apptest-");

@@ -4,7 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary><c>--tls</c>, and what <c>--sentinel</c> does besides its verdicts, which <see cref="SentinelTests"/> has.</summary>
-[Long]
+[StartsEarly]
 public sealed class SentinelAndTlsCommandTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-tls-");

@@ -11,7 +11,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Installation;
 
 /// <summary>The release archive on a machine without <c>dotnet</c> on the PATH.</summary>
-[Long]
+[StartsEarly]
 public sealed partial class ArchiveTests(UnpackedArchive archive) : IClassFixture<UnpackedArchive>
 {
     private const string Passcode = "unpacked-archive-42";

@@ -9,7 +9,7 @@ namespace DemoApp.EndToEnd.Installation;
 /// The package as its user meets it: packed, installed, started from a folder of theirs, and gone again. Where these tests may mount, the program
 /// cannot see the sources, cannot write to its own folder, and is an ordinary user's.
 /// </summary>
-[Long]
+[StartsEarly]
 public sealed partial class InstalledToolTests : IDisposable
 {
     private const int Nobody = 65534;

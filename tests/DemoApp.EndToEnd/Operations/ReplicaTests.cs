@@ -7,7 +7,7 @@ namespace DemoApp.EndToEnd.Operations;
 /// <summary>
 /// Several replicas: any shows an operation, one runs it, another goes on when that one is gone. The lab's own program is one of them.
 /// </summary>
-[Long]
+[StartsEarly]
 public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLabTests(shared), IClassFixture<ReplicaTests.LabWithReplica>
 {
     private const string BreakA = Requests.Break;

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>The program ends and starts again in the same data directory: operations go on, and keys, outages and reports stay.</summary>
-[Long]
+[StartsEarly]
 public sealed class RestartTests
 {
     private const string ShortLease = "--Operations:Lease=00:00:02";

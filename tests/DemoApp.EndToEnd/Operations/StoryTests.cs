@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>The story that plays by itself.</summary>
-[Long]
+[StartsEarly]
 public sealed class StoryTests
 {
     private const string Story = """{"kind":"story","pause":"next","repeat":true}""";

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>Plays the story with three clicks, and holds each of its states until Chromium and Firefox have checked their pages.</summary>
-[Long(Minutes = 2)]
+[StartsEarly(Minutes = 2)]
 public sealed class AccessibleStoryTests
 {
     [Fact]

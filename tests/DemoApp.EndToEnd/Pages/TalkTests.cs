@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>A first-time presenter gives the talk from the console, and falls back on the replay.</summary>
-[Long]
+[StartsEarly]
 public sealed class TalkTests
 {
     [Fact]

@@ -84,19 +84,19 @@ public static class Labs
     public const string Process = "DemoApp.EndToEnd.Running.OwnProcessLab";
 }
 
-[Long]
+[StartsEarly]
 [CollectionDefinition(Labs.Operations)]
 public sealed class OperationsLab : ICollectionFixture<SharedLab>;
 
-[Long]
+[StartsEarly]
 [CollectionDefinition(Labs.Clients)]
 public sealed class ClientsLab : ICollectionFixture<SharedLab>;
 
-[Long(Minutes = 5)]
+[StartsEarly(Minutes = 5)]
 [CollectionDefinition(Labs.Clusters)]
 public sealed class ClustersLab : ICollectionFixture<SharedLab>;
 
-[Long]
+[StartsEarly]
 [CollectionDefinition(Labs.Console)]
 public sealed class ConsoleLab : ICollectionFixture<SharedLab>;
 

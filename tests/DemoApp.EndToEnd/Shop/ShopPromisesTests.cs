@@ -9,7 +9,7 @@ namespace DemoApp.EndToEnd.Shop;
 /// Checks the shop as Jepsen would: seeded attendees use both sites while a nemesis breaks the lab, and their history is checked against
 /// the promises. SHOP_SEEDS names other seeds, such as "1-300". A seed fixes the choices, but not their timing.
 /// </summary>
-[Long(Minutes = 2)]
+[StartsEarly(Minutes = 2)]
 public sealed class ShopPromisesTests
 {
     private static readonly (string Id, int Price)[] Products = [("mug", 14), ("lamp", 48), ("clock", 54), ("camera", 89)];

@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Act 4 with each product that clusters may have, played by the lab and seen with the real kubectl.</summary>
-[Long]
+[StartsEarly]
 public sealed class FederationStoryTests
 {
     private const string Federate = """{"kind":"federate"}""";

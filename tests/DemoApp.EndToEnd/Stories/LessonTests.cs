@@ -10,7 +10,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Stories;
 
-[Long]
+[StartsEarly]
 public sealed class LessonTests
 {
     [Fact]

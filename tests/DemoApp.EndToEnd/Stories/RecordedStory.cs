@@ -100,6 +100,6 @@ public abstract class RecordedStoryTests(RecordedStory story) : IAsyncLifetime
     }
 }
 
-[Long]
+[StartsEarly]
 [CollectionDefinition]
 public sealed class RecordedStoryLab : ICollectionFixture<RecordedStory>;

@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The whole story without a terminal: a presenter, the stage, and three attendees with phones of their own.</summary>
-[Long]
+[StartsEarly]
 public sealed class StoryInPicturesTests
 {
     /// <summary>In how many lines the text of an element stands.</summary>

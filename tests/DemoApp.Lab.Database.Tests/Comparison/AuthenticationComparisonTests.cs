@@ -3,7 +3,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Database.Comparison;
 
 /// <summary>Compares a testdb that has a password with redis-server, the wording of errors included.</summary>
-[FullTier]
+[CiTier]
 public sealed class AuthenticationComparisonTests
 {
     /// <summary>Each runs on a new connection.</summary>

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Comparison;
 
-[FullTier]
+[CiTier]
 public sealed class CommandCatalogTests
 {
     [Fact]

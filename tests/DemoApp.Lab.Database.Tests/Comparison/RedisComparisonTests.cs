@@ -8,7 +8,7 @@ namespace DemoApp.Lab.Tests.Database.Comparison;
 /// Sends the same random commands to redis-server and to testdb. The variable COMPARISON_ROUNDS sets the length of the run, and
 /// COMPARISON_SEED the number of its first round, which seeds that round.
 /// </summary>
-[FullTier]
+[CiTier]
 public sealed class RedisComparisonTests
 {
     private const int CommandsPerRound = 300;

@@ -3,7 +3,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Database.Comparison;
 
 /// <summary>Compares with redis-server what depends on the state of a connection, and what Lua computes.</summary>
-[FullTier]
+[CiTier]
 public sealed class SessionComparisonTests
 {
     private const string ReturnOne = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";

@@ -32,7 +32,7 @@ public sealed class ClientTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task RedisCli_Commands_AreAnsweredAsByRedis()
     {
         await using var sites = await Sites.StartAsync(2);
@@ -49,7 +49,7 @@ public sealed class ClientTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Password_IsSet_NothingIsAnsweredBeforeIt()
     {
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");

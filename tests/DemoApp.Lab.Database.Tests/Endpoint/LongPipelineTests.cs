@@ -33,7 +33,7 @@ public sealed class LongPipelineTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Pipeline_BeyondTheLimit_GetsTheRepliesOfWhatRanAndThenAnError()
     {
         await using var sites = await Sites.StartAsync(1);

@@ -25,7 +25,7 @@ public sealed class ManyClientsTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Header_OfTheLargestValueAndNoValue_HoldsNoMemory()
     {
         // The database has its own process, because large buffers are unmanaged and other tests allocate in this one.

@@ -76,7 +76,7 @@ public sealed class ScriptTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Script_ThatDoesNotEnd_CanBeKilledUnlessItHasWritten()
     {
         await using var sites = await Sites.StartAsync(1);

@@ -37,7 +37,7 @@ public sealed class DiskSpaceTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Space_AfterEverythingIsDeleted_ComesBackOnceThePeerHasCaughtUp()
     {
         using var log = new LogLines();

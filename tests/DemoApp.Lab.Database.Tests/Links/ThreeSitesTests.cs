@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Links;
 
-[FullTier]
+[CiTier]
 public sealed class ThreeSitesTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

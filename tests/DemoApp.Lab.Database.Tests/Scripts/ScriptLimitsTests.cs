@@ -37,7 +37,7 @@ public sealed class ScriptLimitsTests
     }
 
     [Theory]
-    [FullTier]
+    [CiTier]
     [MemberData(nameof(Limits))]
     public void Limit_IsThatOfRedis(string within, string beyond)
     {

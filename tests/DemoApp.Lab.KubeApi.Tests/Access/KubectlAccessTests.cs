@@ -2,7 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Access;
 
-[FullTier]
+[CiTier]
 public sealed class KubectlAccessTests : IAsyncLifetime
 {
     private const string View = "--context demo-clustera-view ";

@@ -103,7 +103,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Binding_OfARoleThatIsGone_IsNamedInTheRefusal()
     {
         await api.KubectlAsync("create clusterrolebinding lost --clusterrole=lost --user=limited");

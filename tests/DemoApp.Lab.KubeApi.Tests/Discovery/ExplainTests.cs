@@ -2,7 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Discovery;
 
-[FullTier]
+[CiTier]
 public sealed class ExplainTests : IAsyncLifetime
 {
     private RunningApi api = null!;

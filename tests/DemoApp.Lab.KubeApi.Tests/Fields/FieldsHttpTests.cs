@@ -8,7 +8,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Fields;
 
 /// <summary>Over HTTP, against what a genuine server answered to the same requests.</summary>
-[FullTier]
+[CiTier]
 public sealed partial class FieldsHttpTests : IAsyncLifetime
 {
     private const string Widgets = "/apis/example.com/v1/namespaces/redis/widgets";

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Fields;
 
 /// <summary>Server-side apply as kubectl and KubernetesClient do it.</summary>
-[FullTier]
+[CiTier]
 public sealed class FieldsKubectlTests : IAsyncLifetime
 {
     private const string Port8443 = """

@@ -9,7 +9,7 @@ namespace DemoApp.Lab.Tests.KubeApi.Golden;
 /// Requests with a mistake, and what genuine API servers answered: tests/golden/refusals.jsonl, in the order in which they were sent. Custom
 /// resources were sent to 1.36.4, built-in kinds to 1.20.2. The lab answers the same, except where a line says why not (<c>differs</c>).
 /// </summary>
-[FullTier]
+[CiTier]
 public sealed partial class RefusalsTests
 {
     private static readonly string Recordings = Path.Combine(Checkout.Root, "tests", "golden", "refusals.jsonl");

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 
 /// <summary>Valid requests, rewritten at random from a fixed seed, and sent four at a time.</summary>
-[FullTier]
+[CiTier]
 public sealed class FuzzTests : IAsyncLifetime
 {
     private const int Requests = 3000;

@@ -4,7 +4,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 
 /// <summary>Connections that say too little, or say it too slowly, while everyone else is answered.</summary>
-[FullTier]
+[CiTier]
 public sealed class HostileConnectionTests : IAsyncLifetime
 {
     private const string Post = "POST /api/v1/namespaces/default/configmaps HTTP/1.1\r\nHost: lab\r\nContent-Type: application/json\r\n";

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 
 /// <summary>Bodies no client sends.</summary>
-[FullTier]
+[CiTier]
 public sealed class HostileInputTests : IAsyncLifetime
 {
     private const string ConfigMaps = HostileApi.ConfigMaps;

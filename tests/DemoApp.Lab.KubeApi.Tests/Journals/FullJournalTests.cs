@@ -7,7 +7,7 @@ using static DemoApp.Lab.Tests.KubeApi.Journals.StoredMaps;
 namespace DemoApp.Lab.Tests.KubeApi.Journals;
 
 /// <summary>The disk that holds the journal is full for a while.</summary>
-[FullTier]
+[CiTier]
 public sealed class FullJournalTests : IDisposable
 {
     private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-journal-");

@@ -82,7 +82,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public void Journal_OfManyChangesOfOneObject_StaysShort()
     {
         var (changes, maxLength) = (0, 0L);
@@ -104,7 +104,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public void Journal_OfManyObjects_IsRewrittenInProportionAndLosesNone()
     {
         const int count = 50_000;

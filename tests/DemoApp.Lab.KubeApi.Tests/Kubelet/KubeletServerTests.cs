@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Kubelet;
 
-[FullTier]
+[CiTier]
 public sealed class KubeletServerTests(RunningKubelet kubelet) : IClassFixture<RunningKubelet>
 {
     private const string Exec = "/exec/redis/here/main?command=echo&command=hello&output=1";

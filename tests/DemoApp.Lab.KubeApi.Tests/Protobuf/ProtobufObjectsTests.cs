@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Protobuf;
 
-[FullTier]
+[CiTier]
 public sealed class ProtobufObjectsTests
 {
     [Fact]

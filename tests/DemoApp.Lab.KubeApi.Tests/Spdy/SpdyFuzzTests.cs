@@ -10,7 +10,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Spdy;
 
 /// <summary>Whatever a client sends as SPDY, the connection ends when the client does, and nothing is thrown.</summary>
-[FullTier]
+[CiTier]
 public sealed class SpdyFuzzTests
 {
     private const int Cases = 3000;

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Upkeep;
 
-[FullTier]
+[CiTier]
 public sealed class EventLimitTests
 {
     [Fact]

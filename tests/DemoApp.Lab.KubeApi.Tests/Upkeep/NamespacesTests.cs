@@ -2,7 +2,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Upkeep;
 
-[FullTier]
+[CiTier]
 public sealed class NamespacesTests : IAsyncLifetime
 {
     private RunningApi api = null!;

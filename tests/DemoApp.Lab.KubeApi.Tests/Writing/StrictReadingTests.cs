@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Writing;
 
 /// <summary>What fieldValidation makes of keys given twice, and of fields nobody knows.</summary>
-[FullTier]
+[CiTier]
 public sealed class StrictReadingTests
 {
     private const string Widgets = "apis/example.com/v1/namespaces/default/widgets";

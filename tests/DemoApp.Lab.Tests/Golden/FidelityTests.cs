@@ -8,8 +8,8 @@ namespace DemoApp.Lab.Tests.Golden;
 /// Runs every recorded kubectl command against the lab's server, and compares exit code and output with the real ones. A difference needs
 /// its reason in tests/golden/differences.txt.
 /// </summary>
-[Long]
-[FullTier]
+[StartsEarly]
+[CiTier]
 public sealed class FidelityTests
 {
     [Fact]

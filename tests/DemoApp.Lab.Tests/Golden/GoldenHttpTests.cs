@@ -6,7 +6,7 @@ namespace DemoApp.Lab.Tests.Golden;
 /// Every recorded request, sent to the lab's server in the recorded state: the same status, headers and body. What differs on
 /// purpose stands with its reason in tests/golden/differences.txt, and only there.
 /// </summary>
-[FullTier]
+[CiTier]
 public sealed class GoldenHttpTests(GoldenHttpTests.ReadOnlyWorld shared) : IClassFixture<GoldenHttpTests.ReadOnlyWorld>
 {
     private const string Admin = "Bearer <admin-token>";

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting;
 
-[FullTier]
+[CiTier]
 public sealed class LabControlTests : IAsyncLifetime
 {
     private const string Namespace = "redis";

@@ -30,7 +30,7 @@ public sealed class LabServiceTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Host_Started_HasTestdbAndControllers()
     {
         var builder = Builder();
@@ -50,7 +50,7 @@ public sealed class LabServiceTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Host_StoppedBetweenTwoServices_ReleasesThePortsAndTheDirectory()
     {
         var builder = Builder();

@@ -35,7 +35,7 @@ public sealed class GeneratedAppTests
     /// block get a shuffled list of scenarios, and each verdict must be that of the scenario alone.
     /// </summary>
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Real_GetsTheVerdictOfItsSimulation()
     {
         var first = int.Parse(Environment.GetEnvironmentVariable("FIRST_SEED") ?? "0", CultureInfo.InvariantCulture);

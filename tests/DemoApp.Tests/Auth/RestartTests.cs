@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.Tests.Auth;
 
 /// <summary>The program, ended and started again: on the same data directory its presenters stay signed in.</summary>
-[FullTier]
+[CiTier]
 public sealed class RestartTests : IDisposable
 {
     private readonly string data = Directory.CreateTempSubdirectory("demoapp-tests-").FullName;

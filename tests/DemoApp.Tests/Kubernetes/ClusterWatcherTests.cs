@@ -83,7 +83,7 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task ForbiddenWatch_NamesThePermission_AndPolls()
     {
         cluster.Fail("/pods?includeObject=Object&watch", HttpStatusCode.Forbidden);
@@ -97,7 +97,7 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task ApiServer_ThatFails_IsDisconnectedUntilItAnswersAgain()
     {
         cluster.Fail("/", HttpStatusCode.InternalServerError);

@@ -11,7 +11,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>Asked of the lab's API server.</summary>
-[FullTier]
+[CiTier]
 public sealed class RedbCredentialsReaderTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const string Cluster = "demo-clustera";

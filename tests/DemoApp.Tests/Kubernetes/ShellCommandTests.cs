@@ -11,7 +11,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>A line that is pasted into a shell means what it shows.</summary>
-[FullTier]
+[CiTier]
 public sealed class ShellCommandTests
 {
     [Theory]

@@ -11,7 +11,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis;
 
 /// <summary>Tests the pipeline with a real redis-server.</summary>
-[FullTier]
+[CiTier]
 public sealed class TestdbPipelineTests : IDisposable
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

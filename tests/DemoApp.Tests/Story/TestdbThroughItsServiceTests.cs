@@ -8,7 +8,7 @@ using Xunit;
 namespace DemoApp.Tests.Story;
 
 /// <summary>The lab's wiring of testdb, as a client meets it behind the service's address.</summary>
-[FullTier]
+[CiTier]
 public sealed class TestdbThroughItsServiceTests : IAsyncLifetime
 {
     private readonly RunningApplication program = new("--Lab:TestdbSlots=strict");

@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Manifests;
 
 /// <summary>What is committed can be applied as it is, and applied again it changes nothing.</summary>
-[Long]
+[StartsEarly]
 public sealed partial class ApplyTests(SharedLab shared) : IClassFixture<SharedLab>
 {
     private const string Versions =

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Own;
 
 /// <summary>The check and the port-forward, with a lab's clusters as the user's own.</summary>
-[Long]
+[StartsEarly]
 public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab>
 {
     private const string PortForwardRules = """

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Own;
 
 /// <summary>Plays two whole setups of Redis Enterprise with two contexts.</summary>
-[Long]
+[StartsEarly]
 public sealed class RealProfileTests
 {
     private static readonly LabVariant Workshop = new() { RefusesUntilRepair = true, LacksRedb = true, LacksReaadb = true };

@@ -10,7 +10,7 @@ namespace DemoApp.EndToEnd.Deployment.RealClusters;
 /// The real-cluster mode on real Kubernetes control planes. One program runs the lab there, in place of the kubelet and Redis Enterprise.
 /// The program under test has only the rights that k8s/ grants, and its database is called shopdb.
 /// </summary>
-[Long]
+[StartsEarly]
 public sealed class RealClusterStoryTests
 {
     private const string Kinds = "configmaps,leases,secrets,services,endpoints,deployments,replicasets,pods,roles,rolebindings,"

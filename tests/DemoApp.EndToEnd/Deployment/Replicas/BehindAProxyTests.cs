@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Replicas;
 
 /// <summary>Three replicas behind haproxy against one lab: any of them serves anyone, and one may go.</summary>
-[Long]
+[StartsEarly]
 public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLab>, IAsyncDisposable
 {
     private static readonly string[] ReplicaSettings =

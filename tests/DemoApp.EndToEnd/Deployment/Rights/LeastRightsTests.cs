@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Deployment.Rights;
 
 /// <summary>The Role grants what the program asks for while it does all it can, and nothing beside that.</summary>
-[Long]
+[StartsEarly]
 public sealed class LeastRightsTests
 {
     private static readonly string RoleFile = Path.Combine(Repository.Root, "k8s", "base", "role.yaml");

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Databases;
 
-[FullTier]
+[CiTier]
 public sealed class DatabaseMemoryTests
 {
     private static readonly DatabaseState Waiting = new(DatabasePhase.Awaiting, "demo-clustera-1");

@@ -14,7 +14,7 @@ public sealed class RedbReconcilerTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task MemorySize_Edited_IsWhatTheDatabaseMayHold()
     {
         await using var cluster = await RunningControllers.StartAsync();

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Events;
 
-[FullTier]
+[CiTier]
 public sealed class EventRecorderTests
 {
     [Fact]

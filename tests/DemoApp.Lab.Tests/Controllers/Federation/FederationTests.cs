@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Controllers.Federation;
 
 /// <summary>Two API servers: the first federates, and knows the second as demo-clusterb.</summary>
-[FullTier]
+[CiTier]
 public sealed class FederationTests : IAsyncLifetime
 {
     private const string Addresses =

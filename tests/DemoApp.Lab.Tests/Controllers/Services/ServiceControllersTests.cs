@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Services;
 
-[FullTier]
+[CiTier]
 public sealed class ServiceControllersTests : IAsyncLifetime
 {
     private const string Line = "Endpoints:";

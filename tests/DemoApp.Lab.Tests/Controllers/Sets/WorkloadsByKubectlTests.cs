@@ -3,7 +3,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Controllers.Sets;
 
 /// <summary>Deployments and StatefulSets as a person drives and watches them.</summary>
-[FullTier]
+[CiTier]
 public sealed class WorkloadsByKubectlTests : IAsyncLifetime
 {
     private const string Web = """

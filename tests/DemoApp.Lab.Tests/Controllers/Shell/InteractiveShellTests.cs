@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.Controllers.Shell;
 
 /// <summary>A person at a terminal in a container, by a real client's WebSocket.</summary>
-[FullTier]
+[CiTier]
 public sealed class InteractiveShellTests : IAsyncLifetime
 {
     private const string Prompt = "redislabs@box:/opt/redislabs$ ";

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Shell;
 
-[FullTier]
+[CiTier]
 public sealed class RladminRecoverTests
 {
     private const string Rec = "demo-clustera";

@@ -8,7 +8,7 @@ namespace DemoApp.Lab.Tests.Golden.Redis;
 /// Runs every command of tests/golden/redis by redis-cli against a genuine redis-server and against testdb, and compares. What differs
 /// needs its reason in differences.txt.
 /// </summary>
-[FullTier]
+[CiTier]
 public sealed class RedisRepliesTests
 {
     [Fact]

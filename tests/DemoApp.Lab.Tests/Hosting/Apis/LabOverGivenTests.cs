@@ -10,7 +10,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
-[FullTier]
+[CiTier]
 public sealed class LabOverGivenTests
 {
     private const string State = "get rec kind-a -o jsonpath={.status.state}";

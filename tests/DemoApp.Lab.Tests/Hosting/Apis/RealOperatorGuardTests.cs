@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
-[FullTier]
+[CiTier]
 public sealed class RealOperatorGuardTests
 {
     private const string Operator = """

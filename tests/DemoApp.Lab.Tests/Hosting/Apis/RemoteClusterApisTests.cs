@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
 
-[FullTier]
+[CiTier]
 public sealed class RemoteClusterApisTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

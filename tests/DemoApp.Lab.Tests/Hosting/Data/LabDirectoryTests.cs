@@ -34,7 +34,7 @@ public sealed class LabDirectoryTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public void Directory_OnAFullDisk_NamesTheDisk()
     {
         using var disk = new SmallDisk(Root);
@@ -47,7 +47,7 @@ public sealed class LabDirectoryTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public void Directory_OnAReadOnlyDisk_IsReadOnly()
     {
         using var disk = new SmallDisk(Root);

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Images;
 
-[FullTier]
+[CiTier]
 public sealed class ClusterImageTests : IDisposable
 {
     private const string Rec = "demo-clustera";

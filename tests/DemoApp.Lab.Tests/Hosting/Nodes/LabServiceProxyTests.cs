@@ -10,7 +10,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Nodes;
 
-[FullTier]
+[CiTier]
 public sealed class LabServiceProxyTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

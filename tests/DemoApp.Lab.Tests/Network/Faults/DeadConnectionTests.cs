@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Network.Faults;
 
-[FullTier]
+[CiTier]
 public sealed class DeadConnectionTests
 {
     private const int IpProtoTcp = 6;

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Network.Faults;
 
-[FullTier]
+[CiTier]
 public sealed class FaultyWayTests
 {
     [Fact]

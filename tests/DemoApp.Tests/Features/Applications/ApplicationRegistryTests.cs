@@ -8,7 +8,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Applications;
 
 /// <summary>A real redis-server, which knows nothing of DemoApp.</summary>
-[FullTier]
+[CiTier]
 public sealed class ApplicationRegistryTests
 {
     private static readonly TestdbRoute Route = new("site-a", TestdbRoute.Own, "a:6379");

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Audience;
 
-[FullTier]
+[CiTier]
 public sealed class RoomNoticeTests
 {
     [Fact]

@@ -10,7 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Mcp;
 
 /// <summary>An outage whose cause is hidden: no answer tells it to a reader, and the report says who was right.</summary>
-[FullTier]
+[CiTier]
 public sealed class HiddenStoryTests : IAsyncLifetime
 {
     /// <summary>A Persian word with a non-joiner, and an emoji with a joiner.</summary>

@@ -9,7 +9,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Mcp;
 
 /// <summary>An assistant breaks a cluster, reads what happened, and heals it; and what it cannot do without the passcode.</summary>
-[FullTier]
+[CiTier]
 public sealed class OutageByAssistantTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private static readonly string[] Reading =

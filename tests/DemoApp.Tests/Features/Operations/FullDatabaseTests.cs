@@ -10,7 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Operations;
 
 /// <summary>A reset gets the shop back from a full database. The lab has a small memory limit, so the test needs its own.</summary>
-[FullTier]
+[CiTier]
 public sealed class FullDatabaseTests : IAsyncLifetime
 {
     private readonly RunningApplication program = new("--Lab:TestdbMemory=1MB");

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Operations;
 
-[FullTier]
+[CiTier]
 public sealed class UnattendedTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -13,7 +13,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop;
 
 /// <summary>What is sent again, late or at once changes nothing.</summary>
-[FullTier]
+[CiTier]
 public sealed partial class RepeatedWritesTests
 {
     [Fact]

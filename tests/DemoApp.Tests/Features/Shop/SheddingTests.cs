@@ -4,7 +4,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
-[FullTier]
+[CiTier]
 public sealed class SheddingTests
 {
     [Fact]

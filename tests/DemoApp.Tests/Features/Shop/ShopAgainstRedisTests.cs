@@ -9,7 +9,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
-[FullTier]
+[CiTier]
 public sealed class ShopAgainstRedisTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
-[FullTier]
+[CiTier]
 public sealed class ShopOnARedisClusterTests
 {
     [Fact]

@@ -22,7 +22,7 @@ public sealed class CredentialPluginTests : IDisposable
     private int Runs => File.Exists(PathOf("runs")) ? File.ReadAllLines(PathOf("runs")).Length : 0;
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task SlowPlugin_OutlivesTheRequest_AndRenewsWhileTheOldTokenIsInUse()
     {
         using var plugin = Plugin();
@@ -45,7 +45,7 @@ public sealed class CredentialPluginTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task FailingPlugin_IsNotRunForEveryRequest_AndItsOutputIsNotQuoted()
     {
         using var plugin = Plugin();
@@ -63,7 +63,7 @@ public sealed class CredentialPluginTests : IDisposable
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Plugin_ThatWaitsForASignIn_ShowsItsPromptWhileItRuns()
     {
         await File.WriteAllTextAsync(PathOf("plugin.sh"), $"echo Enter the code ABC >&2\n{Script}", Ct);

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes.Kubeconfigs;
 
 /// <summary>A kubeconfig leads where kubectl goes by it, or it is said what keeps it from that.</summary>
-[FullTier]
+[CiTier]
 public sealed class KubeconfigFileTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-kubeconfig-");

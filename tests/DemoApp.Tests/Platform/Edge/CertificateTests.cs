@@ -10,7 +10,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
 
-[FullTier]
+[CiTier]
 public sealed class CertificateTests : IDisposable
 {
     private readonly string folder = Directory.CreateTempSubdirectory("demoapp-tls-").FullName;

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Platform.Edge;
 
 /// <summary>Clients told apart by a proxy that is known; the numbers small, so that the test is.</summary>
-[FullTier]
+[CiTier]
 public sealed class ClientLimitTests : IAsyncLifetime
 {
     private readonly RunningApplication program = new(

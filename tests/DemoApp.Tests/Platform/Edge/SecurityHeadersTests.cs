@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
 
-[FullTier]
+[CiTier]
 public sealed class SecurityHeadersTests
 {
     [Fact]

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Edge;
 
-[FullTier]
+[CiTier]
 public sealed class TrustedProxiesTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     [Fact]

@@ -14,7 +14,7 @@ namespace DemoApp.Tests.Platform.Fuzzing;
 
 /// <summary>Many at once, slow ones and large ones; and meanwhile one honest attendee.</summary>
 [Collection(typeof(Measured))]
-[FullTier]
+[CiTier]
 public sealed class FloodTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const int Connections = 2_000;

@@ -8,7 +8,7 @@ using Xunit;
 namespace DemoApp.Tests.Platform.Fuzzing;
 
 /// <summary>The hub's protocol spoken wrongly, over WebSockets made by hand.</summary>
-[FullTier]
+[CiTier]
 public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const int Cases = 400;

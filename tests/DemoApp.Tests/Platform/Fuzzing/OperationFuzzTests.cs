@@ -11,7 +11,7 @@ namespace DemoApp.Tests.Platform.Fuzzing;
 /// <c>DEMOAPP_FUZZ_SEED</c> which; a case that failed is found again by both.
 /// </summary>
 [Collection(typeof(Measured))]
-[FullTier]
+[CiTier]
 public sealed class OperationFuzzTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private const int UsualCases = 10_000;

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Tests.Platform.Telemetry;
 
 /// <summary>What the trace of one page tells, with a real database behind it.</summary>
-[FullTier]
+[CiTier]
 public sealed class PageTraceTests : IDisposable
 {
     private readonly ConcurrentQueue<Activity> ended = new();

@@ -27,7 +27,7 @@ public sealed class AnnouncedAddressTests
     }
 
     [Theory]
-    [FullTier]
+    [CiTier]
     [InlineData(null, false)]
     [InlineData("10.0.0.0/8", false)]
     [InlineData("10.0.0.0/8, 127.0.0.1/32", true)]
@@ -66,7 +66,7 @@ public sealed class AnnouncedAddressTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Heartbeat_HasAChannelInEachSixteenthOfTheHashSlots()
     {
         using var cluster = await RedisCluster.StartAsync();

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Access;
 
-[FullTier]
+[CiTier]
 public sealed class PasswordTests : IDisposable
 {
     /// <summary>What docs/clusters.md says a user needs.</summary>

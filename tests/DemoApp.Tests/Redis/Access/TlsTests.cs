@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Access;
 
 /// <summary>Against a real redis-server that speaks TLS only and requires a client's certificate.</summary>
-[FullTier]
+[CiTier]
 public sealed class TlsTests : IDisposable
 {
     private readonly Authority authority = new();

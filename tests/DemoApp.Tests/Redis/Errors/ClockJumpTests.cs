@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Errors;
 
 /// <summary>The wall clock is set while the database is down: nothing waits by it, and the page says nothing absurd.</summary>
-[FullTier]
+[CiTier]
 public sealed class ClockJumpTests
 {
     [Theory]

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Errors;
 
 /// <summary>A database that is there and of no use: each way has its page and its sentence, and none is a mistake of the application.</summary>
-[FullTier]
+[CiTier]
 public sealed class ErrorsOfTheDatabaseTests
 {
     private const HttpStatusCode NotReachable = HttpStatusCode.InternalServerError;

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Errors;
 
-[FullTier]
+[CiTier]
 public sealed class HeldWritesTests
 {
     [Fact]

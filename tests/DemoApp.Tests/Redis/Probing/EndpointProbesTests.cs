@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
 
-[FullTier]
+[CiTier]
 public sealed class EndpointProbesTests : IDisposable
 {
     private readonly RedisServer one = new();

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
 
-[FullTier]
+[CiTier]
 public sealed class ProbePaceTests : IDisposable
 {
     private static readonly TestdbOptions Options = new() { Sites = [] };

@@ -6,7 +6,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Probing;
 
 /// <summary>A database that stalls for less than the deadline, as on a busy machine, is no outage.</summary>
-[FullTier]
+[CiTier]
 public sealed class SlowDatabaseTests
 {
     [Fact]

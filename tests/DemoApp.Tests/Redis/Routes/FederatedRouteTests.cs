@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Routes;
 
 /// <summary>One address over two real databases: Kubernetes heals, half of it, and the client does the rest.</summary>
-[FullTier]
+[CiTier]
 public sealed class FederatedRouteTests : IDisposable
 {
     private readonly RedisServer one = new();

@@ -10,7 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Routes;
 
 /// <summary>The route <c>group</c> over two real databases: the client heals.</summary>
-[FullTier]
+[CiTier]
 public sealed class GroupRouteTests : IDisposable
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

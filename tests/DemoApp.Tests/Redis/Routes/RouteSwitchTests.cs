@@ -9,7 +9,7 @@ using Xunit;
 namespace DemoApp.Tests.Redis.Routes;
 
 /// <summary>The route of a site, switched between two real databases while the shop is used.</summary>
-[FullTier]
+[CiTier]
 public sealed class RouteSwitchTests : IDisposable
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

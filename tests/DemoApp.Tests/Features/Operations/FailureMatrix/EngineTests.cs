@@ -11,7 +11,7 @@ using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 
 /// <summary>The promises that take more than one failing call, or two live replicas.</summary>
-[FullTier]
+[CiTier]
 public sealed class EngineTests : IAsyncLifetime
 {
     private TestLab lab = null!;

@@ -9,7 +9,7 @@ namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 /// Tests operations as Sieve tests Kubernetes controllers: it records the API calls of an undisturbed run, and repeats the run for each
 /// call and each <see cref="Mishap"/>. DEMOAPP_MATRIX=all runs every cell; a regular expression runs the cells that it matches.
 /// </summary>
-[Long(Minutes = 2)]
+[StartsEarly(Minutes = 2)]
 public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOutputHelper output)
     : IClassFixture<FailureMatrixTests.LabPool>
 {
@@ -34,7 +34,7 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
         return labs.RunAsync(new("stopped break past its limit", request) { IsStopped = true, StopOutlastsLimit = true }, null);
     }
 
-    [FullTier]
+    [CiTier]
     [Theory]
     [MemberData(nameof(Scenarios))]
     public Task Operation_WithAFailureAtAnyCall_KeepsEveryPromise(string name) => Filter switch

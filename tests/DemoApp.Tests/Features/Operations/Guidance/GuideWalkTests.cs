@@ -32,7 +32,7 @@ public sealed class GuideWalkTests
     private OperationView? Story => World.Running.FirstOrDefault(operation => operation.Story is not null);
 
     [Theory]
-    [FullTier]
+    [CiTier]
     [MemberData(nameof(Seeds))]
     public async Task Guide_AfterAnyActions_LeadsToTheEnding(int seed)
     {

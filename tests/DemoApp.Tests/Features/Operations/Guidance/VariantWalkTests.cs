@@ -51,7 +51,7 @@ public sealed class VariantWalkTests
     }
 
     [Theory]
-    [FullTier]
+    [CiTier]
     [MemberData(nameof(Variants))]
     public async Task GuideTalkRehearsalAndLessons_OnAVariant_End(string variant)
     {

@@ -8,7 +8,7 @@ using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
 
 namespace DemoApp.Tests.Features.Operations.Stories;
 
-[FullTier]
+[CiTier]
 public sealed class StoppedStoryTests
 {
     [Fact]

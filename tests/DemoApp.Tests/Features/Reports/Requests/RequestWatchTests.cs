@@ -7,7 +7,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Requests;
 
-[FullTier]
+[CiTier]
 public sealed class RequestWatchTests
 {
     [Fact]

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Carts;
 
-[FullTier]
+[CiTier]
 public sealed class CartOutcomeTests
 {
     private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero);

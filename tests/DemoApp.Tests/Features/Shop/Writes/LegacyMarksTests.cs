@@ -5,7 +5,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop.Writes;
 
 /// <summary>Carts and marks as version 1 stored them, with the keys and cookies written out.</summary>
-[FullTier]
+[CiTier]
 public sealed class LegacyMarksTests
 {
     private const string Id = "0123456789abcdef0123456789abcdef";

@@ -7,7 +7,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop.Writes;
 
 /// <summary>What the page says of the attendee's own writes, against what is in the database.</summary>
-[FullTier]
+[CiTier]
 public sealed class WriteProofTests
 {
     [Fact]

@@ -34,7 +34,7 @@ public sealed class WriteQuotaTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Client_WithoutCookiesOrWithInventedOnes_StoresNoMoreThanItsQuota_AndOthersGoOn()
     {
         using var redis = new RedisServer();
@@ -56,7 +56,7 @@ public sealed class WriteQuotaTests
     }
 
     [Fact]
-    [FullTier]
+    [CiTier]
     public async Task Marks_OfALongVisit_AreTrimmed_WhateverNumbersTheCookieSkips()
     {
         using var redis = new RedisServer();

@@ -14,7 +14,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Operations.Kinds.Federations;
 
 /// <summary>Linkerd names its federated Service after the database's. The test plays Linkerd, on the lab's API server.</summary>
-[FullTier]
+[CiTier]
 public sealed class LinkerdServiceNameTests
 {
     private const string Namespace = "default";
