@@ -79,7 +79,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         return await after.DisposeOnFailureAsync(after.BannerAsync);
     }
 
-    /// <summary>Starts the program inside the test process, and waits for nothing.</summary>
+    /// <summary>Starts the program inside the test process with <see cref="GenerousLimits"/>, and waits for nothing.</summary>
     public static DemoProgram Host(string pace, params string[] settings) => new(pace, settings, surroundings: null);
 
     /// <inheritdoc cref="Host(string, string[])"/>

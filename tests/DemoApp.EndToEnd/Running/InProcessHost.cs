@@ -24,9 +24,6 @@ internal sealed class InProcessHost : IProgramHost
     private readonly TextWriter log;
     private readonly LabVariant variant;
 
-    // A program that starts holds threads while its code is compiled, and the other programs' probes must not wait for those.
-    static InProcessHost() => ThreadPool.SetMinThreads(32, 32);
-
     public InProcessHost(IReadOnlyList<string> settings, TextWriter log, LabVariant? variant)
     {
         (this.log, this.variant) = (log, variant ?? new());
@@ -61,7 +58,8 @@ internal sealed class InProcessHost : IProgramHost
     private async Task<int> RunAsync(IReadOnlyList<string> settings)
     {
         // The host finds the static assets by the application's name, which by default is that of the test assembly.
-        var start = new StartOptions(AppFolders.Find(Repository.Root), ["--applicationName=DemoApp", .. settings], Room: false);
+        string[] arguments = ["--applicationName=DemoApp", .. GenerousLimits.Arguments, .. settings];
+        var start = new StartOptions(AppFolders.Find(Repository.Root), arguments, Room: false);
         try
         {
             await using var app = Program.Build(start, ReplaceConsole);

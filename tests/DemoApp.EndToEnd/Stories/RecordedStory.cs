@@ -28,6 +28,9 @@ public sealed class RecordedStory : SharedLab
 
     protected override string[] Settings => [$"--Report:Directory={ReportDirectory}"];
 
+    /// <summary>This story keeps the users' timeouts, so it has a process of its own.</summary>
+    private protected override DemoProgram.Starter Start => DemoProgram.Launch;
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();

@@ -25,7 +25,7 @@ public sealed class RunningApplication : IAsyncLifetime
     internal RunningApplication(params string[] settings) => program = new(
     [
         "--applicationName=DemoApp", "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0", "--Lab:Pace=0.05",
-        $"--Lab:DataDirectory={Path.Combine(folder, "lab")}", $"--Presenter:Passcode={Passcode}", .. settings,
+        $"--Lab:DataDirectory={Path.Combine(folder, "lab")}", $"--Presenter:Passcode={Passcode}", .. GenerousLimits.Arguments, .. settings,
     ]);
 
     internal Uri Address { get; private set; } = null!;

@@ -57,6 +57,7 @@ internal sealed class ShopHost : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection([
             new("Clusters:0:Name", "site-a"), new("Clusters:0:Testdb", $"127.0.0.1:{port}"),
             new("Clusters:1:Name", "site-b"), new("Clusters:1:Testdb", $"127.0.0.1:{port}")]);
+        builder.Configuration.AddCommandLine(GenerousLimits.Arguments);
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
         builder.Services.AddRouting();
         builder.Services.AddApplications();

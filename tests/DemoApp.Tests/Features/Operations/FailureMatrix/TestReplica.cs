@@ -50,6 +50,7 @@ internal sealed class TestReplica : IAsyncDisposable
             [$"Clusters:{n}:Federated"] = $"{cluster.TestdbFederated}",
             [$"Clusters:{n}:ReplicationAddress"] = cluster.Name,
         }));
+        settings.AddCommandLine(GenerousLimits.Arguments);
         settings["Operations:RemoveNodes"] = "true";
         settings["Testdb:QuietProbeInterval"] = "150ms";
         var target = Target.Bind(settings) with { Kind = kind };
