@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using StackExchange.Redis;
 
 namespace DemoApp.Tests.Features.Shop;
 
 /// <summary>A real redis-server on a free port. Where there is none the test skips with its reason; CI may not skip.</summary>
-internal sealed class RedisServer : IDisposable
+internal sealed class RedisServer : IShopDatabase, IDisposable
 {
     private Process? process;
 
@@ -15,6 +14,8 @@ internal sealed class RedisServer : IDisposable
     }
 
     public int Port { get; }
+
+    public static Task<IShopDatabase> StartAsync() => Task.FromResult<IShopDatabase>(new RedisServer());
 
     /// <summary>Returns when the server listens: a client that comes earlier is refused, and connects at some later time.</summary>
     public static Process Launch(IEnumerable<string> settings)
@@ -43,16 +44,17 @@ internal sealed class RedisServer : IDisposable
         process = null;
     }
 
-    /// <summary>A client beside the application's own.</summary>
-    public Task<ConnectionMultiplexer> ConnectAsync() =>
-        ConnectionMultiplexer.ConnectAsync(
-            new ConfigurationOptions { EndPoints = { { "127.0.0.1", Port } }, AbortOnConnectFail = false, AllowAdmin = true });
-
     public void Freeze() => Signal("-STOP");
 
     public void Thaw() => Signal("-CONT");
 
     public void Dispose() => Stop();
+
+    public ValueTask DisposeAsync()
+    {
+        Stop();
+        return ValueTask.CompletedTask;
+    }
 
     private void Signal(string signal)
     {

@@ -13,13 +13,12 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop;
 
 /// <summary>What is sent again, late or at once changes nothing.</summary>
-[CiTier]
-public sealed partial class RepeatedWritesTests
+public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> startDatabase)
 {
     [Fact]
     public async Task Form_SentTwice_IsOneChange()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         var request = RequestIdOf((await host.GetAsync("/")).Body);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("request", request));
@@ -34,7 +33,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Api_SentTwiceWithOneKey_AddsOnce()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         Assert.Equal(2, await AddAsync(host, "\"8e03978e-40d5-43dd-bc93-6894a57f9324\""));
         Assert.Equal(2, await AddAsync(host, "8e03978e-40d5-43dd-bc93-6894a57f9324"));
@@ -48,7 +47,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_SentAgainAfterTheCartWasEmptied_IsTheSameOrder()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("quantity", "2"));
         var first = await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
@@ -64,7 +63,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_WhoseSecondWriteWasLost_IsPlacedByItsRetry()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
         await host.PostAsync("/sites/site-a/cart", ("action", "order"), ("request", "o1"));
@@ -78,7 +77,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_SentManyTimesAtOnce_IsOneOrder()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
         await Task.WhenAll(Enumerable.Range(0, 20)
@@ -91,7 +90,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Visit_ThatIsHedged_CountsOnce_AndItsLateCopyLowersNothing()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var slow = new RoundTripCounter(redis.Port) { Latency = TimeSpan.FromMilliseconds(60) };
         await using var host = await ShopHost.ServingAsync(
             slow.Port, ("Testdb:HedgeAfter", "00:00:00.010"), ("Testdb:Deadline", "00:00:10"), ("Testdb:ProbeLimit", "00:00:10"));
@@ -114,24 +113,9 @@ public sealed partial class RepeatedWritesTests
     }
 
     [Fact]
-    public async Task Visit_ThatTheBreakerRejects_IsNotCounted()
-    {
-        using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        redis.Stop();
-        await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
-        await host.GetAsync("/");
-
-        redis.Start();
-        await host.UntilAsync(TestdbStatus.Serving);
-
-        Assert.Equal(1, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
-    }
-
-    [Fact]
     public async Task Page_OverTheDataOfTheVersionBefore_IsShown()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await testdb.GetDatabase().HashSetAsync("shop:visits", "site-a", 17);
         await testdb.GetDatabase().SortedSetAddAsync("shop:orders", "A1B2C3|site-a|2|28", 1000);
@@ -142,7 +126,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Batch_ResentAfterItWasCompacted_ChangesNothing()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await SendBatchAsync();
@@ -165,7 +149,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Cart_WhileAnAcknowledgedWriteIsMissing_IsNotCompacted_AndStopsGrowingAtItsLimit()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         var id = new string('a', 32);
@@ -186,7 +170,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Cart_WhileOnlyAPageViewIsMissing_IsCompacted()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         var id = new string('a', 32);
@@ -202,7 +186,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_ThatWasCancelled_IsNamedUntilTheNextOrder()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "bell"));
@@ -220,7 +204,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_FromAPageWithAnOlderCart_OrdersNothing_AndSaysSo()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
         var shown = VersionField().Match((await host.GetAsync("/")).Body).Groups[1].Value;
@@ -238,7 +222,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_OfACartThatAnotherTabOrderedAndRefilled_SaysSo()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("quantity", "99"));
         var full = (await host.GetAsync("/")).Body;
@@ -257,7 +241,7 @@ public sealed partial class RepeatedWritesTests
     [Fact]
     public async Task Order_WhoseListEntryWasRejected_IsListedAfterTheNextPage()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("product", "mug"));
@@ -270,29 +254,10 @@ public sealed partial class RepeatedWritesTests
         await Until.SeenAsync("the listed order", () => testdb.GetDatabase().SortedSetLengthAsync(ShopKeys.Orders), count => count == 1);
     }
 
-    /// <summary>A full database rejects HSET and still runs HDEL. An ACL rule does the same to the compaction alone.</summary>
-    [Fact]
-    public async Task Cart_WhoseCompactionIsRejected_LosesNothing()
-    {
-        using var redis = new RedisServer();
-        using var testdb = await redis.ConnectAsync();
-        var server = testdb.GetServers()[0];
-        await server.ExecuteAsync("ACL", "SETUSER", "default", "-hset");
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        for (var change = 1; change <= 20; change++)
-        {
-            await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", $"line-{change - 1}"));
-        }
-
-        await ResendUntilAsync(host, () => server.InfoRaw("errorstats")!.Contains("NOPERM", StringComparison.Ordinal));
-
-        Assert.Equal(20, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
-    }
-
     [Fact]
     public async Task Attendee_AtEverySite_LeavesNothingForGood()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.GetAsync("/");
@@ -308,12 +273,16 @@ public sealed partial class RepeatedWritesTests
         }
     }
 
-    /// <summary>Changes start the compaction, which only takes those that are two seconds old.</summary>
-    private static Task ResendUntilAsync(ShopHost host, Func<bool> holds) => Until.TrueAsync("the compaction", async () =>
+    /// <summary>Changes start the compaction, which only takes those that are older than two deadlines.</summary>
+    private static Task ResendUntilAsync(ShopHost host, Func<bool> holds)
     {
-        await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", "line-0"));
-        return holds();
-    });
+        host.SkipTime(TimeSpan.FromSeconds(10));
+        return Until.TrueAsync("the compaction", async () =>
+        {
+            await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", "line-0"));
+            return holds();
+        });
+    }
 
     private static async Task<int?> AddAsync(ShopHost host, string? key)
     {
@@ -337,4 +306,45 @@ public sealed partial class RepeatedWritesTests
 
     [GeneratedRegex("name=\"cart\" value=\"(\\w+)\"")]
     private static partial Regex VersionField();
+
+    public sealed class OnTestdb() : RepeatedWritesTests(TestdbServer.StartAsync);
+
+    /// <summary>Adds the tests that stop, suspend or configure the server.</summary>
+    [CiTier]
+    public sealed class OnRedisServer() : RepeatedWritesTests(RedisServer.StartAsync)
+    {
+        [Fact]
+        public async Task Visit_ThatTheBreakerRejects_IsNotCounted()
+        {
+            using var redis = new RedisServer();
+            await using var host = await ShopHost.ServingAsync(redis.Port);
+            redis.Stop();
+            await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
+            await host.GetAsync("/");
+
+            redis.Start();
+            await host.UntilAsync(TestdbStatus.Serving);
+
+            Assert.Equal(1, (await host.ShopAsync()).GetProperty("visits").GetProperty("total").GetInt64());
+        }
+
+        /// <summary>A full database rejects HSET and still runs HDEL. An ACL rule does the same to the compaction alone.</summary>
+        [Fact]
+        public async Task Cart_WhoseCompactionIsRejected_LosesNothing()
+        {
+            using var redis = new RedisServer();
+            using var testdb = await redis.ConnectAsync();
+            var server = testdb.GetServers()[0];
+            await server.ExecuteAsync("ACL", "SETUSER", "default", "-hset");
+            await using var host = await ShopHost.ServingAsync(redis.Port);
+            for (var change = 1; change <= 20; change++)
+            {
+                await host.PostAsync("/sites/site-a/cart", ("product", "mug"), ("request", $"line-{change - 1}"));
+            }
+
+            await ResendUntilAsync(host, () => server.InfoRaw("errorstats")!.Contains("NOPERM", StringComparison.Ordinal));
+
+            Assert.Equal(20, (await host.ShopAsync()).GetProperty("cart").GetProperty("quantity").GetInt32());
+        }
+    }
 }

@@ -9,13 +9,12 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop;
 
-[CiTier]
-public sealed class ShopAgainstRedisTests
+public abstract class ShopAgainstRedisTests(Func<Task<IShopDatabase>> startDatabase)
 {
     [Fact]
     public async Task Page_Refreshed_CountsEachVisitOfItsSite()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.GetAsync("/");
         await host.GetAsync("/sites/site-b");
@@ -32,7 +31,7 @@ public sealed class ShopAgainstRedisTests
     [InlineData("/api/v1/sites/site-a/shop")]
     public async Task Head_CountsNoVisitAndNoWrite(string path)
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.GetAsync("/");
         using var head = new HttpRequestMessage(HttpMethod.Head, path);
@@ -47,7 +46,7 @@ public sealed class ShopAgainstRedisTests
     [Fact]
     public async Task Page_Shown_TakesOneRoundTrip()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var counter = new RoundTripCounter(redis.Port);
         await using var host = await ShopHost.ServingAsync(counter.Port, ("Testdb:ProbeInterval", "00:00:30"));
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
@@ -66,7 +65,7 @@ public sealed class ShopAgainstRedisTests
     [Fact]
     public async Task Cart_ChangedAndOrdered_IsShownAndEmptied()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         var added = await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("quantity", "2"));
         Assert.Equal(HttpStatusCode.SeeOther, added.StatusCode);
@@ -86,7 +85,7 @@ public sealed class ShopAgainstRedisTests
     [Fact]
     public async Task Order_AfterAThousandOthers_DeletesTheOldest()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         SortedSetEntry[] earlier = [.. Enumerable.Range(1, 1000).Select(n => new SortedSetEntry($"{n:X6}|site-a|2|28", n))];
         await testdb.GetDatabase().SortedSetAddAsync(ShopKeys.Orders, earlier);
@@ -100,70 +99,9 @@ public sealed class ShopAgainstRedisTests
     }
 
     [Fact]
-    public async Task Redis_StoppedAndBack_IsA500UntilItServes()
-    {
-        using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        redis.Stop();
-        await host.UntilAsync(TestdbStatus.Refused);
-        var (status, html, response) = await host.GetAsync("/");
-        Assert.Equal(HttpStatusCode.InternalServerError, status);
-        Assert.Contains("Redis is not reachable", html, StringComparison.Ordinal);
-        Assert.Contains("/sites/site-b", html, StringComparison.Ordinal);
-        Assert.DoesNotContain("   at ", html, StringComparison.Ordinal);
-        Assert.True(response.Headers.CacheControl!.NoStore);
-        Assert.NotNull(response.Headers.RetryAfter);
-        redis.Start();
-        await host.UntilAsync(TestdbStatus.Serving);
-        Assert.Equal(HttpStatusCode.OK, (await host.GetAsync("/")).Status);
-    }
-
-    [Fact]
-    public async Task Redis_Silent_IsA504AfterTheDeadlineAndThenWithoutAnAttempt()
-    {
-        using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        var started = Stopwatch.GetTimestamp();
-        redis.Freeze();
-        var (status, problem, response) = await host.GetAsync("/", "application/json");
-        Assert.Equal(HttpStatusCode.GatewayTimeout, status);
-        // A busy machine can only make it later. TestdbPipelineTests checks the upper bound on a fake clock.
-        Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.FromSeconds(0.9), TimeSpan.MaxValue);
-        Assert.Equal("application/problem+json", response.Content.Headers.ContentType!.MediaType);
-        Assert.Equal("NoAnswer", JsonDocument.Parse(problem).RootElement.GetProperty("kind").GetString());
-        await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
-        var attempts = host.Site.Attempts[AttemptKind.First];
-        for (var request = 0; request < 20; request++)
-        {
-            Assert.Equal(HttpStatusCode.GatewayTimeout, (await host.GetAsync("/")).Status);
-        }
-        Assert.Equal(attempts, host.Site.Attempts[AttemptKind.First]);
-        redis.Thaw();
-        await host.UntilAsync(TestdbStatus.Serving);
-        Assert.Equal(HttpStatusCode.OK, (await host.GetAsync("/")).Status);
-    }
-
-    [Fact]
-    public async Task Form_PostedIntoAnOutage_IsKeptAndEncoded()
-    {
-        using var redis = new RedisServer();
-        await using var host = await ShopHost.ServingAsync(redis.Port);
-        redis.Stop();
-        await host.UntilAsync(TestdbStatus.Refused);
-        var response = await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("quantity", "3"),
-            ("request", "r-17"), ("note", "\"><script>"));
-        var html = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
-        Assert.Contains("action=\"/sites/site-a/cart\"", html, StringComparison.Ordinal);
-        Assert.Contains("name=\"quantity\" value=\"3\"", html, StringComparison.Ordinal);
-        // Sent again it is the same change.
-        Assert.Contains("name=\"request\" value=\"r-17\"", html, StringComparison.Ordinal);
-        Assert.DoesNotContain("\"><script>", html.Replace("\"></script>", "", StringComparison.Ordinal), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Address_Unknown_IsA404AndAMistakeOfOursBlamesNobody()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         var (status, html, _) = await host.GetAsync("/sites/nowhere");
         Assert.Equal(HttpStatusCode.NotFound, status);
@@ -177,9 +115,77 @@ public sealed class ShopAgainstRedisTests
     [Fact]
     public async Task Form_FromAnotherSite_IsForbidden()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         host.Client.DefaultRequestHeaders.Add("Origin", "http://elsewhere.example");
         Assert.Equal(HttpStatusCode.Forbidden, (await host.PostAsync("/sites/site-a/cart", ("product", "mug"))).StatusCode);
+    }
+
+    public sealed class OnTestdb() : ShopAgainstRedisTests(TestdbServer.StartAsync);
+
+    /// <summary>Adds the tests that stop, suspend or configure the server.</summary>
+    [CiTier]
+    public sealed class OnRedisServer() : ShopAgainstRedisTests(RedisServer.StartAsync)
+    {
+        [Fact]
+        public async Task Redis_StoppedAndBack_IsA500UntilItServes()
+        {
+            using var redis = new RedisServer();
+            await using var host = await ShopHost.ServingAsync(redis.Port);
+            redis.Stop();
+            await host.UntilAsync(TestdbStatus.Refused);
+            var (status, html, response) = await host.GetAsync("/");
+            Assert.Equal(HttpStatusCode.InternalServerError, status);
+            Assert.Contains("Redis is not reachable", html, StringComparison.Ordinal);
+            Assert.Contains("/sites/site-b", html, StringComparison.Ordinal);
+            Assert.DoesNotContain("   at ", html, StringComparison.Ordinal);
+            Assert.True(response.Headers.CacheControl!.NoStore);
+            Assert.NotNull(response.Headers.RetryAfter);
+            redis.Start();
+            await host.UntilAsync(TestdbStatus.Serving);
+            Assert.Equal(HttpStatusCode.OK, (await host.GetAsync("/")).Status);
+        }
+
+        [Fact]
+        public async Task Redis_Silent_IsA504AfterTheDeadlineAndThenWithoutAnAttempt()
+        {
+            using var redis = new RedisServer();
+            await using var host = await ShopHost.ServingAsync(redis.Port, ("Testdb:Deadline", "1s"), ("Testdb:ProbeLimit", "1s"));
+            var started = Stopwatch.GetTimestamp();
+            redis.Freeze();
+            var (status, problem, response) = await host.GetAsync("/", "application/json");
+            Assert.Equal(HttpStatusCode.GatewayTimeout, status);
+            // A busy machine can only make it later. TestdbPipelineTests checks the upper bound on a fake clock.
+            Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.FromSeconds(0.9), TimeSpan.MaxValue);
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType!.MediaType);
+            Assert.Equal("NoAnswer", JsonDocument.Parse(problem).RootElement.GetProperty("kind").GetString());
+            await Until.TrueAsync("an open breaker", () => host.Site.IsBreakerOpen, () => host.Site.Health);
+            var attempts = host.Site.Attempts[AttemptKind.First];
+            for (var request = 0; request < 20; request++)
+            {
+                Assert.Equal(HttpStatusCode.GatewayTimeout, (await host.GetAsync("/")).Status);
+            }
+            Assert.Equal(attempts, host.Site.Attempts[AttemptKind.First]);
+            redis.Thaw();
+            await host.UntilAsync(TestdbStatus.Serving);
+            Assert.Equal(HttpStatusCode.OK, (await host.GetAsync("/")).Status);
+        }
+
+        [Fact]
+        public async Task Form_PostedIntoAnOutage_IsKeptAndEncoded()
+        {
+            using var redis = new RedisServer();
+            await using var host = await ShopHost.ServingAsync(redis.Port);
+            redis.Stop();
+            await host.UntilAsync(TestdbStatus.Refused);
+            var response = await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"), ("quantity", "3"),
+                ("request", "r-17"), ("note", "\"><script>"));
+            var html = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            Assert.Contains("action=\"/sites/site-a/cart\"", html, StringComparison.Ordinal);
+            Assert.Contains("name=\"quantity\" value=\"3\"", html, StringComparison.Ordinal);
+            // Sent again it is the same change.
+            Assert.Contains("name=\"request\" value=\"r-17\"", html, StringComparison.Ordinal);
+            Assert.DoesNotContain("\"><script>", html.Replace("\"></script>", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        }
     }
 }

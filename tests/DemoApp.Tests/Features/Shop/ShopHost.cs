@@ -59,7 +59,7 @@ internal sealed class ShopHost : IAsyncDisposable
             new("Clusters:1:Name", "site-b"), new("Clusters:1:Testdb", $"127.0.0.1:{port}")]);
         builder.Configuration.AddCommandLine(GenerousLimits.Arguments);
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
-        builder.Services.AddRouting();
+        builder.Services.AddRouting().AddSingleton<TimeProvider, ShiftedClock>();
         builder.Services.AddApplications();
         builder.Services.AddAudience(builder.Configuration).AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddFailures();
         var app = builder.Build();
@@ -82,6 +82,9 @@ internal sealed class ShopHost : IAsyncDisposable
         await host.UntilAsync(TestdbStatus.Serving, "site-b");
         return host;
     }
+
+    /// <summary>Moves the time of day forward, so that everything written so far is older. Timers are not affected.</summary>
+    public void SkipTime(TimeSpan span) => ((ShiftedClock)app.Services.GetRequiredService<TimeProvider>()).Shift += span;
 
     /// <summary>Waits for what the prober observes, not for time to pass.</summary>
     public Task UntilAsync(TestdbStatus status, string site = "site-a") =>
@@ -108,5 +111,12 @@ internal sealed class ShopHost : IAsyncDisposable
     {
         Client.Dispose();
         await app.DisposeAsync();
+    }
+
+    private sealed class ShiftedClock : TimeProvider
+    {
+        public TimeSpan Shift { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
     }
 }

@@ -5,15 +5,14 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Carts;
 
-[CiTier]
-public sealed class CartOutcomeTests
+public abstract class CartOutcomeTests(Func<Task<IShopDatabase>> startDatabase)
 {
     private static readonly DateTimeOffset Noon = new(2030, 5, 6, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task Product_Added_IsSaidWhereTheReaderWas()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.GetAsync("/");
         var added = await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
@@ -30,7 +29,7 @@ public sealed class CartOutcomeTests
     [Fact]
     public async Task Order_Placed_IsNamedAndItsLineMarkedForWhoPlacedItOnly()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         await host.PostAsync("/sites/site-a/cart", ("action", "add"), ("product", "mug"));
         await host.PostAsync("/sites/site-a/cart", ("action", "order"));
@@ -41,6 +40,25 @@ public sealed class CartOutcomeTests
         using var other = new HttpClient { BaseAddress = host.Client.BaseAddress };
         var theirs = await other.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
         Assert.Matches($@"<code>{order}</code>\s*<span", theirs);
+    }
+
+    [Fact]
+    public async Task Order_OfAnItemThatAnEarlierOrderSold_IsCancelled()
+    {
+        await using var redis = await startDatabase();
+        using var testdb = await redis.ConnectAsync();
+        await using var host = await ShopHost.ServingAsync(redis.Port);
+        await host.PostAsync("/sites/site-a/cart", ("product", "bell"));
+        // Both sites have sold the same mug while their link was cut.
+        await testdb.GetDatabase().HashSetAsync(
+            Assert.Single(testdb.GetServers()[0].Keys(pattern: "shop:cart:*")),
+            [
+                new("1@r1:a:mug:1", 1), new("2@v1:o", "2|mug:1,after:0,sold-mug:0,site:a"),
+                new("3@v2:o", "3|mug:1,after:0,sold-mug:0,site:b"),
+            ]);
+
+        Assert.Equal(CartOutcome.AlreadyOrdered, await TapAsync(host, [new("action", "order"), new("request", "v1")]));
+        Assert.Equal(CartOutcome.Cancelled, await TapAsync(host, [new("action", "order"), new("request", "v2")]));
     }
 
     [Theory]
@@ -61,7 +79,7 @@ public sealed class CartOutcomeTests
     [Fact]
     public async Task Product_AddedByABrowserWithoutCookies_IsNotSaidToBeInTheCart()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         using var handler = new SocketsHttpHandler { UseCookies = false };
         using var browser = new HttpClient(handler) { BaseAddress = host.Client.BaseAddress };
@@ -75,7 +93,7 @@ public sealed class CartOutcomeTests
     [Fact]
     public async Task Outcome_OfAnyTapFromAnOldPageOrSentAgain_IsTrueOfTheCartAndTheOrders()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         Assert.Equal("noCookie", (await TapAsync(host, [new("product", "mug")])).Outcome);
         var random = new Random(1);
@@ -128,4 +146,9 @@ public sealed class CartOutcomeTests
     }
 
     private static string Strip(string page) => page[page.IndexOf("id=\"outbox\"", StringComparison.Ordinal)..];
+
+    public sealed class OnTestdb() : CartOutcomeTests(TestdbServer.StartAsync);
+
+    [CiTier]
+    public sealed class OnRedisServer() : CartOutcomeTests(RedisServer.StartAsync);
 }

@@ -5,15 +5,14 @@ using Xunit;
 namespace DemoApp.Tests.Features.Shop.Writes;
 
 /// <summary>Carts and marks as version 1 stored them, with the keys and cookies written out.</summary>
-[CiTier]
-public sealed class LegacyMarksTests
+public abstract class LegacyMarksTests(Func<Task<IShopDatabase>> startDatabase)
 {
     private const string Id = "0123456789abcdef0123456789abcdef";
 
     [Fact]
     public async Task CartAndMarks_OfVersion1_AreFoundWhole()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await testdb.GetDatabase().HashSetAsync($"shop:cart:{Id}", "8d0c2f1100000001:a:mug:2", 1_700_000_000_000);
         await MarkAsync(testdb, 1, 2, 3);
@@ -29,7 +28,7 @@ public sealed class LegacyMarksTests
     [Fact]
     public async Task Marks_WhileBothVersionsRun_AreFoundByBoth()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await MarkAsync(testdb, 1);
         await using var host = await ShopHost.ServingAsync(redis.Port);
@@ -48,7 +47,7 @@ public sealed class LegacyMarksTests
     [Fact]
     public async Task Marks_StillOnTheirWayFromAnotherSite_AreFoundWhenTheyArrive()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         using var testdb = await redis.ConnectAsync();
         await MarkAsync(testdb, 1, 3);
         await using var host = await ShopHost.ServingAsync(redis.Port);
@@ -71,4 +70,9 @@ public sealed class LegacyMarksTests
 
     private static async Task<IEnumerable<int>> MarksOfVersion1Async(ConnectionMultiplexer testdb) =>
         (await testdb.GetDatabase().SortedSetRangeByScoreAsync($"shop:writes:{Id}:site-a")).Select(mark => (int)mark);
+
+    public sealed class OnTestdb() : LegacyMarksTests(TestdbServer.StartAsync);
+
+    [CiTier]
+    public sealed class OnRedisServer() : LegacyMarksTests(RedisServer.StartAsync);
 }

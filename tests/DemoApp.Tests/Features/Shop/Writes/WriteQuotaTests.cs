@@ -11,7 +11,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Shop.Writes;
 
-public sealed class WriteQuotaTests
+public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
 {
     private const string Cart = "/sites/site-a/cart";
 
@@ -34,10 +34,9 @@ public sealed class WriteQuotaTests
     }
 
     [Fact]
-    [CiTier]
     public async Task Client_WithoutCookiesOrWithInventedOnes_StoresNoMoreThanItsQuota_AndOthersGoOn()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var host = await ShopHost.ServingAsync(redis.Port, ("Shop:Quota", "10"));
         using var script = NewScript(host);
 
@@ -56,10 +55,9 @@ public sealed class WriteQuotaTests
     }
 
     [Fact]
-    [CiTier]
     public async Task Marks_OfALongVisit_AreTrimmed_WhateverNumbersTheCookieSkips()
     {
-        using var redis = new RedisServer();
+        await using var redis = await startDatabase();
         await using var connection = await redis.ConnectAsync();
         await using var host = await ShopHost.ServingAsync(redis.Port);
         using var script = NewScript(host);
@@ -92,4 +90,9 @@ public sealed class WriteQuotaTests
         using var response = await client.SendAsync(HttpMethod.Post, Cart, form, ("Cookie", cookie));
         return response.StatusCode;
     }
+
+    public sealed class OnTestdb() : WriteQuotaTests(TestdbServer.StartAsync);
+
+    [CiTier]
+    public sealed class OnRedisServer() : WriteQuotaTests(RedisServer.StartAsync);
 }
