@@ -61,7 +61,7 @@ internal sealed class LessonMeter(ShopStore shop, TestdbSites sites, RunBook run
         return null;
     }
 
-    private static RunFigures? FiguresOf(Report report, string cluster)
+    public static RunFigures? FiguresOf(Report report, string cluster)
     {
         if (report.Sites.FirstOrDefault(site => site.Site == cluster) is not { Requests: var requests } own)
         {

@@ -98,6 +98,17 @@ public sealed class PhaseTests
         Assert.Null(OutageState.Find(clusters, [], now.AddHours(1)).Ending);
     }
 
+    [Theory]
+    [InlineData("a", "Repairing")]
+    [InlineData("b", "Watching")]
+    public void Repair_CountsOnlyInTheBrokenCluster(string repaired, string phase)
+    {
+        ClusterDiagnosis[] clusters = [Play("ok, flag refused 0, silent")[^1], Play("ok, ok, ok", "b")[^1]];
+        var repair = new Intervention(Intent.Repair, [repaired], Zero.AddSeconds(25), FinishedAt: null);
+
+        Assert.Equal(phase, $"{OutageState.Find(clusters, [repair], Zero.AddSeconds(30)).Phase}");
+    }
+
     [Fact]
     public void Outage_ThatAResetHasHealed_IsNotShownAsRepaired()
     {
