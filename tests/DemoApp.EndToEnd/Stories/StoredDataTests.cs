@@ -246,4 +246,17 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-06d4b7d5");
     }
+
+    public sealed class ReleaseE1d424cb(ReleaseE1d424cb.Data stored)
+        : StoredDataTests(stored, "e1d424cb", "20270101-235708-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<ReleaseE1d424cb.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=698e71e6a85cf9c5fec784feab22b25d; "
+                + "writes=698e71e6.2.demo-clustera:24.demo-clustera!1-1798847849174.demo-clusterb:1.demo-clusterb!1-1798847850597",
+            order: "7ABFA649");
+
+        public sealed class Data() : StoredData("release-e1d424cb");
+    }
 }
