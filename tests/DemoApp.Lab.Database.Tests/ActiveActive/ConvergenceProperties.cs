@@ -1,4 +1,3 @@
-using System.Globalization;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.ActiveActive;
@@ -9,8 +8,7 @@ namespace DemoApp.Lab.Tests.Database.ActiveActive;
 /// </summary>
 public sealed class ConvergenceProperties
 {
-    private static int Histories =>
-        int.TryParse(Environment.GetEnvironmentVariable("HISTORIES"), CultureInfo.InvariantCulture, out var count) ? count : 2000;
+    private static int Histories => Seeds.Count(few: 300, many: 2000, "HISTORIES");
 
     [Fact]
     public void Sites_AnyHistory_ShowWhatTheRulesSay()

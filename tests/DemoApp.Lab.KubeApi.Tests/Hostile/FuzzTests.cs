@@ -10,11 +10,10 @@ namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 [CiTier]
 public sealed class FuzzTests : IAsyncLifetime
 {
-    private const int Requests = 3000;
+    private static readonly int Requests = Seeds.Count(few: 600, many: 3000);
     /// <summary>What a genuine server, too, says with 500: a number that is none, a configuration that does not fit its kind, a node that is gone.</summary>
     private static readonly string[] Genuine500 = ["is registered for version", "strconv.Parse", "failed to create typed patch object",
         "no node of this cluster runs"];
-    private static readonly TimeSpan Patience = Until.Timeout;
     private static readonly Attack[] Starts = Valid();
     private static readonly Gen<Attack> Attacks = Gen.Select(
         Gen.Int[0, Starts.Length - 1], Gen.Select(Gen.Int[0, Attack.Kinds - 1], Gen.Int[0, 400], Gen.Int[0, 99]).Array[1, 4],
@@ -27,7 +26,7 @@ public sealed class FuzzTests : IAsyncLifetime
     {
         api = await RunningApi.StartAsync();
         http = api.Http();
-        http.Timeout = Patience;
+        http.Timeout = Until.Timeout;
         foreach (var valid in Starts.Where(v => v.Method == "POST"))
         {
             await SendAsync(valid);

@@ -13,8 +13,7 @@ namespace DemoApp.Lab.Tests.KubeApi.Spdy;
 [CiTier]
 public sealed class SpdyFuzzTests
 {
-    private const int Cases = 3000;
-    private static readonly TimeSpan Patience = Until.Timeout;
+    private static readonly int Cases = Seeds.Count(few: 500, many: 3000);
 
     private static readonly byte[] FirstStream = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, .. SpdyHeaderTests.Bytes(SpdyHeaderTests.First)];
     private static readonly byte[] SecondStream = [0, 0, 0, 3, 0, 0, 0, 0, 0, 0, .. SpdyHeaderTests.Bytes(SpdyHeaderTests.Second)];
@@ -37,8 +36,8 @@ public sealed class SpdyFuzzTests
         var streams = new PortForwardStreams(new PodPort(new NoPorts(), target), default);
         await using var transport = new Replay(said);
         using var connection = new SpdyConnection(transport, streams, TimeProvider.System);
-        await connection.RunAsync(default).WaitAsync(Patience, TimeProvider.System, ct);
-        await streams.Ended.WaitAsync(Patience, TimeProvider.System, ct);
+        await connection.RunAsync(default).WaitAsync(Until.Timeout, TimeProvider.System, ct);
+        await streams.Ended.WaitAsync(Until.Timeout, TimeProvider.System, ct);
     });
 
     /// <summary>CsCheck's own seed argument fixes only the first sample.</summary>

@@ -15,7 +15,7 @@ public sealed class GeneratedAppTests
     [Fact]
     public void Simulated_NoDefectiveOnePasses_AndNoSoundOneFails()
     {
-        var count = int.Parse(Environment.GetEnvironmentVariable("APPLICATIONS") ?? "2000", CultureInfo.InvariantCulture);
+        var count = Seeds.Count(few: 300, many: 2000, "APPLICATIONS");
 
         var runs = Enumerable.Range(0, count).Select(GeneratedApp.Create)
             .Select(app => (App: app, Result: SimulatedTest.Run(app) with { Seen = null })).ToList();
@@ -35,7 +35,7 @@ public sealed class GeneratedAppTests
     /// block get a shuffled list of scenarios, and each verdict must be that of the scenario alone.
     /// </summary>
     [Fact]
-    [CiTier]
+    [FullTier("It judges real processes through faults of real length.")]
     public async Task Real_GetsTheVerdictOfItsSimulation()
     {
         var first = int.Parse(Environment.GetEnvironmentVariable("FIRST_SEED") ?? "0", CultureInfo.InvariantCulture);

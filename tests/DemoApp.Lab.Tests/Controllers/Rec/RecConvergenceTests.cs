@@ -10,7 +10,7 @@ public sealed class RecConvergenceTests
     [Fact]
     public void Rec_ThatIsChangedBetweenAnyTwoSteps_ConvergesOnceItIsLeftAlone()
     {
-        for (var seed = 1; seed <= 500; seed++)
+        for (var seed = 1; seed <= Seeds.Count(few: 100, many: 500); seed++)
         {
             var random = new Random(seed);
             var cluster = new Cluster();

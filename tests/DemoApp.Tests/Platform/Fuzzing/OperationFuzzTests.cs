@@ -14,7 +14,6 @@ namespace DemoApp.Tests.Platform.Fuzzing;
 [CiTier]
 public sealed class OperationFuzzTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
-    private const int UsualCases = 10_000;
     private const int UsualSeed = 20_261_125;
     private const int AtOnce = 16;
     private static readonly string[] Outages = ["\"NotReachable\"", "\"NoAnswer\"", "Redis is not reachable", "gateway timeout", " 503 "];
@@ -22,7 +21,8 @@ public sealed class OperationFuzzTests(RunningApplication program) : IClassFixtu
     [Fact]
     public async Task EveryOperation_WithHostileInput_AnswersWithoutAMistakeOfItsOwn()
     {
-        var (cases, seed) = (Setting("DEMOAPP_FUZZ_CASES", UsualCases), Setting("DEMOAPP_FUZZ_SEED", UsualSeed));
+        var cases = Seeds.Count(few: 2000, many: 10_000, "DEMOAPP_FUZZ_CASES");
+        var seed = Setting("DEMOAPP_FUZZ_SEED", UsualSeed);
         using var client = program.Client();
         using var document = JsonDocument.Parse(await client.GetStringAsync(new Uri("/swagger/v1/swagger.json", UriKind.Relative), TestContext.Current.CancellationToken));
         var all = OpenApiOperation.Read(document.RootElement);

@@ -12,7 +12,8 @@ public sealed class FirstAnswerTests
 
     [Fact]
     public Task Probes_WhateverTheTimingOfTheirFailuresAndOfChanges_StayWithinTheirBound() =>
-        Parallel.ForAsync(1, 25, TestContext.Current.CancellationToken, async (seed, _) => await PlayAsync(seed));
+        Parallel.ForAsync(
+            1, 1 + Seeds.Count(few: 4, many: 24), TestContext.Current.CancellationToken, async (seed, _) => await PlayAsync(seed));
 
     [Fact]
     public async Task EachFailure_IsReported_AlsoARefusalAfterSilence()

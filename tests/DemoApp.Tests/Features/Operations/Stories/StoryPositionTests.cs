@@ -24,7 +24,7 @@ public sealed class StoryPositionTests
     [Fact]
     public void Talk_WhateverThePresenterDoes_AnnouncesOnlyWhatIsStillToCome_AndCanEnd()
     {
-        for (var seed = 0; seed < 500; seed++)
+        for (var seed = 0; seed < Seeds.Count(few: 10, many: 500); seed++)
         {
             var (random, talk, played) = (new Random(seed), InActOne(), new List<string>());
             while (played.Count < 40 && talk.View.IsRunning)

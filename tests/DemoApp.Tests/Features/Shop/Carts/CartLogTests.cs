@@ -90,7 +90,7 @@ public sealed class CartLogTests
     [Fact]
     public void Compaction_AtAnyTimeAndCutOffAnywhere_ChangesNoCart()
     {
-        for (var seed = 0; seed < 200; seed++)
+        for (var seed = 0; seed < Seeds.Count(few: 20, many: 200); seed++)
         {
             var random = new Random(seed);
             List<HashEntry> all = [], stored = [];

@@ -41,7 +41,7 @@ public sealed class ConcurrentOrdersTests
     [Fact]
     public void Compaction_BetweenAnyTwoChanges_ChangesNoOrder()
     {
-        for (var seed = 0; seed < 100; seed++)
+        for (var seed = 0; seed < Seeds.Count(few: 20, many: 100); seed++)
         {
             var fields = Play(Generate(new(seed), setsQuantities: true));
             var stored = fields;
