@@ -30,6 +30,8 @@ public sealed class RunningApplication : IAsyncLifetime
 
     internal Uri Address { get; private set; } = null!;
 
+    internal string Kubeconfig => Path.Combine(folder, "lab", "kubeconfig");
+
     internal Uri? Https { get; private set; }
 
     /// <summary>The token of the one-time link; null once used.</summary>

@@ -2,21 +2,21 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Tests.Running;
+using k8s;
+using k8s.Models;
 using Xunit;
 
 namespace DemoApp.Tests.Story;
 
 /// <summary>The workshop's six acts against the whole program and its lab, with nothing but HTTP.</summary>
-[Collection(nameof(StoryOverHttpTests))]
-[CollectionDefinition(nameof(StoryOverHttpTests), DisableParallelization = true)]
+[StartsEarly]
 public sealed class StoryOverHttpTests : IAsyncLifetime
 {
     private const string A = "demo-clustera";
     private const string B = "demo-clusterb";
 
-    // At this pace the pods stay away for seconds, so that polling cannot miss the 500. Strict slots show that the shop sends
-    // nothing that a real Active-Active database would refuse.
-    private readonly RunningApplication program = new("--Lab:Pace=0.3", "--Lab:TestdbSlots=strict");
+    // Strict slots show that the shop sends nothing that a real Active-Active database would refuse.
+    private readonly RunningApplication program = new("--Lab:TestdbSlots=strict");
     private HttpClient presenter = null!;
     private HttpClient attendee = null!;
 
@@ -43,8 +43,10 @@ public sealed class StoryOverHttpTests : IAsyncLifetime
         await AddToCartAsync("mug");
         await CartHasAsync(B, "mug");
 
+        await CordonAsync(true);
         var breaking = await StartAsync(new { kind = "break", clusters = (string[])[A] });
         await PageShowsAsync("/", HttpStatusCode.InternalServerError, "Redis is not reachable");
+        await CordonAsync(false);
         await PageShowsAsync("/", HttpStatusCode.GatewayTimeout, "gateway timeout");
         await PageShowsAsync($"/sites/{B}", HttpStatusCode.OK, B);
         await SucceedsAsync(breaking);
@@ -60,6 +62,17 @@ public sealed class StoryOverHttpTests : IAsyncLifetime
         await CartHasAsync(A, "lamp", "mug");
         await PageShowsAsync("/report", HttpStatusCode.OK, A);
         Assert.Empty(program.Errors);
+    }
+
+    /// <summary>New pods stay pending on cordoned nodes, so the 500 lasts until the test has seen it.</summary>
+    private async Task CordonAsync(bool unschedulable)
+    {
+        using var cluster = new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(program.Kubeconfig, A));
+        var patch = new V1Patch(new { spec = new { unschedulable } }, V1Patch.PatchType.MergePatch);
+        foreach (var node in (await cluster.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items)
+        {
+            await cluster.CoreV1.PatchNodeAsync(patch, node.Metadata.Name, cancellationToken: Ct);
+        }
     }
 
     private async Task<JsonNode> ReadAsync(string path) => (await presenter.GetFromJsonAsync<JsonNode>(path, Ct))!;
