@@ -4,6 +4,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database;
 
+[CiTier]
 public sealed class LargeValueTests
 {
     private const int Length = 5_000_000;
@@ -113,7 +114,6 @@ public sealed class LargeValueTests
     }
 
     [Fact]
-    [CiTier]
     public async Task Process_KilledWhileItWritesLargeValues_HasTheLastThatWasAcknowledged()
     {
         var directory = Directory.CreateTempSubdirectory("demoapp-db-");
@@ -161,7 +161,6 @@ public sealed class LargeValueTests
 
     /// <summary>Both sites are in one process here, and share the value.</summary>
     [Fact]
-    [CiTier]
     public async Task Value_OfManyMegabytes_CostsASmallMultipleAtItsPeak()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The peak of a process is read from /proc.");

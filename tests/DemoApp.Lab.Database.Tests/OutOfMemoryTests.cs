@@ -46,6 +46,7 @@ public sealed class OutOfMemoryTests
     [InlineData("BITFIELD", "k", "INCRBY", "u8", "#536870911", "1")]
     [InlineData("SUNIONSTORE", "k", "set", "other")]
     [InlineData("ZUNIONSTORE", "k", "2", "sorted", "other")]
+    [CiTier]
     public async Task Command_ThatWouldNeedMoreThanThereIs_IsRefusedBeforeItRuns(params string[] command)
     {
         await using var sites = await Sites.StartAsync(1);
@@ -68,6 +69,7 @@ public sealed class OutOfMemoryTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Requests_ManySmallOnesAtOnce_StopAtTheLimit()
     {
         await using var sites = await Sites.StartAsync(1);
@@ -94,6 +96,7 @@ public sealed class OutOfMemoryTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Peer_WithMoreMemory_IsFollowedBeyondTheLimit()
     {
         await using var sites = await Sites.StartAsync(2);
@@ -130,6 +133,7 @@ public sealed class OutOfMemoryTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Cache_TurnsOverThriceTheLimit_WhileThePeerIsCutOff_IsNeitherRefusedNorRestarted()
     {
         var time = new FakeTimeProvider();

@@ -103,7 +103,7 @@ public sealed class SiteDatabaseTests
         await socket.SendAsync(Encoding.ASCII.GetBytes(commands), Ct);
         var buffer = new byte[length];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(Sites.Timeout);
+        limit.CancelAfter(Until.Timeout);
         for (var got = 0; got < length;)
         {
             var read = await socket.ReceiveAsync(buffer.AsMemory(got), limit.Token);

@@ -10,9 +10,6 @@ namespace DemoApp.Lab.Tests.Database;
 /// <summary>Some sites on a directory of their own, connected with each other, each with nodes pod-0, pod-1…</summary>
 internal sealed class Sites : IAsyncDisposable
 {
-    /// <summary>Bounds every wait, only so that a broken test ends. It is far longer than a starved machine needs.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
-
     private readonly List<ConnectionMultiplexer> clients = [];
     private readonly List<SiteDatabase> all;
     private readonly ILoggerFactory loggers;
@@ -83,11 +80,11 @@ internal sealed class Sites : IAsyncDisposable
     {
         EndPoints = { endPoint },
         AllowAdmin = true,
-        ConnectTimeout = (int)Timeout.TotalMilliseconds,
+        ConnectTimeout = (int)Until.Timeout.TotalMilliseconds,
         // The default policy waits half of ConnectTimeout between two attempts.
         ReconnectRetryPolicy = new LinearRetry(100),
-        SyncTimeout = (int)Timeout.TotalMilliseconds,
-        AsyncTimeout = (int)Timeout.TotalMilliseconds,
+        SyncTimeout = (int)Until.Timeout.TotalMilliseconds,
+        AsyncTimeout = (int)Until.Timeout.TotalMilliseconds,
     };
 
     public async Task<IDatabase> ClientAsync(int index, RedisProtocol? protocol = null)

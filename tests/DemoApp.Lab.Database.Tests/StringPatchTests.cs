@@ -14,6 +14,7 @@ public sealed class StringPatchTests
     [InlineData("APPEND k #")]
     [InlineData("SETRANGE k #000 text")]
     [InlineData("BITFIELD k INCRBY u13 #0003 77 GET u8 0 SET i64 #5 -1")]
+    [CiTier]
     public async Task SmallChanges_OfALongStringInBothClusters_WriteLittleAndSurviveAFailover(string command)
     {
         await using var sites = await Sites.StartAsync(2, nodes: 2);

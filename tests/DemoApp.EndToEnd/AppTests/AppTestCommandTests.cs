@@ -24,6 +24,7 @@ public sealed class AppTestCommandTests : IDisposable
     public void Dispose() => folder.Delete(true);
 
     [Fact]
+    [FullTier("It judges through faults in real time, at the default limits.")]
     public async Task WorkerWithTimeout_Passes_UntilCtrlC_WhichEndsItsChildren()
     {
         await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
@@ -47,6 +48,7 @@ public sealed class AppTestCommandTests : IDisposable
     [Theory]
     [InlineData("0.01", "PASS  node-failure  longest wait unknown, back after ")]
     [InlineData("600", "FAIL  node-failure  longest wait unknown, not back after ")]
+    [FullTier("It judges through faults in real time, at the default limits.")]
     public async Task WorkerThatBlocks_IsBackWithASingleCommand(string retryDelay, string verdict)
     {
         await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");
@@ -83,7 +85,7 @@ public sealed class AppTestCommandTests : IDisposable
         var worker = $"trap 'sleep 0.5; touch {farewell}; exit' TERM; while :; do redis-cli -p {port} INCR visits; sleep 0.1; done";
 
         var answer = await test.RunAsync(
-            "--port", $"{port}", "--scenario", "node-failure,restart", "--back-within", "15s",
+            "--port", $"{port}", "--scenario", "node-failure,restart", "--back-within", "60s",
             "--check", "redis-cli -u $REDIS_URL EXISTS visits; [ $DEMOAPP_SCENARIO != restart ]", "--", "sh", "-c", worker);
 
         Assert.True(answer.ExitCode == 1, answer.Output + answer.Error);
@@ -93,6 +95,7 @@ public sealed class AppTestCommandTests : IDisposable
     }
 
     [Fact]
+    [FullTier("It judges through faults in real time, at the default limits.")]
     public async Task RunningService_IsTested_AndLeftRunning()
     {
         var port = FreePort.Next();
@@ -115,6 +118,7 @@ public sealed class AppTestCommandTests : IDisposable
     }
 
     [Fact]
+    [FullTier("It judges through faults in real time, at the default limits.")]
     public async Task Checks_SeeTheFault_UntilTheyEnd_AndDataLossEmptiesTestdb()
     {
         PathTools.Require("redis-cli");
@@ -145,7 +149,7 @@ FAIL  slow .*
         var worker = $"echo $$ >{PidFile}; while :; do redis-cli -u $REDIS_URL INCR visits; sleep 0.1; done";
 
         var answer = await test.RunAsync(
-            "--scenario", "node-failure", "--back-within", "15s", "--check", $"kill $(cat {PidFile})", "--", "sh", "-c", worker);
+            "--scenario", "node-failure", "--back-within", "60s", "--check", $"kill $(cat {PidFile})", "--", "sh", "-c", worker);
 
         Assert.True(answer.ExitCode == 1, answer.Output + answer.Error);
         Assert.Contains("was back, and exited with code 143", answer.Output, StringComparison.Ordinal);

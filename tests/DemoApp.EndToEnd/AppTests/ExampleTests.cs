@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Runs the services of <c>examples/</c> through <c>demoapp test</c>, on testdb and at the default limits.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It runs three services through every fault, in real time.")]
 public sealed class ExampleTests(SideBySide runs)
 {
     [Theory]

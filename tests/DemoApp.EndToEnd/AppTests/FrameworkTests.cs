@@ -6,6 +6,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Holds the verdicts on real frameworks and a real Redis against what each application logs itself.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It measures other people's frameworks through faults, in real time.")]
 public sealed class FrameworkTests(SideBySide runs)
 {
     /// <summary>Each scenario, with the seconds for which it takes Redis away.</summary>

@@ -39,6 +39,7 @@ public sealed class OwnServerTests : IDisposable
     }
 
     [Fact]
+    [FullTier("It judges through faults in real time, at the default limits.")]
     public async Task Server_WithTlsAndPassword_IsTested_AndLeftAsItWas()
     {
         await Tool.RequireAsync("/usr/bin/python3", "-c", "import redis");

@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>A web process beside a worker: real queue libraries on a real Redis, and the example on testdb.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It measures other people's job queues through faults, in real time.")]
 public sealed class QueueTests(SideBySide runs)
 {
     [Theory]

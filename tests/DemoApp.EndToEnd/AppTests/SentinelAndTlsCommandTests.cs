@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary><c>--tls</c>, and what <c>--sentinel</c> does besides its verdicts, which <see cref="SentinelTests"/> has.</summary>
 [StartsEarly]
+[FullTier("Each case starts the program with another runtime, client or set of Sentinels.")]
 public sealed class SentinelAndTlsCommandTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("demoapp-tls-");

@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Holds the verdicts on real Sentinels against each client's own log, and against the data on the new master.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It measures other people's clients through failovers of real Sentinels.")]
 public sealed class SentinelTests(SideBySide runs)
 {
     private const string Remedy = "redis-py+min-replicas";

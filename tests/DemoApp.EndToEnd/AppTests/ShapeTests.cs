@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Every shape of application that a release has judged. Add to the list, and never remove a row.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It judges each shape of application through faults, in real time.")]
 public sealed class ShapeTests(SideBySide runs)
 {
     private const string TwoScenarios = "node-failure,restart";

@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Runs DemoApp's own shop through <c>demoapp test</c>, on redis-server and at the default limits.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It runs the shop through faults in real time, at the default limits.")]
 public sealed class ShopUnderTestTests(SideBySide runs)
 {
     private const string Row = "shop";

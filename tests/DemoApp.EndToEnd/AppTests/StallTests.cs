@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.AppTests;
 
 /// <summary>Suspends <c>demoapp test</c> during a fault, while it tests a sound service.</summary>
 [Collection(typeof(DefaultLimits))]
+[FullTier("It needs a machine that stalls only when the test says so.")]
 public sealed class StallTests(SideBySide runs)
 {
     private static bool hasStalled;

@@ -12,6 +12,7 @@ namespace DemoApp.EndToEnd.Installation;
 
 /// <summary>The release archive on a machine without <c>dotnet</c> on the PATH.</summary>
 [StartsEarly]
+[FullTier("It needs the archive, whose build takes minutes.")]
 public sealed partial class ArchiveTests(UnpackedArchive archive) : IClassFixture<UnpackedArchive>
 {
     private const string Passcode = "unpacked-archive-42";

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace DemoApp.EndToEnd.Operations;
 
 [Collection(Labs.Clusters)]
+[FullTier("Its first step must end within a deadline of five seconds.")]
 public sealed class DeadlineTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace DemoApp.EndToEnd.Operations;
 /// undo. DRILL_DETOURS=all plays every detour in every incident instead.
 /// </summary>
 [Collection(typeof(MostlyWaiting))]
+[FullTier("It plays every incident after random detours.")]
 public sealed class DrillPropertyTests(ITestOutputHelper output)
 {
     [Fact]

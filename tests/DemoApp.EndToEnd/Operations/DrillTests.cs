@@ -8,6 +8,7 @@ namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>Plays the drills with kubectl. The tests wait for a number of checks, never for a time.</summary>
 [Collection(typeof(MostlyWaiting))]
+[FullTier("It plays every incident with several fixes, and restarts the program.")]
 public sealed class DrillTests
 {
     /// <summary>Five good checks in a row solve a drill.</summary>

@@ -14,6 +14,7 @@ namespace DemoApp.EndToEnd.Operations;
 /// restarts. Seeds from 1 on run for half a minute; DEMOAPP_SEEDS names others, such as "4,5,6".
 /// </summary>
 [Collection(typeof(MostlyWaiting))]
+[FullTier("It runs as many seeds as fit into half a minute.")]
 public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IClassFixture<PlanPropertyTests.RecordedLab>
 {
     private const int Moves = 3;

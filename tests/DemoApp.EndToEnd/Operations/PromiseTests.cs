@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>Operations report what was observed, also if a cluster's controllers do not do what was asked.</summary>
 [Collection(Labs.Clusters)]
+[FullTier("It waits for timeouts and Leases in real time, and restarts processes.")]
 public sealed class PromiseTests(SharedLab shared) : SharedLabTests(shared)
 {
     private const string Slow = """{"kind":"fault","clusters":["demo-clustera"],"fault":"slow"}""";

@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>Operations keep their promises while an API server refuses their writes, or DemoApp is down.</summary>
 [Collection(Labs.Clusters)]
+[FullTier("It waits for time limits and retries in real time.")]
 public sealed class RefusalTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]

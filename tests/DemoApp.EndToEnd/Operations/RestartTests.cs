@@ -19,6 +19,7 @@ public sealed class RestartTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullTier("It waits for a Lease of two seconds, which a stall would end early.")]
     public async Task Program_KilledDuringABreak_ContinuesItsReport_AndFinishesTheBreakAfterTheRestart()
     {
         await using var before = await DemoProgram.Launch("0.05", ShortLease).WhenHealthyAsync();
@@ -45,6 +46,7 @@ public sealed class RestartTests
     }
 
     [Fact]
+    [FullTier("It waits for a Lease of two seconds, which a stall would end early.")]
     public async Task Program_StoppedDuringABreak_FinishesItAfterTheRestart_AndListsOperationsOfARemovedCluster()
     {
         await using var before = await DemoProgram.StartAsync("0.05", ShortLease, "--Lab:Clusters=3");

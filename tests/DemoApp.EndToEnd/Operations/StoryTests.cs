@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.Operations;
 
 /// <summary>The story that plays by itself.</summary>
 [StartsEarly]
+[FullTier("It plays the whole story twice, with a restart.")]
 public sealed class StoryTests
 {
     private const string Story = """{"kind":"story","pause":"next","repeat":true}""";

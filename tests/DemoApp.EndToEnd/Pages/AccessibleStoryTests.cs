@@ -7,6 +7,7 @@ namespace DemoApp.EndToEnd.Pages;
 
 /// <summary>Plays the story with three clicks, and holds each of its states until Chromium and Firefox have checked their pages.</summary>
 [StartsEarly(Minutes = 2)]
+[FullTier("It checks every page in every state with axe, in two browsers.")]
 public sealed class AccessibleStoryTests
 {
     [Fact]

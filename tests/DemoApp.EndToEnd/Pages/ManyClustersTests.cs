@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Pages;
 
+[FullTier("It runs a lab of six clusters.")]
 public sealed class ManyClustersTests
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace DemoApp.EndToEnd.Pages;
 /// </summary>
 [CollectionDefinition(nameof(WebKitTests), DisableParallelization = true)]
 [Collection(nameof(WebKitTests))]
+[FullTier("It plays the outage again in another browser.")]
 public sealed class WebKitTests
 {
     [Fact]

@@ -32,7 +32,7 @@ internal static class LabTools
     public static Task RecRunsAgainAsync(this DemoProgram program, string cluster = "demo-clustera") => Until.SeenAsync(
         $"{cluster} Running, clusterRecovery cleared",
         async () => (await program.KubectlAsync("--context", cluster, "-n", "redis", "get", "rec", cluster, "-o", "jsonpath={.status.state}/{.spec.clusterRecovery}")).Output,
-        seen => seen is "Running/" or "Running/false", TimeSpan.FromSeconds(60));
+        seen => seen is "Running/" or "Running/false");
 
     public static async Task RecoverDatabaseAsync(this DemoProgram program, string cluster = "demo-clustera")
     {

@@ -7,6 +7,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Security;
 
 /// <summary>More visitors, or more clients of testdb, than a process may have files.</summary>
+[FullTier("It fills a process with connections until it has no files left.")]
 public sealed class FullHouseTests(SmallHouse house) : IClassFixture<SmallHouse>
 {
     private const int TurnedAway = 20;

@@ -54,6 +54,7 @@ public sealed class HostileClusterTests(SharedLab shared) : IClassFixture<Shared
     }
 
     [Fact]
+    [FullTier("It fills a cluster with pods.")]
     public async Task Feed_OfAClusterFullOfPods_IsBounded()
     {
         var program = shared.Program;

@@ -9,6 +9,7 @@ namespace DemoApp.EndToEnd.Security;
 
 /// <summary>Ten thousand who have asked once and stay connected. Both ends in one process would need more files than many systems allow.</summary>
 [Collection(Labs.Process)]
+[FullTier("It opens ten thousand connections.")]
 public sealed class ManyConnectionsTests(ProcessLab shared) : SharedLabTests(shared)
 {
     private const int Connections = 10_000;

@@ -10,6 +10,7 @@ namespace DemoApp.EndToEnd.Shop;
 /// the promises. SHOP_SEEDS names other seeds, such as "1-300". A seed fixes the choices, but not their timing.
 /// </summary>
 [StartsEarly(Minutes = 2)]
+[FullTier("Each seed plays faults in real time, and does not fix their timing.")]
 public sealed class ShopPromisesTests
 {
     private static readonly (string Id, int Price)[] Products = [("mug", 14), ("lamp", 48), ("clock", 54), ("camera", 89)];

@@ -5,6 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Runs the fenced commands of docs/api.md. Only the port, the passcode and the lab's pace differ.</summary>
+[FullTier("It plays the whole story again, and the manual's polls need an idle machine.")]
 public sealed partial class ApiWalkthroughTests
 {
     [Fact]
@@ -12,7 +13,7 @@ public sealed partial class ApiWalkthroughTests
     {
         PathTools.Require("curl", "jq");
         // At this pace, the shop answers 500 for several of the walkthrough's polls.
-        await using var program = await DemoProgram.StartAsync(pace: "0.3");
+        await using var program = await DemoProgram.Launch(pace: "0.3").WhenHealthyAsync();
         var document = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "api.md"), TestContext.Current.CancellationToken);
         var blocks = Fenced().Matches(document).ToLookup(block => block.Groups[1].Value, block => block.Groups[2].Value);
         var commands = string.Concat(blocks["sh"])

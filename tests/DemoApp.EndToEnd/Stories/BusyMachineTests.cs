@@ -4,6 +4,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Time in which DemoApp does not run is not held against a database.</summary>
+[FullTier("It needs a machine that stalls only when the test says so.")]
 public sealed class BusyMachineTests
 {
     [Fact]

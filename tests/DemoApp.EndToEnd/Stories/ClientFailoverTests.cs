@@ -69,6 +69,7 @@ public sealed class ClientFailoverTests(SharedLab shared) : SharedLabTests(share
     }
 
     [Fact]
+    [FullTier("It takes other people's clients through an outage.")]
     public async Task LagAwareClients_FailOver_AndFailBackOnlyWhenTheClusterHasCaughtUp()
     {
         using var api = new RestApi(Lab);

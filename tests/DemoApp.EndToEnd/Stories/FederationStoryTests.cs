@@ -36,6 +36,7 @@ public sealed class FederationStoryTests
     [InlineData("mcs", "calico", "Calico", "service/testdb-federated")]
     [InlineData("linkerd", "cilium", "Cilium Cluster Mesh", "service/testdb-federated")]
     [InlineData("cilium", "linkerd", "Linkerd multicluster", "service/testdb-federated")]
+    [FullTier("It plays the outage once for each federation product.")]
     public async Task Federate_WithEachProduct_LeadsThePageToTheOtherClusterAndLeavesNothingBehind(
         string previous, string product, string name, string made)
     {

@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Generates clients from the OpenAPI document, and runs tests/js-openapi and examples/api-client with them.</summary>
 [Collection(Labs.Clients)]
+[FullTier("It generates and compiles clients with other people's tools.")]
 public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-openapi");

@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Kubernetes' own JavaScript client, from npm, against the running program. What it must see stands in tests/js-client.</summary>
 [Collection(Labs.Clients)]
+[FullTier("It runs another language's Kubernetes client.")]
 public sealed class JavaScriptClientTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "js-client");

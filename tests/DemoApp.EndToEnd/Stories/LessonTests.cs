@@ -14,6 +14,7 @@ namespace DemoApp.EndToEnd.Stories;
 public sealed class LessonTests
 {
     [Fact]
+    [FullTier("It plays an outage and three lessons in a browser.")]
     public async Task Lessons_AtADesk_FollowTheFilledButton_AndCompareDowntime()
     {
         await using var lab = await DemoProgram.StartAsync("0.1");
@@ -77,6 +78,7 @@ public sealed class LessonTests
     }
 
     [Fact]
+    [FullTier("It plays a talk and the lessons in a browser.")]
     public async Task Clicker_AfterATalk_LeadsThroughTheLessons_AndBackToTheClosingScreen()
     {
         await using var lab = await DemoProgram.StartAsync("0.05");

@@ -8,6 +8,7 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The whole story without a terminal: a presenter, the stage, and three attendees with phones of their own.</summary>
 [StartsEarly]
+[FullTier("It plays the whole story again, by the console's forms.")]
 public sealed class StoryInPicturesTests
 {
     /// <summary>In how many lines the text of an element stands.</summary>

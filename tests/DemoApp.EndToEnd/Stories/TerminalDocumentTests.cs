@@ -6,13 +6,14 @@ namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>Runs the fenced commands of docs/terminal.md at the default pace. Only the ports and the kubeconfig's path differ.</summary>
 [Collection(typeof(MostlyWaiting))]
+[FullTier("It plays the manual's outages at the default pace.")]
 public sealed partial class TerminalDocumentTests
 {
     [Fact]
     public async Task Commands_PastedFromTopToBottom_PrintTheStatusCodesThatThePagePromises()
     {
         PathTools.Require("curl", "kubectl", "redis-cli");
-        await using var program = await DemoProgram.StartAsync(pace: "1");
+        await using var program = await DemoProgram.Launch(pace: "1").WhenHealthyAsync();
         var document = await File.ReadAllTextAsync(
             Path.Combine(Repository.Root, "docs", "terminal.md"), TestContext.Current.CancellationToken);
         var commands = string.Concat(Fenced().Matches(document).Select(block => block.Groups[1].Value))

@@ -5,6 +5,7 @@ using Xunit;
 namespace DemoApp.EndToEnd.Stories;
 
 /// <summary>The whole workshop by kubectl alone, a transcript a step; the transcripts lie in the folder of that name.</summary>
+[FullTier("It plays the whole story again, with a kubectl process for each look.")]
 public sealed partial class WorkshopByKubectlTests
 {
     private const string Federated = "'{\"data\":{\"service\":\"testdb-federated\"}}'";

@@ -15,6 +15,7 @@ namespace DemoApp.EndToEnd.Stories;
 /// </summary>
 [CollectionDefinition(nameof(YourApplicationTests), DisableParallelization = true)]
 [Collection(nameof(YourApplicationTests))]
+[FullTier("It measures the waits of other people's clients, in real time.")]
 public sealed class YourApplicationTests
 {
     private static readonly string[] FailOver = ["se-redis-failover", "node-redis-failover"];
@@ -26,7 +27,7 @@ public sealed class YourApplicationTests
     public async Task RealClients_FailWithTheirDefaults_PassWithTheAdvice_AndAreJudgedTruly()
     {
         await ClientFleet.RequireAsync();
-        await using var program = await DemoProgram.StartAsync("0.25");
+        await using var program = await DemoProgram.Launch("0.25").WhenHealthyAsync();
         await using var fleet = new ClientFleet(program.TestdbPorts);
         var log = fleet.Log;
         await UntilAllSucceedAsync(fleet, RequestLog.Now);

@@ -12,6 +12,7 @@ public sealed class PrometheusTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     [Fact]
+    [FullTier("It waits for an alert of a real Prometheus.")]
     public async Task Alert_OfABrokenDatabase_GoesPending_Fires_AndResolvesWithTheRepair()
     {
         await using var program = await DemoProgram.StartAsync("0.05");

@@ -65,6 +65,7 @@ public sealed class ListPositionsTests
     }
 
     [Fact]
+    [CiTier]
     public void Order_OfAQueueOfAMillion_FindsEveryPlace()
     {
         var order = new ListOrder();

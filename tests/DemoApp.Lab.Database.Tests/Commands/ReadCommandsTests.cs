@@ -79,6 +79,7 @@ public sealed class ReadCommandsTests
     }
 
     [Fact]
+    [CiTier]
     public async Task GeoSearch_AnywhereOnEarth_FindsWhatAPassOverAllMembersFinds()
     {
         await using var sites = await Sites.StartAsync(1);

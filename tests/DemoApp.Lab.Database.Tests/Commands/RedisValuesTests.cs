@@ -211,7 +211,7 @@ public sealed class RedisValuesTests
         client.Send(["EVAL", "redis.call('PUBLISH', 'started', 1) local s = ('x'):rep(1e6) while true do s:upper() end", "0"]);
         subscriber.Read();
 
-        await sites[0].StopAsync(snapshot: true, Sites.Ct).WaitAsync(Sites.Timeout, Sites.Ct);
+        await sites[0].StopAsync(snapshot: true, Sites.Ct).WaitAsync(Until.Timeout, Sites.Ct);
 
         Assert.False(sites[0].IsRunning);
     }

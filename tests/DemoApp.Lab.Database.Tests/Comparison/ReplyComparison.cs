@@ -48,7 +48,7 @@ internal static class ReplyComparison
 
         return expected.Kind == actual.Kind &&
             Args.TryParseDouble(expected.Bytes, out var first) && Args.TryParseDouble(actual.Bytes, out var second)
-            ? Math.Abs(first - second) <= (expected.Kind != ':' ? 1e-9 : Math.Clamp(first / 10, 0, Sites.Timeout.TotalMilliseconds))
+            ? Math.Abs(first - second) <= (expected.Kind != ':' ? 1e-9 : Math.Clamp(first / 10, 0, Until.Timeout.TotalMilliseconds))
             : AreEqual(expected, actual, "");
     }
 }

@@ -19,7 +19,7 @@ internal sealed class RespClient : IDisposable
     {
         socket = new(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Unspecified)
         {
-            ReceiveTimeout = (int)Sites.Timeout.TotalMilliseconds,
+            ReceiveTimeout = (int)Until.Timeout.TotalMilliseconds,
         };
         socket.Connect(endPoint);
         if (protocol == 3)

@@ -28,7 +28,7 @@ public sealed class ClientTests
         Assert.True(await transaction.ExecuteAsync());
         Assert.Equal(42, await incremented);
         await db.PublishAsync(RedisChannel.Literal("news"), "hello");
-        Assert.Equal("hello", await heard.Task.WaitAsync(Sites.Timeout, Ct));
+        Assert.Equal("hello", await heard.Task.WaitAsync(Until.Timeout, Ct));
     }
 
     [Fact]

@@ -56,7 +56,7 @@ public sealed class ListTests
         }
 
         await db.ListRightPushAsync("jobs", [.. workers.Select(_ => (RedisValue)"end;")]);
-        await Task.WhenAll(workers).WaitAsync(Sites.Timeout, Ct);
+        await Task.WhenAll(workers).WaitAsync(Until.Timeout, Ct);
         Assert.Equal(jobs.Order(), got.Order());
     }
 

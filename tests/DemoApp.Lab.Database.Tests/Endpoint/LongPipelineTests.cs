@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Endpoint;
 
+[CiTier]
 public sealed class LongPipelineTests
 {
     private static readonly string Page = new('p', 10_000);
@@ -20,7 +21,7 @@ public sealed class LongPipelineTests
         await client.AskAsync($"SET swap {Page}0000", "+OK\r\n");
 
         await client.SendAsync(string.Concat(Enumerable.Range(1, 3000).Select(i => $"GETSET swap {Page}{i:D4}\r\n")))
-            .WaitAsync(Sites.Timeout, Sites.Ct);
+            .WaitAsync(Until.Timeout, Sites.Ct);
         if (endsItsSide)
         {
             client.EndSending();
@@ -33,7 +34,6 @@ public sealed class LongPipelineTests
     }
 
     [Fact]
-    [CiTier]
     public async Task Pipeline_BeyondTheLimit_GetsTheRepliesOfWhatRanAndThenAnError()
     {
         await using var sites = await Sites.StartAsync(1);
@@ -43,11 +43,11 @@ public sealed class LongPipelineTests
 
         for (var sent = 0; sent < ReadAhead.MaxPipelineBytes + (64 << 20); sent += request.Length)
         {
-            await client.GetStream().WriteAsync(request, Sites.Ct).AsTask().WaitAsync(Sites.Timeout, Sites.Ct);
+            await client.GetStream().WriteAsync(request, Sites.Ct).AsTask().WaitAsync(Until.Timeout, Sites.Ct);
         }
 
         using var reader = new StreamReader(client.GetStream());
-        var lines = (await reader.ReadToEndAsync(Sites.Ct).WaitAsync(Sites.Timeout, Sites.Ct)).TrimEnd().Split("\r\n");
+        var lines = (await reader.ReadToEndAsync(Sites.Ct).WaitAsync(Until.Timeout, Sites.Ct)).TrimEnd().Split("\r\n");
         using var other = new RespClient(sites[0].EndPoint);
         Assert.StartsWith("-ERR Protocol error: more than 268435456 bytes of requests wait", lines[^1], StringComparison.Ordinal);
         Assert.Equal($"{lines.Count(line => line.StartsWith(':'))}", other.Ask("GET ran").Text);

@@ -79,6 +79,7 @@ public sealed class ManyClientsTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Subscriber_ThatDoesNotRead_IsDroppedAndHoldsNoPublisherUp()
     {
         await using var sites = await Sites.StartAsync(1);

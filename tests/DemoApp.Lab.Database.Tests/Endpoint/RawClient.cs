@@ -36,7 +36,7 @@ internal sealed class RawClient : IDisposable
         var filler = Encoding.Latin1.GetBytes(string.Concat(Enumerable.Repeat("PING\r\n", 10_000)));
         for (var sent = 0; sent < 16 << 20; sent += filler.Length)
         {
-            await socket.SendAsync(filler, Ct).AsTask().WaitAsync(Sites.Timeout, Ct);
+            await socket.SendAsync(filler, Ct).AsTask().WaitAsync(Until.Timeout, Ct);
         }
     }
 
@@ -48,7 +48,7 @@ internal sealed class RawClient : IDisposable
         var buffer = new byte[Encoding.Latin1.GetByteCount(expected)];
         var got = 0;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(Sites.Timeout);
+        limit.CancelAfter(Until.Timeout);
         try
         {
             while (got < buffer.Length && await socket.ReceiveAsync(buffer.AsMemory(got), limit.Token) is var read and > 0)
@@ -70,7 +70,7 @@ internal sealed class RawClient : IDisposable
         var buffer = new byte[16 * 1024];
         var text = new StringBuilder();
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(Sites.Timeout);
+        limit.CancelAfter(Until.Timeout);
         try
         {
             while (!HasEnd() && await socket.ReceiveAsync(buffer, limit.Token) is var read and > 0)
@@ -103,7 +103,7 @@ internal sealed class RawClient : IDisposable
     public async Task ExpectEndAsync()
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(Sites.Timeout);
+        limit.CancelAfter(Until.Timeout);
         try
         {
             Assert.Equal(0, await socket.ReceiveAsync(new byte[1], limit.Token));

@@ -37,7 +37,7 @@ public sealed class DiskSpaceTests
     }
 
     [Fact]
-    [CiTier]
+    [FullTier("It waits for the database's periodic clean-up.")]
     public async Task Space_AfterEverythingIsDeleted_ComesBackOnceThePeerHasCaughtUp()
     {
         using var log = new LogLines();

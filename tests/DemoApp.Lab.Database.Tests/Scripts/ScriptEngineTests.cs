@@ -36,6 +36,7 @@ public sealed class ScriptEngineTests
     [InlineData("local t = {} while true do t[#t + 1] = ('x'):rep(100000) end")]
     [InlineData("return ('x'):rep(1000000000)")]
     [InlineData("local t = {} while true do t = {t} end")]
+    [CiTier]
     public void Script_ThatTakesAllMemory_IsStopped(string source) =>
         Assert.StartsWith("-ERR The script needed more than 128 MB and was stopped.", Run(source, Calm), StringComparison.Ordinal);
 

@@ -4,6 +4,7 @@ using Xunit;
 namespace DemoApp.Lab.Tests.KubeApi.Hostile;
 
 /// <summary>Paths and queries no client sends, on the wire as they stand here.</summary>
+[CiTier]
 public sealed class HostileAddressTests : IAsyncLifetime
 {
     private RunningApi api = null!;

@@ -104,7 +104,7 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
-    [CiTier]
+    [FullTier("It writes thousands of objects to disk.")]
     public void Journal_OfManyObjects_IsRewrittenInProportionAndLosesNone()
     {
         const int count = 50_000;

@@ -9,7 +9,7 @@ namespace DemoApp.Lab.Tests.Golden;
 /// its reason in tests/golden/differences.txt.
 /// </summary>
 [StartsEarly]
-[CiTier]
+[FullTier("It starts kubectl for each of more than a hundred recordings.")]
 public sealed class FidelityTests
 {
     [Fact]

@@ -24,6 +24,7 @@ public sealed class WhoMayReachWhomTests
         ["KeraLua"] = "KeraLua", ["ModelContextProtocol"] = "ModelContextProtocol",
     };
 
+    private static readonly Types AllTypes = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly, typeof(RedisUrl).Assembly]);
     private static readonly string Root = FindRoot();
     private static readonly Dictionary<string, string[]> Table = Read();
     private static readonly Dictionary<string, string[]> Uses = SourceDependencies.Read(Path.Combine(Root, "src", "DemoApp"));
@@ -130,7 +131,7 @@ public sealed class WhoMayReachWhomTests
     private static void Holds(string part, IEnumerable<string> never)
     {
         // The namespace itself and those below it, not those that merely begin with the same letters.
-        var types = Types.InAssemblies([.. Lab, Application, typeof(AppTest).Assembly, typeof(RedisUrl).Assembly]).That()
+        var types = AllTypes.That()
             .ResideInNamespaceMatching($@"^{part.Replace(".", @"\.", StringComparison.Ordinal)}(\.|$)");
         Assert.NotEmpty(types.GetTypes());
         var result = types.ShouldNot().HaveDependencyOnAny([.. never]).GetResult();

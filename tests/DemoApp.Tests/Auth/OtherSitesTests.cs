@@ -64,6 +64,7 @@ public sealed class OtherSitesTests(RunningApplication program) : IClassFixture<
     }
 
     [Fact]
+    [CiTier]
     public async Task Answers_ToAnotherSitesPage_MayNotBeReadByIt()
     {
         using var client = program.Client();

@@ -19,6 +19,7 @@ using Xunit;
 namespace DemoApp.Tests.Composition;
 
 /// <summary>What DemoApp promises to somebody who runs it on servers of their own.</summary>
+[CiTier]
 public sealed class OwnTargetTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -7,16 +7,13 @@ using Xunit;
 namespace DemoApp.Tests.Documents;
 
 /// <summary>Holds every call and schema of the OpenAPI document to the same rules.</summary>
-public sealed class ApiContractTests : IAsyncLifetime
+[CiTier]
+public sealed class ApiContractTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
-    /// <summary>Each test has its own, because wrong passcodes lock the address out.</summary>
-    private readonly RunningApplication program = new();
+    /// <summary>The program takes half a second to generate the document, and it never changes.</summary>
+    private static string? document;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
-
-    public ValueTask InitializeAsync() => program.InitializeAsync();
-
-    public ValueTask DisposeAsync() => program.DisposeAsync();
 
     [Fact]
     public async Task Schemas_ThatCallersRead_DescribeEachPropertyAndEnumValue()
@@ -73,12 +70,18 @@ public sealed class ApiContractTests : IAsyncLifetime
     });
 
     [Fact]
-    public Task EmptyBody_OfAnyType_CountsAsNone() => ForEachCallAsync(call => call.Method != "get" && !call.NeedsBody, async call =>
+    public async Task EmptyBody_OfAnyType_CountsAsNone()
     {
-        var (expected, _) = await SendAsync(call);
-        Assert.Equal(expected, (await SendAsync(call, "", "application/x-www-form-urlencoded")).Status);
-        Assert.Equal(expected, (await SendAsync(call, "", "text/plain")).Status);
-    });
+        // These calls take effect, and the emergency stop is among them.
+        await using var own = new RunningApplication();
+        await own.InitializeAsync();
+        await ForEachCallAsync(call => call.Method != "get" && !call.NeedsBody, async call =>
+        {
+            var (expected, _) = await SendAsync(call, to: own);
+            Assert.Equal(expected, (await SendAsync(call, "", "application/x-www-form-urlencoded", to: own)).Status);
+            Assert.Equal(expected, (await SendAsync(call, "", "text/plain", to: own)).Status);
+        });
+    }
 
     [Fact]
     public Task UnknownName_IsAnsweredWithThoseThatExist() => ForEachCallAsync(call => call.Path.Contains('{'), async call =>
@@ -91,11 +94,17 @@ public sealed class ApiContractTests : IAsyncLifetime
     });
 
     [Fact]
-    public Task WrongPasscode_IsToldFromAMissingOne() => ForEachCallAsync(call => call.NeedsPasscode, async call =>
+    public async Task WrongPasscode_IsToldFromAMissingOne()
     {
-        Assert.Contains("Sign in first", (await SendAsync(call, passcode: null)).Body, StringComparison.Ordinal);
-        Assert.Matches("(?i)wrong passcode", (await SendAsync(call, passcode: "not-the-passcode")).Body);
-    });
+        // Wrong passcodes lock the address out, so they go to a program of their own.
+        await using var own = new RunningApplication();
+        await own.InitializeAsync();
+        await ForEachCallAsync(call => call.NeedsPasscode, async call =>
+        {
+            Assert.Contains("Sign in first", (await SendAsync(call, passcode: null, to: own)).Body, StringComparison.Ordinal);
+            Assert.Matches("(?i)wrong passcode", (await SendAsync(call, passcode: "not-the-passcode", to: own)).Body);
+        });
+    }
 
     /// <summary>Each call gets a request that would work. It must answer with a plan or refuse, unless it only reads.</summary>
     [Theory]
@@ -149,9 +158,10 @@ public sealed class ApiContractTests : IAsyncLifetime
     private static bool NeedsNoId(Call call) => !call.Path.Contains("{id}", StringComparison.Ordinal);
 
     private async Task<(int Status, string Body)> SendAsync(
-        Call call, string? body = null, string? type = null, string? passcode = RunningApplication.Passcode, string header = "")
+        Call call, string? body = null, string? type = null, string? passcode = RunningApplication.Passcode, string header = "",
+        RunningApplication? to = null)
     {
-        using var client = program.Client();
+        using var client = (to ?? program).Client();
         using var request = new HttpRequestMessage(
             new(call.Method), call.Path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal));
         request.Headers.Authorization = passcode is null ? null : new("Bearer", passcode);
@@ -178,7 +188,8 @@ public sealed class ApiContractTests : IAsyncLifetime
     private async Task<JsonNode> GetDocumentAsync()
     {
         using var client = program.Client();
-        return (await client.GetFromJsonAsync<JsonNode>("/swagger/v1/swagger.json", Ct))!;
+        document ??= await client.GetStringAsync("/swagger/v1/swagger.json", Ct);
+        return JsonNode.Parse(document)!;
     }
 
     private sealed record Call(string Method, string Path, bool NeedsBody, bool NeedsPasscode);

@@ -10,6 +10,7 @@ using Xunit;
 namespace DemoApp.Tests.Documents;
 
 /// <summary>Compares docs/api.md, the OpenAPI document and the program's responses.</summary>
+[CiTier]
 public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixture) : IClassFixture<ApiDocumentTests.HiddenCause>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

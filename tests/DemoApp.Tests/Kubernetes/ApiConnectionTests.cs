@@ -17,6 +17,7 @@ using Xunit;
 namespace DemoApp.Tests.Kubernetes;
 
 /// <summary>Against a server that asks for a client's certificate, as an API server does, and says whose it got.</summary>
+[CiTier]
 public sealed class ApiConnectionTests : IAsyncLifetime
 {
     // Generating an RSA key takes longer than a test, so each name keeps its key.

@@ -114,6 +114,7 @@ public sealed class ClusterWatcherTests : IAsyncLifetime
     [InlineData("pods")]
     [InlineData("endpointslices")]
     [InlineData("configmaps")]
+    [CiTier]
     public async Task FailingWatch_IsStaleWithItsCause_AndIsLoggedOnce(string resource)
     {
         await cluster.UntilAsync(_ => cluster.IsStreaming(resource));

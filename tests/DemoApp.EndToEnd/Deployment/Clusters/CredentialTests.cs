@@ -65,6 +65,7 @@ public sealed class CredentialTests(SharedLab shared) : SharedLabTests(shared)
     }
 
     [Fact]
+    [FullTier("It waits for the timeout of a silent watch in real time.")]
     public async Task Watch_WhoseConnectionFallsSilent_IsBegunAnewOnAnother()
     {
         var server = new Uri(await Lab.ClusterFieldAsync("clusters[0].cluster.server"));

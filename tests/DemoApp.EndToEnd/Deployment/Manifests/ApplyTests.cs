@@ -12,6 +12,7 @@ public sealed partial class ApplyTests(SharedLab shared) : IClassFixture<SharedL
         """{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {.metadata.generation} {.metadata.labels} {.metadata.annotations} {.spec} {.data} {.rules}{"\n"}{end}""";
 
     [Fact]
+    [FullTier("It applies every overlay several times with kubectl.")]
     public async Task Overlays_AppliedTwice_AreUnchangedTheSecondTime_AlsoFromOneToTheOther()
     {
         var lab = shared.Program;

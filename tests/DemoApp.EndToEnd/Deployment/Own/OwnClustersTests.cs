@@ -126,13 +126,13 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
     }
 
     [Fact]
+    [FullTier("It plays an outage through a slow tunnel, at the default limits.")]
     public async Task Shop_WhoseApiServerIsGone_FailsOver_AndKeepsThatRouteAfterwards()
     {
         var kubeconfig = Path.Combine(Lab.Folder, "distant.kubeconfig");
         File.Copy(Lab.Kubeconfig, kubeconfig);
         using var home = await DistantCluster.StartAsync(kubeconfig, "demo-clustera");
-        // A process of its own keeps the port-forward's default timeouts, which must suffice at this distance.
-        await using var demo = await DemoProgram.Launch("1", [.. OwnSetup.Contexts(kubeconfig), "--Report:Keep=none"]).WhenHealthyAsync();
+        await using var demo = await OwnSetup.Launch(kubeconfig).WhenHealthyAsync();
 
         // Without a ready pod the shop fails too, but the tunnel is not to blame.
         foreach (var (label, status) in new[] { ("\"none\"", 500), ("null", 200) })

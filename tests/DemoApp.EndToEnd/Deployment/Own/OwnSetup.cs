@@ -23,6 +23,9 @@ internal static class OwnSetup
     public static DemoProgram Start(params string[] args) =>
         DemoProgram.Host("1", [.. ToSettings(args), "--Report:Keep=none"]);
 
+    /// <summary>Starts a process, which keeps the port-forward's default timeouts.</summary>
+    public static DemoProgram Launch(string kubeconfig) => DemoProgram.Launch("1", [.. Contexts(kubeconfig), "--Report:Keep=none"]);
+
     public static Task<SetupReport> CheckAsync(params string[] args)
     {
         string[] settings = ["--applicationName=DemoApp", .. ToSettings(args)];

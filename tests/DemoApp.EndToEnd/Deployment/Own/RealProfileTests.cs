@@ -8,6 +8,7 @@ namespace DemoApp.EndToEnd.Deployment.Own;
 
 /// <summary>Plays two whole setups of Redis Enterprise with two contexts.</summary>
 [StartsEarly]
+[FullTier("It rehearses whole outages on each profile of real clusters.")]
 public sealed class RealProfileTests
 {
     private static readonly LabVariant Workshop = new() { RefusesUntilRepair = true, LacksRedb = true, LacksReaadb = true };

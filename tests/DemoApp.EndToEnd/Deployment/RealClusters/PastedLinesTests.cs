@@ -9,6 +9,7 @@ namespace DemoApp.EndToEnd.Deployment.RealClusters;
 
 /// <summary>Runs the kubectl lines of each kind's plan on real control planes, outside the checkout, and then the operations.</summary>
 [StartsEarly]
+[FullTier("It runs the manual's commands on two more real control planes.")]
 public sealed class PastedLinesTests
 {
     /// <summary>Each request begins in the state that the one before it leaves, and the first cluster ends in the given phase.</summary>

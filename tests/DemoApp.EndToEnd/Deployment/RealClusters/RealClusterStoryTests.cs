@@ -19,43 +19,16 @@ public sealed class RealClusterStoryTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Operator_InstallsPlaysTheStoryAndRemoves_AndNothingIsLeft()
-    {
-        using var clusters = new ControlPlanes();
-        await clusters.StartAsync();
-        await using var lab = await DemoProgram.StartAsync(
-            "0.05", $"--Lab:Kubeconfig={clusters.Kubeconfig}", "--Lab:DatabaseName=shopdb",
-            $"--Lab:TestdbPort={FreeLabPort()}");
-        foreach (var cluster in ControlPlanes.Names)
-        {
-            // A real cluster does not have the lab's stand-ins for DemoApp.
-            await clusters.KubectlAsync(cluster, "delete deployment/demoapp configmap/demoapp-route");
-        }
-        var before = await Until.SeenAsync(
-            "clusters without DemoApp", () => ListAsync(clusters),
-            names => !names.Any(name => name.Contains("pod/demoapp", StringComparison.Ordinal)));
+    public Task Operator_InstallsPlaysTheStoryAndRemoves_AndNothingIsLeft() => InstallAndRemoveAsync(PlayAsync);
 
-        var installation = new Installation(clusters);
-        await installation.InstallAsync(lab);
-        await using (var demo = await installation.StartPodAsync())
-        {
-            await SignInAsync(demo);
-            await PlayAsync(demo, lab, clusters, installation);
-            await PlayFaultsAsync(demo, lab, clusters);
-            Assert.DoesNotContain("not allowed", demo.Output, StringComparison.OrdinalIgnoreCase);
-            Assert.DoesNotContain("forbidden", demo.Output, StringComparison.OrdinalIgnoreCase);
-        }
-
-        await RehearseFromALaptopAsync(clusters);
-        await installation.RemoveAsync();
-        await Until.SeenAsync(
-            "the same objects as before the installation",
-            async () => await ListAsync(clusters) is var now ? string.Join(", ", now.Except(before).Concat(before.Except(now))) : "",
-            difference => difference.Length == 0);
-    }
+    [Fact]
+    [FullTier("Its time limit and its rehearsal run in real time.")]
+    public Task FaultsAndARehearsalFromALaptop_LeaveNothing() =>
+        InstallAndRemoveAsync((demo, lab, clusters, _) => PlayFaultsAsync(demo, lab, clusters), afterwards: RehearseFromALaptopAsync);
 
     /// <summary>The lab sees no writes on these API servers, so a verdict can only come from observed states.</summary>
     [Fact]
+    [FullTier("It plays two drills on two more real control planes.")]
     public async Task Drill_WithLabKubeconfig_IsDamagedOnlyIfDataWasDeleted()
     {
         using var clusters = new ControlPlanes();
@@ -87,7 +60,7 @@ public sealed class RealClusterStoryTests
         File.Copy(clusters.Kubeconfig, kubeconfig);
         using var first = await DistantCluster.StartAsync(kubeconfig, ControlPlanes.Names[0]);
         using var second = await DistantCluster.StartAsync(kubeconfig, ControlPlanes.Names[1]);
-        await using var demo = await OwnSetup.Start(OwnSetup.Contexts(kubeconfig)).WhenHealthyAsync();
+        await using var demo = await OwnSetup.Launch(kubeconfig).WhenHealthyAsync();
 
         var id = await demo.BeginAsync("""{"kind":"story","rehearsal":true,"pause":"2"}""");
         // At this pace, the 500 can be over between two requests.
@@ -98,6 +71,44 @@ public sealed class RealClusterStoryTests
         Assert.True(story["steps"]!.AsArray().All(act => act!.Status() == "succeeded"), $"{story}");
         Assert.Contains("group", $"{story["steps"]![3]!["detail"]}", StringComparison.Ordinal);
         await demo.HealthyAsync();
+    }
+
+    private static async Task InstallAndRemoveAsync(
+        Func<DemoProgram, DemoProgram, ControlPlanes, Installation, Task> play, Func<ControlPlanes, Task>? afterwards = null)
+    {
+        using var clusters = new ControlPlanes();
+        await clusters.StartAsync();
+        await using var lab = await DemoProgram.StartAsync(
+            "0.05", $"--Lab:Kubeconfig={clusters.Kubeconfig}", "--Lab:DatabaseName=shopdb",
+            $"--Lab:TestdbPort={FreeLabPort()}");
+        foreach (var cluster in ControlPlanes.Names)
+        {
+            // A real cluster does not have the lab's stand-ins for DemoApp.
+            await clusters.KubectlAsync(cluster, "delete deployment/demoapp configmap/demoapp-route");
+        }
+        var before = await Until.SeenAsync(
+            "clusters without DemoApp", () => ListAsync(clusters),
+            names => !names.Any(name => name.Contains("pod/demoapp", StringComparison.Ordinal)));
+
+        var installation = new Installation(clusters);
+        await installation.InstallAsync(lab);
+        await using (var demo = await installation.StartPodAsync())
+        {
+            await SignInAsync(demo);
+            await play(demo, lab, clusters, installation);
+            Assert.DoesNotContain("not allowed", demo.Output, StringComparison.OrdinalIgnoreCase);
+            Assert.DoesNotContain("forbidden", demo.Output, StringComparison.OrdinalIgnoreCase);
+        }
+
+        if (afterwards is not null)
+        {
+            await afterwards(clusters);
+        }
+        await installation.RemoveAsync();
+        await Until.SeenAsync(
+            "the same objects as before the installation",
+            async () => await ListAsync(clusters) is var now ? string.Join(", ", now.Except(before).Concat(before.Except(now))) : "",
+            difference => difference.Length == 0);
     }
 
     private static async Task SignInAsync(DemoProgram demo)

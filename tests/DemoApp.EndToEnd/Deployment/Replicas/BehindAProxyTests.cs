@@ -65,6 +65,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     }
 
     [Fact]
+    [FullTier("It keeps several replicas under load, and a stall would fail a page.")]
     public async Task Replica_Killed_CostsNoPage_AndTheFeedGoesOnAtAnother()
     {
         await StartAsync(processes: 1);
@@ -101,6 +102,7 @@ public sealed class BehindAProxyTests(SharedLab shared) : IClassFixture<SharedLa
     }
 
     [Fact]
+    [FullTier("It drains several processes under load, in real time.")]
     public async Task Replicas_EndedOneAfterAnother_LoseNoRequest_AlsoNoneThatCannotBeAskedTwice()
     {
         await StartAsync(processes: 2);

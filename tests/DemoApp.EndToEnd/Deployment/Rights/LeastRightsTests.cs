@@ -24,6 +24,7 @@ public sealed class LeastRightsTests
     private static readonly string[] Everyones = ["selfsubjectaccessreviews"];
 
     [Fact]
+    [FullTier("It runs every kind of operation, in two labs.")]
     public async Task Role_OfEachRight_IsUsedByAFeature_AndNothingElseIsAskedFor()
     {
         // Multi-Cluster Services are used by objects of their own; the other products by Services.

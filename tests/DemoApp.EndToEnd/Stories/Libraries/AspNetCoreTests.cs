@@ -15,6 +15,7 @@ namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>ASP.NET Core applications of two replicas, whose keys and messages go through testdb.</summary>
 [Collection(Labs.Clients)]
+[FullTier("It takes other people's libraries through an outage.")]
 public sealed class AspNetCoreTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -5,6 +5,7 @@ namespace DemoApp.EndToEnd.Stories.Libraries;
 
 /// <summary>What applications use Redis through, unmodified: before, during and after a break.</summary>
 [Collection(Labs.Clients)]
+[FullTier("It runs other people's libraries.")]
 public sealed class LibraryTests(SharedLab shared) : SharedLabTests(shared)
 {
     private static readonly string[] Files = ["connect-redis.mjs", "rate-limit-redis.mjs", "redlock.mjs", "redis-py-lock.py", "celery-app.py", "sidekiq.rb"];

@@ -34,7 +34,7 @@ internal sealed partial record RedisTranscript(string Name, IReadOnlyList<RedisL
         };
         using var cli = Process.Start(start)!;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(Sites.Timeout);
+        limit.CancelAfter(Until.Timeout);
         try
         {
             var output = cli.StandardOutput.ReadToEndAsync(limit.Token);

@@ -50,6 +50,7 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
     }
 
     [Fact]
+    [CiTier]
     public async Task EveryPageAndDocument_AskedByHead_IsAnsweredAsByGet_AndTheAnswerEnds()
     {
         using var client = program.Client(presenter: true);

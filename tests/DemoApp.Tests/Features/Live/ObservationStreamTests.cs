@@ -11,6 +11,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Live;
 
+[CiTier]
 public sealed class ObservationStreamTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

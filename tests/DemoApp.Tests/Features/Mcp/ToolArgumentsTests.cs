@@ -6,6 +6,7 @@ using Xunit;
 namespace DemoApp.Tests.Features.Mcp;
 
 /// <summary>Holds every argument in every tool's schema to the same rules.</summary>
+[CiTier]
 public sealed class ToolArgumentsTests(ToolArgumentsTests.AllTools fixture) : IClassFixture<ToolArgumentsTests.AllTools>
 {
     private static readonly string[] Nothing = ["null", "\"\"", "[]"];

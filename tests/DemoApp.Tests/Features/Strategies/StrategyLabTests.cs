@@ -8,6 +8,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Strategies;
 
+[CiTier]
 public sealed class StrategyLabTests(RunningApplication program) : IClassFixture<RunningApplication>
 {
     [Fact]

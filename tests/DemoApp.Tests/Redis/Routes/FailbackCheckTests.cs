@@ -6,6 +6,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Redis.Routes;
 
+[CiTier]
 public sealed class FailbackCheckTests
 {
     /// <summary>The client's options make the lab's two databases look like ones that replicate only a part.</summary>

@@ -10,6 +10,7 @@ namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 /// call and each <see cref="Mishap"/>. DEMOAPP_MATRIX=all runs every cell; a regular expression runs the cells that it matches.
 /// </summary>
 [StartsEarly(Minutes = 2)]
+[CiTier]
 public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOutputHelper output)
     : IClassFixture<FailureMatrixTests.LabPool>
 {
@@ -34,9 +35,9 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
         return labs.RunAsync(new("stopped break past its limit", request) { IsStopped = true, StopOutlastsLimit = true }, null);
     }
 
-    [CiTier]
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [FullTier("It plays about a hundred operations to their end, each with another failure.")]
     public Task Operation_WithAFailureAtAnyCall_KeepsEveryPromise(string name) => Filter switch
     {
         null => RunAsync(name, _ => true, MatrixSample.SizeFor(name)),

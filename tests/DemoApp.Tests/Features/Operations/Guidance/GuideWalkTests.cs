@@ -32,8 +32,8 @@ public sealed class GuideWalkTests
     private OperationView? Story => World.Running.FirstOrDefault(operation => operation.Story is not null);
 
     [Theory]
-    [CiTier]
     [MemberData(nameof(Seeds))]
+    [FullTier("Each walk plays several outages, and its seed does not fix their timing.")]
     public async Task Guide_AfterAnyActions_LeadsToTheEnding(int seed)
     {
         await using var started = lab = await TestLab.StartAsync(recordsRuns: true);

@@ -51,8 +51,8 @@ public sealed class VariantWalkTests
     }
 
     [Theory]
-    [CiTier]
     [MemberData(nameof(Variants))]
+    [FullTier("It plays four outages and the lessons in each of six labs.")]
     public async Task GuideTalkRehearsalAndLessons_OnAVariant_End(string variant)
     {
         differences = variant.Split(' ');

@@ -65,6 +65,7 @@ public sealed class RealClusterPlanTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Cluster_ThatWasBrokenBeforeTheStart_AwaitsARepair_IfItsRedbSaysSo()
     {
         await using var lab = await TestLab.StartAsync(TargetKind.Clusters);

@@ -13,6 +13,7 @@ using static DemoApp.Tests.Features.Operations.FailureMatrix.Scenario;
 namespace DemoApp.Tests.Features.Operations.Lessons;
 
 /// <summary>Plays lessons on the engine and a lab, with a fake clock.</summary>
+[CiTier]
 public sealed class LessonStepsTests : IAsyncDisposable
 {
     private const string LoseOnePod = "lose-one-pod", BreakPrepared = "break-prepared", CutTheLink = "cut-the-link";
