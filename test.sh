@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
 # Builds, runs the tests, and ends with "N passed, N failed".
-#   ./test.sh                 the quick tier: needs only the .NET SDK
-#   ./test.sh --all           both tiers and the linters; as root on Debian it installs the tools they need,
+#   ./test.sh                 the quick tier: small tests and one story; needs only the .NET SDK
+#   ./test.sh --ci            the CI tier: also the linters and each real component; as root on Debian it installs the tools,
 #                             and with micromamba it installs kubectl, Kubernetes, etcd and Redis 8 into .tools/
+#   ./test.sh --all           the full tier: also the long runs, and many seeds
 #   ./test.sh --windows       the quick tier as Windows programs under Wine, without tests/wine-exclusions.txt
-#   ./test.sh --coverage      the coverage of src/DemoApp by both tiers of tests/DemoApp.Tests
-#   ./test.sh Operations      both tiers of one area: the folders of that name in the unit test projects, or js
+#   ./test.sh --coverage      the coverage of src/DemoApp by all tiers of tests/DemoApp.Tests
+#   ./test.sh Operations      all tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
+#   ./test.sh --ci Shop       one area without its long runs
 # test-output/ keeps the logs of the programs under test, and each result with its time as trx.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -22,6 +24,8 @@ results=$(mktemp -d)
 trap 'mkdir -p test-output && cp "$results"/*.trx test-output/ 2>/dev/null; rm -rf "$results"' EXIT
 passed=0 failed=0 skipped=0
 configuration=Debug tier=Full
+# The quick tier names the tests that take longer than this.
+slow_seconds=2
 # A test that takes longer counts as hung. One test may wait for repeated runs of demoapp test, or run all cells of a matrix scenario.
 max_seconds=1200
 prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
@@ -30,12 +34,14 @@ prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 export PATH=$prefix/kubectl:$PATH:/usr/sbin
 # A user's kuberc would change the defaults of kubectl.
 export KUBERC=off
+# shellcheck source=tests/tools.sh
+source tests/tools.sh
 
 finish() {
   local tail=""
   [ "$skipped" = 0 ] || tail=", $skipped skipped"
   # The names come last, because a CI log may keep only its end.
-  [ "$failed" = 0 ] || grep -hsE '\[FAIL\]|^ *not ok|^test\.sh: ' "$results"/*.log | sed $'s/\e\\[[0-9;]*m//g' | cut -c 1-200 | head -n 20
+  [ "$failed" = 0 ] || grep -hsE '\[FAIL\]|^ *not ok|^test\.sh: ' "$results"/*.log | cut -c 1-200 | head -n 20
   echo "$passed passed, $failed failed$tail"
   [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
   exit
@@ -46,8 +52,8 @@ fail() { # what -> one failure that no test project counts
   failed=$((failed + 1))
 }
 
-skip() { # number of tests, reason -> counts them as skipped; in the full tier with CI=true, as a failure
-  if [ "${CI:-}" = true ] && [ "$tier" = Full ]; then
+skip() { # number of tests, reason -> counts them as skipped; beyond the quick tier with CI=true, as a failure
+  if [ "${CI:-}" = true ] && [ "$tier" != Quick ]; then
     fail "$2"
   else
     echo "$1 skipped: $2"
@@ -55,19 +61,10 @@ skip() { # number of tests, reason -> counts them as skipped; in the full tier w
   fi
 }
 
-need() { # program, Debian package -> there afterwards, or said why not
-  command -v "$1" >/dev/null && return
-  if [ -n "${2:-}" ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
-    [ -n "${updated:-}" ] || { apt-get update -qq >/dev/null 2>&1; updated=1; }
-    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$2" >"$results/apt.log" 2>&1 && return
-    tail -n 3 "$results/apt.log"
-  fi
-  echo "test.sh: $1 is missing${2:+ (Debian package $2)}; tests that need it skip, and fail where CI=true"
-}
-
 build() { # what to build
   local locked=false
   [ "${CI:-}" = true ] && locked=true
+  echo "Building $1"
   dotnet build "$1" --configuration "$configuration" -p:RestoreLockedMode=$locked --verbosity quiet -clp:NoSummary
 }
 
@@ -100,55 +97,6 @@ checks() { # the process id of tests/checks/run.sh -> counts as one test
   fi
 }
 
-clients() { # what the tests of other languages' clients need, from their lock files
-  command -v npm >/dev/null || { echo "test.sh: npm is missing; tests that need it skip, and fail where CI=true"; return; }
-  local folder
-  for folder in tests/js-axe tests/js-client tests/js-openapi tests/js-redis tests/libraries examples/node; do
-    [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] && continue
-    (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error) >"$results/npm.log" 2>&1 || tail -n 3 "$results/npm.log"
-  done
-}
-
-conda_tools() { # servers that Debian lacks or has only in old versions; tests/CondaTools.cs finds them
-  local packages=(kubernetes-client=1.34.3 kubernetes-server=1.34 etcd redis-server=8 redis-py=7.4 celery=5.6 rq=2.4 django=5.2 ruff mypy)
-  [ "$(cat "$prefix/packages" 2>/dev/null)" = "${packages[*]}" ] && return
-  command -v micromamba >/dev/null || { echo "test.sh: micromamba is missing; tests that need it skip, and fail where CI=true"; return; }
-  local command=create
-  [ -d "$prefix/conda-meta" ] && command=install
-  if micromamba "$command" -q -y -p "$prefix" --override-channels -c conda-forge "${packages[@]}" >"$results/conda.log" 2>&1; then
-    mkdir -p "$prefix/kubectl" && ln -sf ../bin/kubectl "$prefix/kubectl/"
-    echo "${packages[*]}" >"$prefix/packages"
-  else
-    tail -n 3 "$results/conda.log"
-  fi
-}
-
-tools() { # what the tests need and the build does not, so both can go on at once
-  need chromium chromium
-  need chromium-headless-shell chromium-headless-shell >/dev/null # faster, but the tests fall back to chromium
-  need firefox-esr firefox-esr
-  need WebKitWebDriver webkit2gtk-driver
-  need Xvfb xvfb
-  need redis-server redis-server
-  need redis-cli redis-tools
-  need curl curl
-  need jq jq
-  need prometheus prometheus
-  need haproxy haproxy
-  need nginx nginx
-  need shellcheck shellcheck
-  need celery celery
-  need ruby ruby
-  /usr/bin/python3 -c 'import redis' 2>/dev/null || need python3-redis python3-redis
-  ruby -e 'require "sidekiq"' 2>/dev/null || need ruby-sidekiq ruby-sidekiq
-  need wine wine
-  need php php-cli
-  php --ri redis >/dev/null 2>&1 || need php-redis php-redis
-  conda_tools
-  need kubectl
-  clients
-}
-
 archive() { # builds this machine's Linux archive for ArchiveTests from the libraries of the Release build, and prints its path
   case $(uname -sm) in
     "Linux x86_64") nice -n 19 ./release.sh linux-x64 ;;
@@ -156,36 +104,50 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
-watchdog() { # process id, log. xunit names a test that has run for max_seconds, but does not end it.
+monitor() { # process id, name of the run -> prints its progress. xunit names a test that has run for max_seconds, but does not end it.
+  local log=$results/$2.log ticks=0 interval=60
+  [ "$tier" != Quick ] || interval=10
   while kill -0 "$1" 2>/dev/null; do
     # Ctrl-C does not reach a background job, so the runner is also ended once this script is gone.
-    if grep -qs 'Long Running Test' "$2" || ! kill -0 $$ 2>/dev/null; then
+    if grep -qs 'Long Running Test' "$log" || ! kill -0 $$ 2>/dev/null; then
       kill "$1"
       sleep 10
       kill -9 "$1" 2>/dev/null
     fi
+    ((++ticks % interval)) || echo "  $2: $(grep -cF '[FINISHED]' "$log") tests done after $ticks s, failures: $(grep -cF '[FAIL]' "$log")"
     sleep 1
-  done >/dev/null 2>&1
+  done 2>/dev/null
 }
 
-run() { # project, filters of xunit. Each project is a program; "dotnet test" would start three more around it.
-  local project=$1
+run() { # name of the run (PROJECT or PROJECT-SUFFIX), options of xunit. "dotnet test" would start three more programs around it.
+  local name=$1 project=${1%-*}
   shift
-  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -longRunning "$max_seconds" "$@")
-  [ "$tier" = Full ] || command+=(-trait- Tier=Ci -trait- Tier=Full)
-  "${command[@]}" -result-trx "$results/$project.trx" >"$results/$project.log" 2>&1 &
+  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -noColor -reporter verbose "$@")
+  case $tier in
+    Quick) command+=(-trait- Tier=Ci -trait- Tier=Full) ;;
+    Ci) command+=(-trait- Tier=Full) ;;
+  esac
+  "${command[@]}" -longRunning "$max_seconds" -result-trx "$results/$name.trx" >"$results/$name.log" 2>&1 &
   local runner=$!
-  watchdog "$runner" "$results/$project.log" &
+  monitor "$runner" "$name" &
   wait "$runner"
-  echo $? >"$results/$project.exit"
+  echo $? >"$results/$name.exit"
 }
 
 unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
-  { run DemoApp.Lab.Tests; run DemoApp.Lab.KubeApi.Tests; run DemoApp.Lab.Database.Tests; } &
-  local queue=$!
-  run DemoApp.Tests; run DemoApp.Tester.Tests
+  { run "${units[0]}"; run "${units[1]}"; } &
+  local queue=$! project
+  for project in "${units[@]:2}"; do run "$project"; done
+  javascript
   wait "$queue"
   for project in "${units[@]}"; do report "$project"; done
+}
+
+slow_tests() {
+  local slow
+  slow=$(sed -n 's/^ *[^(]*\.\([^.(]*\.[^.( ]*\).* \[FINISHED\] Time: \([0-9.]*\)s.*/\2 \1/p' "$results"/DemoApp.*.log \
+    | sort -rn | awk -v limit="$slow_seconds" '$1 > limit { printf "%6.1f s  %s\n", $1, $2 }')
+  [ -z "$slow" ] || printf 'These tests took more than %s s:\n%s\n' "$slow_seconds" "$slow"
 }
 
 counter() { # project, counter of its trx -> number
@@ -197,7 +159,7 @@ report() { # project
   p=$(counter "$1" passed) f=$(counter "$1" failed) s=$(($(counter "$1" total) - $(counter "$1" executed))) code=$(cat "$results/$1.exit")
   passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
   echo "$1: $p passed, $f failed, $s skipped"
-  log=$(sed $'s/\e\\[[0-9;]*m//g' "$results/$1.log") # without colours
+  log=$(grep -avE '\[(STARTING|FINISHED)\]' "$results/$1.log")
   if [ "$f" != 0 ] || [ "$code" != 0 ]; then
     grep -E -m 20 -A 60 '\[FAIL\]|Cleanup Failure|FATAL ERROR|Long Running Test|^Unhandled exception|^Process terminated' <<<"$log" \
       || tail -n 40 <<<"$log"
@@ -242,7 +204,7 @@ area() { # name -> runs its tests and ends
     exit 2
   fi
   [ "$name" = "$1" ] || { clients; conda_tools; }
-  [ "$1" != EndToEnd/Installation ] || DEMOAPP_ARCHIVE=$(archive) || fail "the archive could not be built"
+  [ "$1" != EndToEnd/Installation ] || [ "$tier" != Full ] || DEMOAPP_ARCHIVE=$(archive) || fail "the archive could not be built"
   for project in "${found[@]}"; do
     build "tests/$project" || { fail "the build failed"; finish; }
     if [[ $project == *".$name.Tests" ]]; then run "$project"; else run "$project" -class "*.$name.*"; fi
@@ -253,24 +215,45 @@ area() { # name -> runs its tests and ends
 
 quick() {
   tier=Quick
-  build DemoApp.sln || { fail "the build failed"; finish; }
-  javascript
+  build tests/quick.slnf || { fail "the build failed"; finish; }
   unit_tests
+  slow_tests
   finish
 }
 
-all() { # Release, so that the analyzers run and the tested program is the one that is handed out
+prepare() { # function that installs the tools -> a Release build, so that the analyzers run and the tested program is the one handed out
   configuration=Release
   need node nodejs
-  tools &
+  "$1" &
   build DemoApp.sln || fail "the build failed"
   wait
   [ "$failed" = 0 ] || finish
+}
 
-  # The other builds and the linters use the CPU that the tests leave idle.
+stories_and_linters() { # the linters use the CPU that the tests leave idle
+  nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
+  local linters=$!
+  tier=Ci run "$stories"
+  report "$stories"
+  checks "$linters"
+}
+
+ci() {
+  tier=Ci
+  [ $# = 0 ] || area "$1"
+  prepare ci_tools
+  unit_tests
+  stories_and_linters
+  finish
+}
+
+all() {
+  export MANY_SEEDS=1
+  prepare full_tools
+
+  # The other builds use the CPU that the tests leave idle.
   { nice -n 19 ./bench.sh --build >&2 && archive; } >"$results/archive" 2>"$results/builds.log" &
   local builds=$!
-  javascript
   unit_tests
   wait "$builds" || { cat "$results/builds.log"; fail "the benchmarks or the archive could not be built"; }
   DEMOAPP_ARCHIVE=$(cat "$results/archive")
@@ -281,11 +264,10 @@ all() { # Release, so that the analyzers run and the tested program is the one t
     tar --extract --file "$DEMOAPP_ARCHIVE" --directory "$results/program" --strip-components 1
     export DEMOAPP_PROGRAM=${DEMOAPP_PROGRAM:-$results/program/demoapp}
   fi
-  nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
-  local linters=$!
-  run "$stories"
-  report "$stories"
-  checks "$linters"
+  stories_and_linters
+  # Many of the long runs measure time, so they start after the linters have ended.
+  run "$stories-full" -trait Tier=Full
+  report "$stories-full"
   # One test stays out of the sample, because Wine 8 makes it hang now and then (CONTRIBUTING.md).
   windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*' -method- '*.Primary_KilledWhileClientsWrite*'
   windows DemoApp.Tester.Tests -class '*.StartInfoTests'
@@ -310,6 +292,7 @@ coverage() { # Coverlet's collector needs "dotnet test"
 
 case "${1:-}" in
   "") quick ;;
+  --ci) ci "${@:2}" ;;
   --all) all ;;
   --windows) need wine wine; for project in "${units[@]}"; do windows "$project"; done; finish ;;
   --coverage) coverage ;;

@@ -1,6 +1,6 @@
 namespace DemoApp.Testing;
 
-/// <summary>The programs that <c>./test.sh --all</c> installs from conda-forge: Kubernetes, etcd and a current redis-server.</summary>
+/// <summary>The programs that <c>./test.sh --ci</c> installs from conda-forge: Kubernetes, etcd and a current redis-server.</summary>
 internal static class CondaTools
 {
     /// <summary>Returns the program's full path. If it is missing, the test skips; with CI=true it fails.</summary>
@@ -9,7 +9,7 @@ internal static class CondaTools
         var path = Path.Combine(Environment.GetEnvironmentVariable("DEMOAPP_TOOLS") ?? DefaultPrefix(), "bin", program);
         if (!File.Exists(path))
         {
-            MissingTool.Skip($"{path} is missing. Install micromamba and run ./test.sh --all, which gets it from conda-forge");
+            MissingTool.Skip($"{path} is missing. Install micromamba and run ./test.sh --ci, which gets it from conda-forge");
         }
         return path;
     }

@@ -1,6 +1,6 @@
 namespace DemoApp.Testing;
 
-/// <summary>Finds the programs on the PATH that the full tier needs.</summary>
+/// <summary>Finds the programs on the PATH that the tests beyond the quick tier need.</summary>
 internal static class PathTools
 {
     /// <summary>Returns the full path of the first name that is installed. Without any, the test skips; with CI=true it fails.</summary>

@@ -64,6 +64,11 @@ jobs:
             curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors --output page "http://127.0.0.1:8080/$page"
           done
 
+  all:
+    uses: ./.github/workflows/tier.yml
+    with:
+      flag: --all
+
   failure-matrix:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -75,7 +80,7 @@ jobs:
       - run: DEMOAPP_MATRIX=all ./test.sh FailureMatrix
 
   attach:
-    needs: [start, failure-matrix]
+    needs: [start, all, failure-matrix]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -9,32 +9,16 @@ permissions:
   contents: read
 
 jobs:
-  all:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    # test.sh installs its tools from Debian and conda-forge. The tests of a full disk mount a tmpfs, which needs the privileges.
-    container:
-      image: node:22-bookworm
-      options: --privileged
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
-        with:
-          dotnet-version: 10.0.x
-      - uses: mamba-org/setup-micromamba@v2
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: ./test.sh --all
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with:
-          name: test-output
-          path: test-output
+  ci:
+    uses: ./.github/workflows/tier.yml
+    with:
+      flag: --ci
 
   quick:
     strategy:
       fail-fast: false
       matrix:
-        # The Linux runner is not root, unlike the container above.
+        # The Linux runner is not root, unlike the container of tier.yml.
         os: [ubuntu-latest, windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20

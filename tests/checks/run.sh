@@ -34,7 +34,7 @@ types() {
     && node "$here/node_modules/typescript/bin/tsc" --project "$here/tsconfig.examples.json" --pretty false
 }
 
-# ./test.sh --all installs these tools from conda-forge.
+# ./test.sh --ci installs these tools from conda-forge.
 python() {
   local tools=${DEMOAPP_TOOLS:-.tools}/bin
   if [ ! -x "$tools/ruff" ]; then

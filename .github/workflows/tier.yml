@@ -1,0 +1,42 @@
+# Runs a tier that needs tools. The other workflows call it.
+name: tier
+
+on:
+  workflow_call:
+    inputs:
+      flag:
+        description: The flag of test.sh, --ci or --all.
+        type: string
+        required: true
+      matrix-seed:
+        description: Up to eight hexadecimal digits that choose the cells of the failure matrix.
+        type: string
+        default: "000001"
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # test.sh installs its tools from Debian and conda-forge. The tests of a full disk mount a tmpfs, which needs the privileges.
+    container:
+      image: node:22-bookworm
+      options: --privileged
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: ./test.sh "$FLAG"
+        env:
+          FLAG: ${{ inputs.flag }}
+          DEMOAPP_MATRIX_SEED: ${{ inputs.matrix-seed }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-output
+          path: test-output
