@@ -122,12 +122,13 @@ monitor() { # process id, name of the run -> prints its progress. xunit names a 
 run() { # name of the run (PROJECT or PROJECT-SUFFIX), options of xunit. "dotnet test" would start three more programs around it.
   local name=$1 project=${1%-*}
   shift
-  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -noColor -reporter verbose "$@")
+  local command=(dotnet "tests/$project/bin/$configuration/net10.0/$project.dll" -noLogo -reporter verbose "$@")
   case $tier in
     Quick) command+=(-trait- Tier=Ci -trait- Tier=Full) ;;
     Ci) command+=(-trait- Tier=Full) ;;
   esac
-  "${command[@]}" -longRunning "$max_seconds" -result-trx "$results/$name.trx" >"$results/$name.log" 2>&1 &
+  # With -noColor, xunit would pass a value of this variable to the tested programs that Celery refuses.
+  NO_COLOR=1 "${command[@]}" -longRunning "$max_seconds" -result-trx "$results/$name.trx" >"$results/$name.log" 2>&1 &
   local runner=$!
   monitor "$runner" "$name" &
   wait "$runner"
