@@ -23,7 +23,8 @@ public sealed class DrillPropertyTests(ITestOutputHelper output)
         // A drill mostly waits, so two labs share the work.
         await Task.WhenAll(plays.Chunk(plays.Length / 2).Select(async share =>
         {
-            await using var lab = await DemoProgram.StartAsync("0.02");
+            // The detours are timed for the default limits, such as that after which a shop takes a route that does not answer.
+        await using var lab = await DemoProgram.Launch("0.02").WhenHealthyAsync();
             var before = await PlayedDrill.ObjectsAsync(lab);
             foreach (var (incident, steps) in share.SelectMany(pair => pair))
             {
