@@ -30,7 +30,7 @@ public sealed class ReplicationHeartbeatTests
         await Until.TrueAsync("the verdict", () =>
         {
             // The clock stands still for a heartbeat that must arrive, so a slow machine cannot make it late.
-            clock.Advance(arrives ? TimeSpan.Zero : limit);
+            clock.Advance(arrives ? TimeSpan.Zero : limit / 10);
             return heartbeat.IsCompleted;
         });
 
