@@ -30,7 +30,8 @@ public sealed class SiteLinkTests
         var a = await sites.ClientAsync(0);
         sites.Link(0, 1).Conditions = new LinkConditions { BytesPerSecond = 10_000 };
         await Until.SeenAsync(
-            "links without lag", () => sites.All.Select(site => (site.Links[0].IsUp, site.IncomingLag)), links => links.All(link => link == (true, TimeSpan.Zero)));
+            "links without lag", () => sites.All.Select(site => (site.Links[0].IsUp, site.IncomingLag)),
+            links => links.All(link => link == (true, TimeSpan.Zero)));
 
         await a.StringSetAsync("large", new byte[2_000_000]);
         await Until.SeenAsync(

@@ -41,7 +41,8 @@ public sealed class LinkerdServiceNameTests
         try
         {
             await Until.SeenAsync(
-                "Linkerd's endpoint", () => clusters.Current[0], cluster => cluster is { Federations: [{ Product: FederationProduct.Linkerd }], Endpoints: [_] });
+                "Linkerd's endpoint", () => clusters.Current[0],
+                cluster => cluster is { Federations: [{ Product: FederationProduct.Linkerd }], Endpoints: [_] });
             await FederateAndUnfederateAsync(api, clusters, apis.Home.Commands);
         }
         finally
