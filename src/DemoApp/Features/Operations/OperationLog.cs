@@ -78,6 +78,9 @@ internal sealed class OperationLog
         }
     }
 
+    public void CloseLesson(string id) =>
+        Note(id, view => view.Lesson is { } lesson ? view with { Lesson = lesson with { IsClosed = true } } : view);
+
     /// <summary>Takes over what another replica, or this program before its restart, told of an operation.</summary>
     public void Learn(OperationView view)
     {

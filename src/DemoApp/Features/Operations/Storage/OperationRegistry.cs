@@ -188,6 +188,12 @@ internal sealed partial class OperationRegistry(
             CancellationRequested?.Invoke(id, by);
         }
 
+        // Another replica can close a result before the reply to its last write has arrived here.
+        if (record.View.Lesson is { IsClosed: true })
+        {
+            log.CloseLesson(id);
+        }
+
         log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
             ? view : view with { TimeLimit = limit });
     }

@@ -74,7 +74,7 @@ internal sealed partial class OperationStore(
     /// <summary>Closes the result of a lesson that has ended, here and then for every replica.</summary>
     public async Task CloseLessonAsync(string id)
     {
-        log.Note(id, view => view with { Lesson = view.Lesson! with { IsClosed = true } });
+        log.CloseLesson(id);
         try
         {
             await PatchAsync(id, OperationRecord.OfClosedLesson());

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
@@ -164,6 +165,37 @@ public sealed class LessonStepsTests : IAsyncDisposable
 
         await other.Get<OperationStore>().CloseLessonAsync(id);
         await lab.UntilAsync("the closed result", () => player.Log.Find(id)!.Lesson!.IsClosed);
+    }
+
+    [Fact]
+    public async Task Result_ClosedElsewhereWhileItsPlayerStillSavesIt_IsClosedThereToo()
+    {
+        lab = await TestLab.StartAsync();
+        var (player, other) = (lab.Replica, await lab.AddReplicaAsync());
+        var reply = new TaskCompletionSource();
+        player.Intercept = async (_, request, body, send) =>
+        {
+            var response = await send();
+            if (request.Method == HttpMethod.Patch && IsEndOfALesson(body))
+            {
+                await player.StallAsync(reply.Task);
+            }
+            return response;
+        };
+        var id = (await lab.WaitAsync(player.Engine.StartAsync(new LessonRequest(LoseOnePod), TestLab.Presenter, null, Ct))).Id;
+        await EndAsync(id);
+
+        await other.Get<OperationStore>().CloseLessonAsync(id);
+
+        await Until.SeenAsync("the closed result", () => player.Log.Find(id)!.Lesson!, lesson => lesson.IsClosed);
+        Assert.True(player.Get<OperationRegistry>().IsMine(id));
+        reply.SetResult();
+
+        static bool IsEndOfALesson(string patch)
+        {
+            var stored = JsonNode.Parse((string?)JsonNode.Parse(patch)!["data"]?["operation"] ?? "{}")!;
+            return stored["lesson"] is not null && stored["finishedAt"] is not null;
+        }
     }
 
     private async Task<string> StartAsync(string lesson) =>
