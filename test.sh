@@ -231,8 +231,8 @@ prepare() { # function that installs the tools -> a Release build, so that the a
   [ "$failed" = 0 ] || finish
 }
 
-stories_and_linters() { # the linters use the CPU that the tests leave idle
-  nice -n 19 tests/checks/run.sh >"$results/checks.log" 2>&1 &
+stories_and_linters() { # at the same priority, because the tests leave no CPU idle
+  tests/checks/run.sh >"$results/checks.log" 2>&1 &
   local linters=$!
   tier=Ci run "$stories"
   report "$stories"
