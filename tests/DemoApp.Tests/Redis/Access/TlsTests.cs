@@ -46,7 +46,7 @@ public sealed class TlsTests : IDisposable
         using var link = new RoundTripCounter(far.Port) { Latency = TimeSpan.FromMilliseconds(550) };
         await using var shop = await ShopHost.StartAsync(
             1, ("Clusters:0:Testdb", $"rediss://default:p%2Cw@127.0.0.1:{link.Port}/0,sslHost=far.example"),
-            ("Clusters:0:TestdbCaFile", authority.Ca));
+            ("Clusters:0:TestdbCaFile", authority.Ca), ("Testdb:Deadline", "1s"), ("Testdb:ProbeLimit", "1s"));
 
         await shop.UntilAsync(TestdbStatus.Serving);
 
