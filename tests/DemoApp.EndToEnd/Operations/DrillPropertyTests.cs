@@ -24,7 +24,7 @@ public sealed class DrillPropertyTests(ITestOutputHelper output)
         await Task.WhenAll(plays.Chunk(plays.Length / 2).Select(async share =>
         {
             // The detours are timed for the default limits, such as that after which a shop takes a route that does not answer.
-        await using var lab = await DemoProgram.Launch("0.02").WhenHealthyAsync();
+            await using var lab = await DemoProgram.Launch("0.02").WhenHealthyAsync();
             var before = await PlayedDrill.ObjectsAsync(lab);
             foreach (var (incident, steps) in share.SelectMany(pair => pair))
             {
