@@ -16,7 +16,9 @@ internal static class SiteSettings
         var namesService = new RedisAddress(testdb).Endpoint?.StartsWith(entry.ServiceHost, StringComparison.Ordinal) == true;
         var files = new AccessFiles(
             entry.TestdbUserFile, entry.TestdbPasswordFile, entry.TestdbCaFile, entry.TestdbCertificateFile, entry.TestdbKeyFile);
-        return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb, entry.TestdbNodes)
+        // What a server announces through a port-forward belongs to another network.
+        var nodes = entry.UsesPortForward ? [] : entry.TestdbNodes;
+        return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb, nodes)
         {
             Settings = entry,
             CanDeriveFederated = namesService && entry is { UsesPortForward: false, Federated: null },

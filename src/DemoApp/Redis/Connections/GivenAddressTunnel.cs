@@ -1,18 +1,46 @@
 using System.Net;
+using System.Net.Sockets;
+using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 
 namespace DemoApp.Redis.Connections;
 
 /// <summary>
-/// Keeps a password from going to an address that a server has merely announced. With the cluster API, a server announces addresses of its
-/// own network, and in DemoApp's network they may be a stranger's. The client gets the given address in their place.
+/// Decides whether a password goes to a node that a server has announced. A server announces addresses of its own network, and in
+/// DemoApp's network they may be a stranger's. The client gets the given address in place of a node that is not allowed.
 /// </summary>
-/// <param name="nodes">The networks in which the user allows announced addresses.</param>
-internal sealed class GivenAddressTunnel(EndPoint given, IReadOnlyList<IPNetwork> nodes) : Tunnel
+/// <param name="nodes">The networks that are allowed. Null allows every node, but only if the given server redirects.</param>
+internal sealed class GivenAddressTunnel(ConfigurationOptions settings, IReadOnlyList<IPNetwork>? nodes) : Tunnel
 {
-    public override ValueTask<EndPoint?> GetSocketConnectEndpointAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    public override async ValueTask<EndPoint?> GetSocketConnectEndpointAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
-        var isAllowed = endpoint is IPEndPoint announced && nodes.Any(network => network.Contains(announced.Address));
-        return new(isAllowed ? endpoint : given);
+        var given = settings.EndPoints[0];
+        if (endpoint.Equals(given) || nodes is [])
+        {
+            return given;
+        }
+        if (nodes is null)
+        {
+            return await ShardProbe.RedirectsAsync(settings, cancellationToken) ? endpoint : given;
+        }
+        var addresses = await ResolveAsync(endpoint, cancellationToken);
+        return addresses.FirstOrDefault(address => nodes.Any(network => network.Contains(address.Address))) ?? given;
+    }
+
+    private static async Task<IEnumerable<IPEndPoint>> ResolveAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    {
+        if (endpoint is not DnsEndPoint named)
+        {
+            return [(IPEndPoint)endpoint];
+        }
+        try
+        {
+            return (await Dns.GetHostAddressesAsync(named.Host, cancellationToken)).Select(address => new IPEndPoint(address, named.Port));
+        }
+        catch (SocketException)
+        {
+            // The name may exist only in the server's own network.
+            return [];
+        }
     }
 }

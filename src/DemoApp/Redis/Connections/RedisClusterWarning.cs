@@ -8,7 +8,7 @@ internal static partial class RedisClusterWarning
 {
     public static void Say(ILogger logger, string site, IDatabase database)
     {
-        if (database.Multiplexer.GetServers().Any(server => server.ServerType == ServerType.Cluster))
+        if (ShardProbe.IsCluster(database))
         {
             IsCluster(logger, site);
         }

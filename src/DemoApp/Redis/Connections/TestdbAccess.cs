@@ -6,7 +6,7 @@ namespace DemoApp.Redis.Connections;
 /// <summary>Builds a database's connection settings, which requests and probes share.</summary>
 /// <param name="address">A <see cref="RedisAddress"/>.</param>
 /// <param name="redb">The RedisEnterpriseDatabase that supplies a missing port or password; null if none is used.</param>
-/// <param name="nodes">The networks whose announced addresses may get the password.</param>
+/// <param name="nodes">See <see cref="GivenAddressTunnel"/>. A port-forward allows none.</param>
 internal sealed class TestdbAccess(string address, AccessFiles files, string? redb = null, IReadOnlyList<IPNetwork>? nodes = null)
 {
     private volatile RedbConnectionInfo? redbInfo = redb is null ? RedbConnectionInfo.Nothing : null;
@@ -96,10 +96,10 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         {
             settings.SslClientAuthenticationOptions = new TlsSettings(settings, texts).For;
         }
-        else if (!string.IsNullOrEmpty(settings.Password))
+        // With TLS, every node has to show a trusted certificate before it gets the password.
+        if (!string.IsNullOrEmpty(settings.Password) && (!settings.Ssl || nodes is []))
         {
-            // With TLS, every node has to show a trusted certificate before it gets the password.
-            settings.Tunnel ??= new GivenAddressTunnel(settings.EndPoints[0], nodes ?? []);
+            settings.Tunnel ??= new GivenAddressTunnel(settings, nodes);
         }
         return settings;
     }

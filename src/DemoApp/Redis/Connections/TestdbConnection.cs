@@ -64,16 +64,18 @@ internal sealed partial class TestdbConnection(
 
     /// <summary>A PING on the connection in use.</summary>
     public Task<PingResult> PingAsync(CancellationToken cancellationToken) => AskAsync(
-        static database => database.PingAsync(), cancellationToken);
+        Database, static database => database.PingAsync(), cancellationToken);
 
     /// <summary>
     /// Tests the commands of a page without storing anything: ZADD XX changes only a member that exists, and none does. A replica and a
     /// database without memory refuse it all the same.
     /// </summary>
     public Task<PingResult> ProbeWritesAsync(CancellationToken cancellationToken) => AskAsync(
+        Database,
         static database => Task.WhenAll(
             database.SortedSetAddAsync(ProbeKey, "probe", 0, SortedSetWhen.Exists | SortedSetWhen.GreaterThan),
-            database.HashGetAllAsync(ProbeKey)),
+            database.HashGetAllAsync(ProbeKey),
+            ShardProbe.ReadAllAsync(database)),
         cancellationToken);
 
     /// <summary>Connects anew and swaps. Null when it worked, otherwise what stood in the way.</summary>
@@ -83,6 +85,11 @@ internal sealed partial class TestdbConnection(
         {
             var now = access.Read();
             var fresh = await FirstAsync(now, cancellationToken);
+            if (await AskAsync(fresh.GetDatabase(), ShardProbe.ReadAllAsync, CancellationToken.None) is { IsServing: false } failure)
+            {
+                await fresh.DisposeAsync();
+                return failure;
+            }
             settings = now;
             fresh.ConnectionFailed += (_, _) => Broken?.Invoke();
             if (Interlocked.Exchange(ref current, fresh) is { } old)
@@ -184,9 +191,9 @@ internal sealed partial class TestdbConnection(
         }
     }
 
-    private async Task<PingResult> AskAsync(Func<IDatabase, Task> question, CancellationToken cancellationToken)
+    private async Task<PingResult> AskAsync(IDatabase? database, Func<IDatabase, Task> question, CancellationToken cancellationToken)
     {
-        if (Database is not { } database)
+        if (database is null)
         {
             return new(TestdbStatus.Unknown, null, "not connected yet");
         }

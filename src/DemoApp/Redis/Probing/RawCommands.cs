@@ -12,8 +12,7 @@ internal static class RawCommands
         Stream stream, string[] command, string? user, string? password, CancellationToken cancellationToken)
     {
         var signsIn = !string.IsNullOrEmpty(password);
-        var auth = !signsIn ? [] : string.IsNullOrEmpty(user) ? Command("AUTH", password!) : Command("AUTH", user, password!);
-        await stream.WriteAsync((byte[])[.. auth, .. Command(command)], cancellationToken);
+        await stream.WriteAsync((byte[])[.. Auth(user, password), .. Command(command)], cancellationToken);
         var buffer = new byte[512];
         var length = 0;
         while (true)
@@ -38,7 +37,15 @@ internal static class RawCommands
         }
     }
 
-    private static byte[] Command(params ReadOnlySpan<string> words)
+    /// <summary>Encodes AUTH, or nothing if there is no password.</summary>
+    public static byte[] Auth(string? user, string? password) => (user, password) switch
+    {
+        (_, null or "") => [],
+        (null or "", _) => Command("AUTH", password),
+        _ => Command("AUTH", user, password),
+    };
+
+    public static byte[] Command(params ReadOnlySpan<string> words)
     {
         var text = new StringBuilder().Append('*').Append(words.Length).Append("\r\n");
         foreach (var word in words)

@@ -9,7 +9,7 @@ internal static class ServerComplaint
     private const string UsePrimary = "Use the address of the primary.";
     private const string Wait = "Wait until that is over.";
     private const string ReachNodes = "DemoApp must be able to reach every node of the Redis cluster at the address that it announces. "
-        + "With a password and without TLS, it goes there only if Clusters:n:TestdbNodes names the nodes' network.";
+        + "A port-forward reaches only one node. If Clusters:n:TestdbNodes is set, it must include all of them.";
 
     private static readonly (string Prefix, TestdbStatus Status, string Detail, string? Remedy)[] Known =
     [
@@ -30,6 +30,8 @@ internal static class ServerComplaint
         ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)",
             "Add these rules to the user's ACL: ~shop:* +@read +@write +@connection +info"),
         ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)", ReachNodes),
+        // The library says this after a second MOVED, which it gets when GivenAddressTunnel has kept it at the given address.
+        ("Key has MOVED", TestdbStatus.Refused, "redirects to a node that TestdbNodes or a port-forward rules out (MOVED)", ReachNodes),
         ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)", ReachNodes),
         ("ERR max number of clients", TestdbStatus.Refused, "accepts no more connections (max number of clients)",
             "Close other clients, or raise maxclients."),

@@ -7,7 +7,7 @@ namespace DemoApp.Tests.Features.Shop;
 public sealed class ShopOnARedisClusterTests
 {
     [Fact]
-    public async Task Attendees_OnBothShards_HaveTheirCartAndTheirMarksTogether()
+    public async Task Attendees_OnAllShards_HaveTheirCartAndTheirMarksTogether()
     {
         using var cluster = await RedisCluster.StartAsync();
         await using var host = await ShopHost.ServingAsync(cluster.Port);
@@ -25,8 +25,8 @@ public sealed class ShopOnARedisClusterTests
 
             var slot = testdb.GetHashSlot(ShopKeys.Cart(id));
             Assert.Equal(slot, testdb.GetHashSlot(ShopKeys.Writes(id, "site-a")));
-            shards.Add(slot / 8192);
+            shards.Add(slot / 5462);
         }
-        Assert.Equal(2, shards.Count);
+        Assert.Equal(3, shards.Count);
     }
 }

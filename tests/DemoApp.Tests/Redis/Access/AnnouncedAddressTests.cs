@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using DemoApp.Redis.Connections;
+using DemoApp.Redis;
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Errors;
@@ -14,10 +14,12 @@ public sealed class AnnouncedAddressTests
     [Theory]
     [InlineData("10.0.0.1:6379,password=secret", null)]
     [InlineData("redis://:secret@10.0.0.1", null)]
+    [InlineData("rediss://:secret@10.0.0.1", null)]
     [InlineData("10.0.0.1:6379", "secret")]
-    public async Task Password_FromAnySource_GoesOnlyToTheGivenAddress(string address, string? fromRedb)
+    public async Task Password_ThroughAPortForward_GoesOnlyToTheGivenAddress(string address, string? fromRedb)
     {
-        var access = new TestdbAccess(address, AccessFiles.None);
+        var access = SiteSettings
+            .ToSite(new("Clusters:0") { Testdb = address, PortForward = true, TestdbNodes = [IPNetwork.Parse("10.0.0.0/8")] }).Access;
         access.SetRedbInfo(new(null, fromRedb, false));
 
         var endpoint = await access.Read().Tunnel!
@@ -31,7 +33,7 @@ public sealed class AnnouncedAddressTests
     [InlineData(null, false)]
     [InlineData("10.0.0.0/8", false)]
     [InlineData("10.0.0.0/8, 127.0.0.1/32", true)]
-    public async Task Client_WithAPassword_GoesThereOnlyIfTheUserNamesItsNetwork(string? nodes, bool goesThere)
+    public async Task Password_OfAServerWithEveryKey_GoesThereOnlyIfTheUserNamesItsNetwork(string? nodes, bool goesThere)
     {
         using var stranger = new TcpListener(IPAddress.Loopback, 0);
         stranger.Start();
@@ -75,5 +77,29 @@ public sealed class AnnouncedAddressTests
         var slots = ReplicationHeartbeat.Channels.Select(channel => client.GetHashSlot($"{channel}")).ToArray();
 
         Assert.Equal((16, 16), (slots.DistinctBy(slot => slot / 1024).Count(), slots.DistinctBy(slot => slot % 4096 / 256).Count()));
+    }
+
+    [Theory]
+    [CiTier]
+    [InlineData("ip")]
+    [InlineData("hostname")]
+    public async Task Cluster_WithAPassword_ServesUnlessTestdbNodesLeavesOutItsNodes(string endpointType)
+    {
+        using var cluster = await RedisCluster.StartAsync("secret", endpointType);
+        foreach (var nodes in new[] { null, "127.0.0.0/8" })
+        {
+            await using var shop = await StartAsync(nodes);
+            await shop.UntilAsync(TestdbStatus.Serving);
+            Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
+            Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
+        }
+
+        // No request is needed to find that the shop cannot use the database.
+        await using var restricted = await StartAsync("10.0.0.0/8");
+        await restricted.UntilAsync(TestdbStatus.Refused);
+        Assert.Contains("TestdbNodes", (await restricted.GetAsync("/")).Body, StringComparison.Ordinal);
+
+        Task<ShopHost> StartAsync(string? nodes) => ShopHost.StartAsync(
+            cluster.Port, ("Clusters:0:Testdb", $"redis://:secret@127.0.0.1:{cluster.Port}"), ("Clusters:0:TestdbNodes", nodes));
     }
 }
