@@ -29,8 +29,7 @@ internal static class AuthServices
         services.AddSingleton<ClusterTokens>();
         services.AddHostedService<SignOuts>();
         var authentication = services.AddAuthentication("Presenter")
-            .AddPolicyScheme(
-                "Presenter", null, o => o.ForwardDefaultSelector = http => http.Request.Headers.Authorization.Count > 0 ? Bearer : Cookie)
+            .AddPolicyScheme("Presenter", null, o => o.ForwardDefaultSelector = http => http.Request.HasToken() ? Bearer : Cookie)
             .AddScheme<AuthenticationSchemeOptions, PresenterBearerHandler>(Bearer, null)
             .AddCookie(Cookie, o =>
             {
@@ -57,6 +56,6 @@ internal static class AuthServices
     }
 
     private static bool FromHere(AuthorizationHandlerContext context) =>
-        context.Resource is not HttpContext http || http.Request.Headers.Authorization.Count > 0 || HttpMethods.IsGet(http.Request.Method)
+        context.Resource is not HttpContext http || http.Request.HasToken() || HttpMethods.IsGet(http.Request.Method)
             || OwnPages.Sent(http.Request);
 }

@@ -44,7 +44,7 @@ internal sealed class PresenterBearerHandler(
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
-        if (guesses.MustWait(Context.Connection.RemoteIpAddress) is { } wait && Request.Headers.Authorization.Count > 0)
+        if (guesses.MustWait(Context.Connection.RemoteIpAddress) is { } wait && Request.HasToken())
         {
             Response.Headers.RetryAfter = Math.Ceiling(wait.TotalSeconds).ToString(CultureInfo.InvariantCulture);
             return ProblemAsync(429, "Too many attempts", "Too many wrong passcodes from this address. Wait, then try again.");

@@ -74,4 +74,19 @@ public sealed class OtherSitesTests(RunningApplication program) : IClassFixture<
             Assert.DoesNotContain(answer.Headers, header => header.Key.StartsWith("Access-Control", StringComparison.OrdinalIgnoreCase));
         }
     }
+
+    [Theory]
+    [InlineData("same-origin", HttpStatusCode.OK)]
+    [InlineData("same-site", HttpStatusCode.Forbidden)]
+    public async Task Cookie_BehindBasicAuthentication_CountsOnlyForOwnPages(string site, HttpStatusCode expected)
+    {
+        using var client = program.Client();
+        client.DefaultRequestHeaders.Authorization = new("Basic", Convert.ToBase64String("room:door"u8));
+        using var body = new StringContent("""{"kind":"reset"}""", Encoding.UTF8, "application/json");
+
+        using var response = await client.SendAsync(
+            HttpMethod.Post, "/api/v1/operations/plan", body, ("Cookie", await client.CookieAsync()), ("Sec-Fetch-Site", site));
+
+        Assert.Equal(expected, response.StatusCode);
+    }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using DemoApp.Auth;
 using DemoApp.Platform.Edge;
 
 namespace DemoApp.Features.Mcp;
@@ -23,7 +24,7 @@ internal sealed class McpAccessFilter(IConfiguration configuration) : IEndpointF
         }
 
         // A wrong passcode gets 401. Treating the caller as anonymous would look like a server that has only read-only tools.
-        return http.Request.Headers.Authorization.Count > 0 && http.User.Identity?.IsAuthenticated != true
+        return http.Request.HasToken() && http.User.Identity?.IsAuthenticated != true
             ? TypedResults.Challenge()
             : await next(context);
     }
