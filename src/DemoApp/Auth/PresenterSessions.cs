@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Claims;
 using System.Security.Cryptography;
+using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 
@@ -10,7 +11,7 @@ namespace DemoApp.Auth;
 /// The sign-ins by cookie. The cookie carries all, and so would a copy of it after the sign-out: therefore those that were signed out
 /// are remembered until none of their cookies could be valid.
 /// </summary>
-internal sealed class PresenterSessions(TimeProvider time)
+internal sealed class PresenterSessions(PresenterOptions options, TimeProvider time)
 {
     /// <summary>However busy: a forgotten browser does not stay signed in over a second day.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromHours(24);
@@ -18,6 +19,10 @@ internal sealed class PresenterSessions(TimeProvider time)
     private const string Session = "session";
     private const string Began = "began";
     private const string Link = "link";
+    private const string Passcode = "passcode";
+
+    /// <summary>A generated passcode changes with every start, and that must end no session.</summary>
+    private readonly string passcodeHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(options.IsOwn ? options.Passcode : "")));
     private readonly Lock gate = new();
     private readonly Dictionary<string, DateTimeOffset> ended = [];
 
@@ -35,6 +40,7 @@ internal sealed class PresenterSessions(TimeProvider time)
             new(Began, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)),
             .. link is null ? [] : new Claim[] { new(Link, link) },
         ]);
+        BindToPasscode(principal);
         return principal;
     }
 
@@ -84,8 +90,16 @@ internal sealed class PresenterSessions(TimeProvider time)
     public static Task CheckAsync(CookieValidatePrincipalContext context)
     {
         var sessions = context.HttpContext.RequestServices.GetRequiredService<PresenterSessions>();
+        if (context.Principal?.FindFirst(Passcode) is { } passcode && passcode.Value != sessions.passcodeHash)
+        {
+            // The browser keeps the cookie, because during a rolling update it may be this replica that has the old passcode.
+            context.RejectPrincipal();
+            return Task.CompletedTask;
+        }
         if (context.Principal is { } user && sessions.Holds(user))
         {
+            // A cookie of version 0.6 or earlier is bound when it is first used.
+            context.ShouldRenew = sessions.BindToPasscode(user);
             if (user.FindFirst(Link)?.Value is { } mark)
             {
                 context.HttpContext.RequestServices.GetRequiredService<PresenterKeys>().Use(mark);
@@ -94,5 +108,16 @@ internal sealed class PresenterSessions(TimeProvider time)
         }
         context.RejectPrincipal();
         return context.HttpContext.SignOutAsync(context.Scheme.Name);
+    }
+
+    /// <summary>Returns whether it has changed the user. The users of an issuer have names, and do not depend on the passcode.</summary>
+    private bool BindToPasscode(ClaimsPrincipal user)
+    {
+        if (user.Identity is not ClaimsIdentity { Name: Presenter.AnyName } identity || user.FindFirst(Passcode) is not null)
+        {
+            return false;
+        }
+        identity.AddClaim(new(Passcode, passcodeHash));
+        return true;
     }
 }

@@ -70,7 +70,7 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
     public void Session_InUseAllTheTime_EndsAfterADay()
     {
         var clock = new FakeTimeProvider();
-        var sessions = new PresenterSessions(clock);
+        var sessions = new PresenterSessions(new(), clock);
         var user = sessions.Begin("test");
         clock.Advance(PresenterSessions.Longest - TimeSpan.FromSeconds(1));
         Assert.True(sessions.Holds(user));
@@ -80,5 +80,5 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
 
     [Fact]
     public void Session_WithoutItsMarks_DoesNotHold() =>
-        Assert.False(new PresenterSessions(TimeProvider.System).Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
+        Assert.False(new PresenterSessions(new(), TimeProvider.System).Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
 }

@@ -32,7 +32,7 @@ internal static class DataProtectionServices
         {
             return shared;
         }
-        // Including the configured passcode signs everyone out when it changes. A generated passcode changes with every start.
+        // The cookies of earlier releases open only with a key that includes the configured passcode.
         var passcode = services.GetRequiredService<IConfiguration>()["Presenter:Passcode"]?.Trim();
         return $"{services.GetRequiredService<SessionFile>().Secret} {passcode}";
     }

@@ -1,0 +1,43 @@
+using System.Security.Claims;
+using DemoApp.Auth;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace DemoApp.Tests.Auth;
+
+/// <summary>Replicas with one DataProtection:Key can all read a cookie, whichever passcode they have.</summary>
+public sealed class PasscodeChangeTests
+{
+    [Theory]
+    [InlineData("presenter", "old-passcode", "old-passcode", true)]
+    [InlineData("presenter", "old-passcode", "new-passcode", false)]
+    [InlineData("presenter", "random", "new-passcode", false)]
+    [InlineData("presenter", "random", "random", true)]
+    [InlineData("anna", "old-passcode", "new-passcode", true)]
+    public async Task Session_EndsWithThePasscodeThatItWasMadeWith(string name, string before, string after, bool holds) =>
+        Assert.Equal(holds, (await CheckAsync(Sessions(before).Begin("test", name), after)).Principal is not null);
+
+    [Fact]
+    public async Task Session_OfAnEarlierRelease_SurvivesTheUpgradeButNotTheNextPasscode()
+    {
+        var claims = Sessions("old-passcode").Begin("test").Claims.Where(claim => claim.Type != "passcode");
+
+        var upgraded = await CheckAsync(new(new ClaimsIdentity(claims, "test")), "old-passcode");
+
+        Assert.True(upgraded.ShouldRenew);
+        Assert.Null((await CheckAsync(upgraded.Principal!, "new-passcode")).Principal);
+    }
+
+    private static PresenterSessions Sessions(string passcode) => new(new() { Passcode = passcode }, TimeProvider.System);
+
+    private static async Task<CookieValidatePrincipalContext> CheckAsync(ClaimsPrincipal user, string passcode)
+    {
+        await using var services = new ServiceCollection().AddSingleton(Sessions(passcode)).BuildServiceProvider();
+        var context = new CookieValidatePrincipalContext(
+            new DefaultHttpContext { RequestServices = services }, new("test", null, typeof(CookieAuthenticationHandler)), new(), new(user, "test"));
+        await PresenterSessions.CheckAsync(context);
+        return context;
+    }
+}
