@@ -76,7 +76,7 @@ internal partial class Program
         builder.Services.AddDrain(builder.Configuration);
         builder.Services.AddHosting();
         builder.AddTelemetry();
-        builder.ValidateSettings();
+        builder.ValidateSettings(willListen: !start.IsCheck);
         builder.AddLabIfNeeded(target);
         configure?.Invoke(builder);
 

@@ -24,6 +24,7 @@ internal static class HostSettings
         builder.WebHost.UseStaticWebAssets();
         builder.Configuration.AddUserSettings(start.Folders);
         AnsiJsonSource.Apply(builder.Configuration).ForEach(note => builder.Services.AddSingleton(note));
+        builder.Configuration.TrimLineBreaks();
         builder.Configuration.CompletePaths(start.Folders).ForEach(note => builder.Services.AddSingleton(note));
         var target = builder.Configuration.FindTarget();
         if (start.IsCheck && target.IsLab)
@@ -46,14 +47,14 @@ internal static class HostSettings
     /// after the lab has prepared its data directory, which <c>Lab:Reset</c> empties.
     /// </summary>
     /// <exception cref="OptionsValidationException">Has one failure for each invalid setting.</exception>
-    public static void ValidateSettings(this WebApplicationBuilder builder)
+    public static void ValidateSettings(this WebApplicationBuilder builder, bool willListen)
     {
         var configuration = builder.Configuration;
         // This provider creates nothing but options. Disposing it would dispose the configuration, which the host still needs.
         var validator = builder.Services.BuildServiceProvider().GetRequiredService<IStartupValidator>();
         string[] errors =
         [
-            .. UrlCheck.FindErrors(configuration),
+            .. UrlCheck.FindErrors(configuration, willListen),
             .. CertificateCheck.FindErrors(configuration),
             .. Target.IsNamedIn(configuration) ? [] : CatchFailures(builder.ValidateLab),
             .. CatchFailures(validator.Validate),

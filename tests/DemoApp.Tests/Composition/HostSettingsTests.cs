@@ -4,6 +4,7 @@ using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Xunit;
 
@@ -21,7 +22,7 @@ public sealed class HostSettingsTests
             new() { Args = ["Urls=nowhere", "Shop:Batches=many", "Shop:Queue=0", "Testdb:Deadline=soon", .. settings] });
         builder.Services.AddShop(builder.Configuration).AddTestdb(builder.Configuration).AddClusters(builder.Configuration);
 
-        var error = Assert.Throws<OptionsValidationException>(builder.ValidateSettings);
+        var error = Assert.Throws<OptionsValidationException>(() => builder.ValidateSettings(willListen: true));
 
         Assert.Equal(keys, string.Join(' ', error.Failures.Select(line => line.Split(' ')[0])));
     }
@@ -38,5 +39,15 @@ public sealed class HostSettingsTests
         Assert.Equal("The program ended with 1.", error.Message);
         Assert.Empty(folder.EnumerateFileSystemInfos());
         folder.Delete();
+    }
+
+    [Fact]
+    [CiTier]
+    public async Task Secret_WithALineBreakFromItsFile_WorksWithoutIt()
+    {
+        await using var program = new RunningApplication("--Lab:TestdbPassword=two words \r\n");
+        await program.InitializeAsync();
+
+        Assert.Equal("two words ", program.Services.GetRequiredService<TestdbOptions>().Sites[0].Access.Read().Password);
     }
 }

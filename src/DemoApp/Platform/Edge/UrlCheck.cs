@@ -10,10 +10,11 @@ internal static class UrlCheck
     /// <summary>How many ports above a taken one are tried, to suggest a free one.</summary>
     private const int MaxPortsTried = 20;
 
-    public static IEnumerable<string> FindErrors(IConfiguration configuration) =>
-        ListenAddresses.Read(configuration).Select(address => FindError(address, configuration)).OfType<string>();
+    /// <param name="willListen">False for demoapp check, which may run beside the demo that holds the port.</param>
+    public static IEnumerable<string> FindErrors(IConfiguration configuration, bool willListen = true) =>
+        ListenAddresses.Read(configuration).Select(address => FindError(address, configuration, willListen)).OfType<string>();
 
-    private static string? FindError(ListenAddress address, IConfiguration configuration)
+    private static string? FindError(ListenAddress address, IConfiguration configuration, bool willListen)
     {
         var (setting, url) = (address.Setting, address.Url);
         if (address.Uri is not { } uri)
@@ -33,6 +34,7 @@ internal static class UrlCheck
         return TryBind(endpoint) switch
         {
             null => null,
+            { SocketErrorCode: SocketError.AddressAlreadyInUse } when !willListen => null,
             { SocketErrorCode: SocketError.AddressAlreadyInUse } => $"{setting} {url} is taken: {Advise(address, endpoint, configuration)}",
             { SocketErrorCode: SocketError.AccessDenied } =>
                 $"{setting} {url} cannot be used: the system reserves port {uri.Port}. Set {setting} to another port.",

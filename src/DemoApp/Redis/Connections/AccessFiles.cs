@@ -1,3 +1,5 @@
+using DemoApp.Platform.Settings;
+
 namespace DemoApp.Redis.Connections;
 
 /// <summary>
@@ -39,6 +41,5 @@ internal sealed record AccessFiles(
         }
     }
 
-    /// <summary>Editors end a file with a line break, which is not part of a password.</summary>
-    private static string? Line(string setting, string? file) => Text(setting, file)?.TrimEnd('\r', '\n');
+    private static string? Line(string setting, string? file) => SecretText.Read(Text(setting, file));
 }

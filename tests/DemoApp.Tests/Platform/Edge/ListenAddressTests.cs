@@ -55,6 +55,7 @@ public sealed class ListenAddressTests
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
 
+        Assert.Empty(UrlCheck.FindErrors(Of($"Urls=http://127.0.0.1:{port}"), willListen: false));
         var sentence = Assert.Single(UrlCheck.FindErrors(Of($"Urls=http://127.0.0.1:{port}")));
 
         Assert.StartsWith($"Urls http://127.0.0.1:{port} is taken: another program listens on port {port}. Stop it or set Urls", sentence, StringComparison.Ordinal);
