@@ -57,7 +57,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         return new(
             [.. asked.Select(cluster => cluster.Name)],
             [.. asked.SelectMany(cluster => Steps(cluster, Baseline.From(cluster.Name, marks)))],
-            [.. Plan(asked, world), .. LimitGuard.Story(limit, asked)],
+            [.. Plan(asked, world), .. LimitGuard.Plan(limit, asked, world)],
             asked.Select(BreakGuard.OfRecovery).FirstOrDefault(found => found is not null)
                 ?? asked.Select(cluster => AddressGuard.TunnelRefusal(cluster, world)).FirstOrDefault(found => found is not null)
                 ?? LimitGuard.Refusal(limit, asked, world) ?? BreakGuard.Unconfirmed(asked, request.Confirm, world))
@@ -90,7 +90,8 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 
     public override IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world) => view.TimeLimit?.Then switch
     {
-        FederateKind => view.Clusters.All(cluster => world.Route(cluster).Answers) ? [] : [new FederateRequest([.. view.Clusters])],
+        FederateKind when view.Clusters.All(cluster => world.Route(cluster).Answers) => [],
+        FederateKind => FederateKind.PreferredFailovers(view.Clusters, world),
         _ => view.Clusters.Where(cluster => !world.Serves(cluster)).Select(cluster => new RepairRequest(cluster)),
     };
 

@@ -57,6 +57,14 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         }
     }
 
+    /// <summary>Returns the preferred failover of each shop. One request covers all that federate, because it locks every cluster.</summary>
+    public static OperationRequest[] PreferredFailovers(IEnumerable<string> shops, ObservedState world)
+    {
+        var preferred = shops.SelectMany(shop => Failovers(shop, world).Take(1)).ToArray();
+        var federating = preferred.OfType<FederateRequest>().SelectMany(request => request.Clusters!).ToArray();
+        return federating.Length == 0 ? preferred : [new FederateRequest(federating), .. preferred.OfType<RouteRequest>()];
+    }
+
     /// <summary>Says why a shop cannot fail over via the federated service. It completes "because …".</summary>
     public static string WhyNot(string shop, ObservedState world) => world.Route(shop) switch
     {

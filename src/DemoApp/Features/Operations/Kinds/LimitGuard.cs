@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Limits;
 using DemoApp.Kubernetes;
 
@@ -16,14 +15,10 @@ internal static class LimitGuard
             return null;
         }
         var names = asked.Select(cluster => cluster.Name).ToArray();
-        return asked.FirstOrDefault(cluster => !world.Route(cluster.Name).Known.Contains(ClusterConfig.Federated)) is { } routeless
-                ? OperationRefusal.NotPossible(
-                    $"The shop in {routeless.Name} has no address for {ClusterConfig.Federated}. Use \"then\":\"repair\".")
-            : FederationProviders.Of(world) is null
-                ? OperationRefusal.NotPossible("The clusters have no federation product in common. Use \"then\":\"repair\".")
-            : !world.Clusters.Any(cluster => !ImpactSummary.IsHit(cluster, names, world) && world.IsAvailable(cluster))
-                ? OperationRefusal.NotPossible("No healthy cluster would be left to fail over to. Use \"then\":\"repair\".")
-            : null;
+        var canFailOver = names.All(name => FederateKind.Failovers(name, world).Any())
+            && world.Clusters.Any(cluster => !ImpactSummary.IsHit(cluster, names, world) && world.IsAvailable(cluster));
+        return canFailOver
+            ? null : OperationRefusal.NotPossible("No healthy cluster would be left to fail over to. Choose a time limit that repairs.");
     }
 
     /// <summary>Returns the steps that the limit would start, so that a missing permission refuses the break and not its remedy.</summary>
@@ -32,19 +27,25 @@ internal static class LimitGuard
         {
             RepairKind => asked.Select(cluster => RepairKind.Recover(cluster, world)),
             FederateKind when Refusal(limit, asked, world) is null =>
-                new FederateRequest([.. asked.Select(cluster => cluster.Name)]).Draft(world).Steps,
+                Failovers(asked, world).SelectMany(request => request.Draft(world).Steps),
             _ => [],
         };
 
-    public static IEnumerable<string> Story(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked)
+    public static IEnumerable<string> Plan(TimeLimit? limit, ImmutableArray<ClusterSnapshot> asked, ObservedState world)
     {
         if (limit is null)
         {
             return [];
         }
         var (names, after) = (ImpactSummary.Names(asked), Wording.Duration(limit.After));
-        return limit.Then is FederateKind
-            ? [$"If {names} {(asked.Length == 1 ? "is" : "are")} still down after {after}, DemoApp federates and fails over automatically."]
-            : [$"If {Wording.DatabaseName(asked)} in {names} is still down after {after}, it is repaired once the cluster is back."];
+        if (limit.Then is not FederateKind)
+        {
+            return [$"If {Wording.DatabaseName(asked)} in {names} is still down after {after}, it is repaired once the cluster is back."];
+        }
+        var how = Failovers(asked, world) is [RouteRequest, ..] ? "switches to the route group" : "federates";
+        return [$"If {names} {(asked.Length == 1 ? "is" : "are")} still down after {after}, DemoApp {how} and fails over automatically."];
     }
+
+    private static OperationRequest[] Failovers(ImmutableArray<ClusterSnapshot> asked, ObservedState world) =>
+        FederateKind.PreferredFailovers(asked.Select(cluster => cluster.Name), world);
 }

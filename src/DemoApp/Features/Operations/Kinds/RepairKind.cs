@@ -148,4 +148,4 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
     };
 }
 
-internal sealed record RepairRequest([Description(OperationField.Cluster)] string Cluster) : OperationRequest;
+internal sealed record RepairRequest([Description(OperationField.Cluster)] string Cluster) : OperationRequest, IClusterRequest;

@@ -170,4 +170,4 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
 
 internal sealed record RouteRequest(
     [Description("testdb, testdb-federated or group.")] string Service,
-    [Description("the cluster whose shop is rerouted; all if it is left out.")] string? Cluster = null) : OperationRequest;
+    [Description("the cluster whose shop is rerouted; all if it is left out.")] string? Cluster = null) : OperationRequest, IClusterRequest;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations.Limits;
@@ -61,7 +60,7 @@ internal sealed partial class TimeLimitController(
         {
             try
             {
-                var key = $"time limit of {id}{(request is RepairRequest repair ? $": {repair.Cluster}" : "")}{attempt}";
+                var key = $"time limit of {id}{(request is IClusterRequest { Cluster: { } cluster } ? $": {cluster}" : "")}{attempt}";
                 var begun = await engine.StartAsync(request, new($"time limit of operation {id}") { IsAutomatic = true }, key, ct);
                 limit = limit with { Status = TimeLimitStatus.Started, InProgress = true, Operations = limit.Operations.Add(begun.Id) };
             }

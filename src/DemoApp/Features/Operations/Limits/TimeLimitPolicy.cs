@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Kinds;
 
 namespace DemoApp.Features.Operations.Limits;
 
@@ -56,7 +55,8 @@ internal static class TimeLimitPolicy
     }
 
     private static bool HasDone(OperationView attempt, OperationRequest remedy) =>
-        attempt.Status == OperationStatus.Succeeded && (remedy is not RepairRequest repair || attempt.Clusters.Contains(repair.Cluster));
+        attempt.Status == OperationStatus.Succeeded
+        && (remedy is not IClusterRequest { Cluster: { } cluster } || attempt.Clusters.Contains(cluster));
 
     /// <summary>A cluster that was asked to recover and still serves is not healed, and has nothing to heal yet.</summary>
     private static bool IsAboutToBreak(string cluster, ObservedState world) =>

@@ -36,7 +36,7 @@ internal static class StoryPlan
             $"Repair: the database in {name} is recovered.{Time(StoryActs.Repair, world)}",
             $"Reset: every shop returns to its local database.{Time(StoryActs.Reset, world)}",
             .. DataSource.Warnings([cluster], world),
-            .. LimitGuard.Story(request.Break.Limit, [cluster]),
+            .. LimitGuard.Plan(request.Break.Limit, [cluster], world),
             .. Length(request, world),
             .. PlanLine.If(request.Repeat, "It then repeats until you stop it."),
             .. PlanLine.If(request.Rehearsal, "It begins with the setup check, and ends with a checklist of what is ready for the stage."),

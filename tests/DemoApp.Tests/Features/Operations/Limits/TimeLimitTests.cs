@@ -50,6 +50,19 @@ public sealed class TimeLimitTests
         Assert.Equal(422, Draft(["a"], "federate", world).Refusal?.Status);
     }
 
+    [Fact]
+    public void Break_OfShopsWithoutAFederatedService_FailsOverByTheRouteGroup()
+    {
+        var world = Of(Cluster("a"), Cluster("b"), Cluster("c"));
+        world = world with { Routes = [.. world.Names.Select(name => new SiteRoute(name, "testdb", ["testdb", "group"]))] };
+
+        var draft = Draft(["a", "b"], "federate", world);
+
+        Assert.Null(draft.Refusal);
+        Assert.Contains("switches to the route group", draft.WillHappen[^1], StringComparison.Ordinal);
+        Assert.Equal([new RouteRequest("group", "a"), new RouteRequest("group", "b")], FederateKind.PreferredFailovers(["a", "b"], world));
+    }
+
     private static OperationDraft Draft(string[] clusters, string then, ObservedState world, string? confirm = null) =>
         new BreakKind().Draft(new BreakRequest(clusters, Confirm: confirm, TimeLimit: "PT2M", Then: then), world);
 }
