@@ -78,8 +78,8 @@ public sealed class KustomizeTests
     [InlineData("namespace: shop", "shop")]
     public async Task Components_WithOrWithoutANamespaceInTheOverlay_AreInThatOfTheBase(string line, string expected)
     {
-        // The component proxy is a part of ingress.
-        var components = Directory.GetDirectories(Rendered.Folder("components")).Select(Path.GetFileName).Except(["proxy"]);
+        // The component gke includes gateway, which includes proxy.
+        var components = Directory.GetDirectories(Rendered.Folder("components")).Select(Path.GetFileName).Except(["gateway", "proxy"]);
         using var overlay = new OwnOverlay("base", [.. components.Select(name => $"components/{name}")]);
         var file = Path.Combine(overlay.Folder, "kustomization.yaml");
         File.WriteAllLines(file, File.ReadAllLines(file).Select(one => one == "namespace: redis" ? line : one));
