@@ -1,7 +1,7 @@
 # All the program may do in the namespace of the rec: watch it, and do a presenter's operations. Where a rule is missing the plan says which
 # ("not allowed: patch ... in namespace redis of demo-clustera"), the start is refused with 403, and everything else goes on.
 # overlays/remote-account creates it in the other clusters, without the last two rules. For a database that is not called testdb, see
-# docs/kubernetes.md.
+# docs/hosting.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -15,7 +15,7 @@ internal sealed class RealOperatorGuard(ManifestSender api, string ns, string cl
         {
             throw new IOException(
                 $"cluster {cluster} has a real Redis Enterprise ({found} in namespace {ns}), so the lab stops and has changed nothing. "
-                + "Set Lab:Kubeconfig to empty clusters, or list this one under Clusters to run the demo on it (docs/kubernetes.md).");
+                + "Set Lab:Kubeconfig to empty clusters, or list this one under Clusters to run the demo on it (docs/own-clusters.md).");
         }
     }
 

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.Manifests;
 
-/// <summary>The NetworkPolicies allow what docs/kubernetes.md promises, and a component is needed for each addition.</summary>
+/// <summary>The NetworkPolicies allow what docs/hosting.md promises, and a component is needed for each addition.</summary>
 public sealed class NetworkPolicyTests
 {
     /// <param name="component">Under k8s/components; null for the base alone.</param>

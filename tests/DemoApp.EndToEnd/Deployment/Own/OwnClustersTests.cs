@@ -25,7 +25,7 @@ public sealed class OwnClustersTests(SharedLab shared) : IClassFixture<SharedLab
 
         var report = await OwnSetup.CheckAsync(OwnSetup.Contexts(Lab.Kubeconfig));
 
-        var manual = File.ReadLines(Path.Combine(Repository.Root, "docs", "kubernetes.md")).Select(line => line.Trim());
+        var manual = File.ReadLines(Path.Combine(Repository.Root, "docs", "own-clusters.md")).Select(line => line.Trim());
         Assert.True(report.Ok, CheckHost.Format(report));
         Assert.Contains(CheckHost.Format(report), string.Join('\n', manual), StringComparison.Ordinal);
         Assert.Equal(objects.Output, (await Lab.KubectlAsync(listObjects)).Output);

@@ -6,13 +6,13 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.RealClusters;
 
-/// <summary>Installs and removes DemoApp by running the code blocks of docs/kubernetes.md on a copy of the manifests.</summary>
+/// <summary>Installs and removes DemoApp by running the code blocks of docs/hosting.md on a copy of the manifests.</summary>
 internal sealed partial class Installation(ControlPlanes clusters)
 {
     private static readonly string Home = ControlPlanes.Names[0];
 
     private readonly ILookup<string, string> blocks = CodeBlock()
-        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "kubernetes.md")))
+        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "hosting.md")))
         .ToLookup(block => block.Groups["language"].Value, block => block.Groups["code"].Value);
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -9,7 +9,7 @@ namespace DemoApp.Tests.Redis.Access;
 [CiTier]
 public sealed class PasswordTests : IDisposable
 {
-    /// <summary>What docs/clusters.md says a user needs.</summary>
+    /// <summary>What docs/own-redis.md says a user needs.</summary>
     private static readonly string[] Rights = ["on", "~shop:*", "~strategies", "+@read", "+@write", "+@connection", "+info"];
 
     private readonly string user = Path.GetTempFileName();
