@@ -25,17 +25,17 @@ jobs:
       image: node:22-bookworm
       options: --privileged
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./test.sh "$FLAG"
         env:
           FLAG: ${{ inputs.flag }}
           DEMOAPP_MATRIX_SEED: ${{ inputs.matrix-seed }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-output
