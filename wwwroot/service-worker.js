@@ -3,7 +3,7 @@
 // Needs https or localhost; without it the pages look by themselves.
 
 const MARKER = "X-DemoApp";
-const KEPT = "away-5";
+const KEPT = "away-6";
 // A classic worker cannot import js/shared/root.js. Its own file is at the root of the application.
 const rooted = (path) => new URL(`.${path}`, self.location.href).pathname;
 const PAGE = rooted("/away.html");
@@ -38,17 +38,37 @@ async function page(event) {
   let answer;
   try {
     answer = (await event.preloadResponse) ?? (await fetch(event.request));
+    answer = await recoverFailPage(answer, event.request);
   } catch {
     return (await caches.match(PAGE)) ?? Response.error();
   }
   // A redirect is the browser's to follow: ours, or to the sign-in page of a Wi-Fi, which the attendee has to see.
   if (answer.type === "opaqueredirect" || answer.headers.has(MARKER)) return answer;
-  if (LOOPBACK.test(self.location.hostname)) {
+  // The browser has to ask for the proxy's password.
+  if (answer.status === 401) return answer;
+  if (LOOPBACK.test(self.location.hostname) && answer.status < 502) {
     // No network lies between: another program has our port now, and what it answers is none of our business.
     await self.registration.unregister();
     return answer;
   }
   return (await caches.match(PAGE)) ?? answer;
+}
+
+/** A proxy may have replaced DemoApp's fail page with its own. ProxiedErrors.cs has the server's part. */
+async function recoverFailPage(answer, request) {
+  if ([500, 504].includes(answer.status) && await isReplaced(answer)) {
+    const url = new URL(request.url);
+    url.searchParams.set("errors", "200");
+    answer = await fetch(url, { cache: "no-store", redirect: "manual", headers: { accept: "text/html" } });
+  }
+  const status = Number(answer.headers.get(`${MARKER}-Status`));
+  return status ? new Response(answer.body, { status, headers: answer.headers }) : answer;
+}
+
+/** Every fail page has its trace id in a header and in its body. A proxy may keep the header. */
+async function isReplaced(answer) {
+  const trace = answer.headers.get("X-Trace-Id");
+  return !trace || !(await answer.clone().text()).includes(trace);
 }
 
 async function file(request) {

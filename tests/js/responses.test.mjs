@@ -54,8 +54,14 @@ test("FailPage_AfterARefresh_ChangesOnlyForTheShopOrTheOtherFailure", () => {
 });
 
 test("Page_AnsweredBySomebodyElse_ChecksTheNetwork", () => {
-  for (const status of [0, ...STATUSES]) {
+  for (const status of [0, 200, 401, 404, 429, 502, 503]) {
     assert.equal(chooseShopAction({ status, isFromDemoApp: false, page: {} }), "checkNetwork");
     assert.equal(chooseFailPageAction({ status, isFromDemoApp: false }, 500), "checkNetwork");
   }
+});
+
+test("FailPage_ThatAProxyHasReplaced_CountsByItsStatus", () => {
+  const replaced = { status: 504, isFromDemoApp: false, page: {} };
+  assert.equal(chooseShopAction(replaced), "reload");
+  assert.deepEqual([500, 504].map((shown) => chooseFailPageAction(replaced, shown)), ["reload", "stay"]);
 });

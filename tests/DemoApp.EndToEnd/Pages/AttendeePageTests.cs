@@ -62,6 +62,7 @@ public sealed class AttendeePageTests(PagesLab lab) : PagesLabTests(lab)
         await Expect(page.Locator("#cart")).ToContainTextAsync("3 items");
         await page.Locator("#cart-bar").GetByRole(AriaRole.Button, new() { Name = "Place order" }).ClickAsync();
         await Expect(page.Locator("#orders li").First).ToContainTextAsync("3 items");
+        await Expect(page.Locator("#state")).ToBeHiddenAsync();
     }
 
     [Fact]

@@ -11,7 +11,7 @@ import { createConnection } from "./connection.js";
 import { createHeader } from "./console-header.js";
 import { createDetails } from "./details.js";
 import { createGuideHead } from "./guide-head.js";
-import { RETRY_MS, importWithRetry } from "./lazy.js";
+import { orReload } from "./lazy.js";
 import { createNotices } from "./notices.js";
 import { createOperations } from "./operations.js";
 import { createReader } from "./reader.js";
@@ -19,6 +19,7 @@ import { forgetOn, sessionEnded } from "./session.js";
 import { createShopPanel } from "./shop-panel.js";
 import { createStop } from "./stop.js";
 
+const RETRY_MS = 2000;
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const onSignedOut = () => void setSignedIn(false);
 
@@ -98,7 +99,7 @@ async function checkSession() {
 async function setSignedIn(value) {
   signedIn = value;
   if (value && presenter === null) {
-    const { createPresenter } = await importWithRetry(() => import("./presenter.js"));
+    const { createPresenter } = await orReload(import("./presenter.js"));
     const hosts = { more: byId("act-more"), panel: byId("act"), room: byId("room"), setup: byId("detail-setup") };
     if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut });
   }

@@ -1,6 +1,6 @@
 // @ts-check
 // The buttons behind Details. Each opens one view, on a laptop in the diagram's place, and the URL's fragment remembers which.
-import { importWithRetry } from "./lazy.js";
+import { orReload } from "./lazy.js";
 
 /** @import { Feed, Since } from "./types.js" */
 
@@ -43,7 +43,7 @@ export function createDetails(bar, host) {
     async show(feed, since, lost) {
       if (!loading) {
         loading = true; // The views load after the first snapshot, so that they do not delay the diagram.
-        views = (await importWithRetry(() => import("./detail-views.js"))).createDetailViews();
+        views = (await orReload(import("./detail-views.js"))).createDetailViews();
       }
       views?.show(feed, since, lost);
     },

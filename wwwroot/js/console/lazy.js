@@ -1,22 +1,12 @@
 // @ts-check
-import { whoAmI } from "../shared/api.js";
-
-export const RETRY_MS = 2000;
+import { requestReload } from "../shared/root.js";
 
 /**
- * Imports a module, and retries while the server is unreachable. Some browsers cache a failed import, so the page reloads if the
- * import still fails once the server responds again.
+ * Waits for a dynamic import. Browsers cache a failed one, so the page then reloads, and the promise never settles.
  * @template T
- * @param {() => Promise<T>} load
+ * @param {Promise<T>} importing
  * @returns {Promise<T>}
  */
-export async function importWithRetry(load) {
-  for (let attempt = 0; ; attempt++) {
-    try {
-      return await load();
-    } catch {
-      await new Promise((done) => { setTimeout(done, RETRY_MS); });
-      if (attempt > 0 && await whoAmI() !== null) location.reload();
-    }
-  }
+export function orReload(importing) {
+  return new Promise((resolve) => { importing.then(resolve, () => requestReload("retry")); });
 }

@@ -2,10 +2,6 @@
 const ASSETS = new URL("../../", import.meta.url).pathname.slice(0, -1);
 /** Files that were loaded from their plain paths have no version. */
 const [, ROOT = ASSETS, VERSION] = /^(.*)\/assets\/([0-9a-f]{10})$/.exec(ASSETS) ?? [];
-/** During a rolling update a reload can reach an old replica again, so a page lives at least this long. */
-const MIN_PAGE_AGE_MS = 5000;
-const JITTER_MS = 2000;
-let reloadTimer = 0;
 
 /**
  * Adds the application's path base (Hosting:PathBase) to a path.
@@ -21,6 +17,11 @@ export const rooted = (path) => ROOT + path;
  */
 export const asset = (path) => ASSETS + path;
 
+/** @typedef {"changed" | "retry"} ReloadReason A retry may get the same page again, so its pause grows. */
+
+/** reload.js decides when and how. @param {ReloadReason} reason */
+export const requestReload = (reason) => dispatchEvent(new CustomEvent("reloadrequest", { detail: reason }));
+
 /**
  * An upgraded server no longer has the files that this page would load later.
  * @param {string | undefined} version The server's. Earlier releases name none.
@@ -28,6 +29,6 @@ export const asset = (path) => ASSETS + path;
  */
 export function reloadIfUpgraded(version) {
   if (!version || !VERSION || version === VERSION) return false;
-  reloadTimer ||= setTimeout(() => location.reload(), Math.max(0, MIN_PAGE_AGE_MS - performance.now()) + Math.random() * JITTER_MS);
+  requestReload("retry");
   return true;
 }

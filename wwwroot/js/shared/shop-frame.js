@@ -7,8 +7,8 @@ import { isFailing, pageState } from "./words.js";
 
 /** @import { Cluster } from "../console/types.js" */
 
-/** The server does not count a page with this query as an attendee (ShopFrame.cs). */
-const FRAMED = "?framed";
+/** The server does not count a page with this query as an attendee (ShopFrame.cs), and no proxy replaces it (ProxiedErrors.cs). */
+const FRAMED = "?framed=&errors=200";
 const PHONE_WIDTH = 360, MIN_RELOAD_INTERVAL_MS = 2000;
 
 /** @param {string} cluster */

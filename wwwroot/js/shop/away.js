@@ -38,7 +38,8 @@ export function awayWords(verdict) {
 }
 
 /** Lays itself over the page while it is the network, and calls onBack when the demo is there again. Returns suspect(), as watchNetwork. */
-export function guardNetwork({ onBack = () => {} } = {}) {
+export function guardNetwork(onBack) {
+  registerWorker();
   const dialog = node("dialog", "", { className: "away", role: "alertdialog" });
   dialog.setAttribute("aria-labelledby", "away-title");
   document.body.append(dialog);
@@ -55,6 +56,13 @@ export function guardNetwork({ onBack = () => {} } = {}) {
       onBack();
     },
   });
+}
+
+/** Only https and localhost have service workers. Where Trusted Types are enforced, the policy allows only this file. */
+function registerWorker() {
+  const file = rooted("/service-worker.js");
+  const policy = globalThis.trustedTypes?.createPolicy("service-worker", { createScriptURL: () => file });
+  navigator.serviceWorker?.register(policy?.createScriptURL("") ?? file).catch(() => {});
 }
 
 function node(tag, text, properties = {}) {

@@ -3,12 +3,12 @@
 import { showPodsNote, showStatus } from './failure-pods.js';
 import { abortAfter, chooseFailPageAction } from './network.js';
 import { showStop } from './notice.js';
-import { guardAgainstTheNetwork } from './offline.js';
+import { guardNetwork } from './away.js';
 import { fieldsOf, followOutbox, outbox } from './outbox-view.js';
 import { checkOnReturn, isSupported } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
 import { subscribe } from '../shared/live.js';
-import { rooted } from '../shared/root.js';
+import { requestReload, rooted } from '../shared/root.js';
 
 const { site, kind, at } = document.body.dataset;
 const since = document.getElementById('since');
@@ -81,15 +81,14 @@ function show() {
 function turn() {
   if (leaving || form || !told || performance.now() - loaded < GIVEN_MS) return;
   leaving = true;
-  setTimeout(() => location.reload(), Math.random() * 400);
+  requestReload('changed');
 }
 
 function leave() {
   if (leaving) return;
   leaving = true;
   next.textContent = form ? 'Redis is back. Press the button above to resend your request.' : 'Redis is back. Returning to the shop.';
-  // Three hundred pages that return do so within half a second, not at the same instant.
-  if (!form) setTimeout(() => location.reload(), Math.random() * 400);
+  if (!form) requestReload('changed');
 }
 
 /** This page answers a form that the browser submitted itself, as a page of an earlier release does. */
@@ -111,7 +110,7 @@ async function ask() {
     const options = { headers: { accept: 'application/json' }, cache: 'no-store', signal: abortAfter(ASK_MS) };
     const answer = await fetch(rooted('/api/v1/live'), options);
     if (answer.ok) showSnapshot(await answer.json());
-    else if (!form && (await fetch(location.href, { method: 'HEAD', cache: 'no-store' })).ok) leave();
+    else if (!form && (await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' })).ok) leave();
     return answer.ok;
   } catch {
     showPodsNote('', 'Connection lost, retrying.');
@@ -144,7 +143,7 @@ function start() {
   followOutbox();
 
   // The pages that say "your network is fine" must not say so when it is not.
-  suspect = guardAgainstTheNetwork(() => {});
+  suspect = guardNetwork(() => {});
   checkOnReturn(ask);
   const followRate = startRefreshTimer({ refresh, onFailed: suspect });
   let live = null;

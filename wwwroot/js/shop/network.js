@@ -14,13 +14,16 @@ export function verdict(answer, online) {
   return answer.type !== "opaqueredirect" && answer.headers.has(MARKER) ? "here" : "foreign";
 }
 
+/** A proxy that replaces a fail page keeps its status, but not the marker. */
+const isFailure = (status) => status === 500 || status === 504;
+
 /**
  * Chooses what the open shop does after it has requested its page again.
  * @param {{status: number, isFromDemoApp: boolean, page: Document | null}} response
  * @returns {"checkNetwork" | "update" | "stay" | "reload"}
  */
 export function chooseShopAction({ status, isFromDemoApp, page }) {
-  if (!isFromDemoApp) return "checkNetwork";
+  if (!isFromDemoApp && !isFailure(status)) return "checkNetwork";
   if (status === 200 && page) return "update";
   // An attendee who is only told to wait keeps the shop that they see.
   if (status === 429 || status === 503) return "stay";
@@ -34,9 +37,9 @@ export function chooseShopAction({ status, isFromDemoApp, page }) {
  * @returns {"checkNetwork" | "returnToShop" | "stay" | "reload"}
  */
 export function chooseFailPageAction({ status, isFromDemoApp }, shownStatus) {
-  if (!isFromDemoApp) return "checkNetwork";
+  if (!isFromDemoApp && !isFailure(status)) return "checkNetwork";
   if (status === 200) return "returnToShop";
-  const isOtherFailure = (status === 500 || status === 504) && status !== shownStatus;
+  const isOtherFailure = isFailure(status) && status !== shownStatus;
   return isOtherFailure ? "reload" : "stay";
 }
 

@@ -12,6 +12,7 @@ const RETRY_MS = 2000;
  */
 export function checkOnReturn(check) {
   let isChecking = false;
+  document.body.classList.add("live");
 
   async function wake() {
     if (isChecking || document.hidden) return;

@@ -3,24 +3,13 @@ import { afterRefresh, cartVersion } from "./click-guard.js";
 import { morph } from "./morph.js";
 import { chooseShopAction } from "./network.js";
 import { outbox } from "./outbox-view.js";
-import { reloadIfUpgraded } from "../shared/root.js";
+import { reloadIfUpgraded, requestReload } from "../shared/root.js";
 
 // Without an outbox, the message is the server's.
 const PARTS = ["notice", "served", "writes", "cart", "visits", "orders", ...(outbox ? [] : ["outbox"])];
 const BAR = "cart-bar";
 export const PATIENCE_MS = 10_000;
 let formAnsweredAt = -Infinity;
-let left = -Infinity;
-
-// The outbox cancels the forms that it takes, and those survive a reload.
-addEventListener("submit", (event) => { if (!event.defaultPrevented) leave(); });
-document.addEventListener("click", (event) => { if (event.target.closest('a:not([href^="#"])')) leave(); });
-addEventListener("pageshow", () => { left = -Infinity; });
-
-/** A form is on its way, or a link is followed: for a reload the browser would drop it, and with it what was to go into the cart. */
-function leave() {
-  left = performance.now();
-}
 
 /** Calls onFailed when the demo did not respond. Returns whether the page was updated. */
 export async function refresh(onFailed) {
@@ -31,16 +20,15 @@ export async function refresh(onFailed) {
     return false;
   }
   if (action === "update") {
-    // One that was asked for before a form was sent may not know of it.
-    if (asked <= left || overlapsForm(asked)) return false;
+    if (overlapsForm(asked)) return false;
     const shownVersion = cartVersion();
     exchange(document, answer.page);
     afterRefresh(shownVersion);
     return true;
   }
-  if (action === "reload" && performance.now() - left > PATIENCE_MS) {
+  if (action === "reload") {
     scrollTo(0, 0);
-    location.reload();
+    requestReload("changed");
   }
   return false;
 }

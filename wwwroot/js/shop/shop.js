@@ -1,7 +1,7 @@
 // The shop works without this. With it the page refreshes itself where the server says so, and the status line stays true in between.
 import { sendFormsInPlace } from './forms.js';
 import { showStop } from './notice.js';
-import { guardAgainstTheNetwork } from './offline.js';
+import { guardNetwork } from './away.js';
 import { refresh } from './refresh.js';
 import { checkOnReturn, isSupported } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
@@ -14,7 +14,7 @@ const words = { Refused: 'Down' };
 if (isSupported) start();
 
 function start() {
-  const suspect = guardAgainstTheNetwork(update);
+  const suspect = guardNetwork(update);
   const followRate = startRefreshTimer({ refresh: update, onFailed: suspect });
   sendFormsInPlace({ onFailed: update });
   checkOnReturn(update);

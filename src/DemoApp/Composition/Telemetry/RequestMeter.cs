@@ -30,7 +30,7 @@ internal sealed class RequestMeter(
         }
     }
 
-    private static string OutcomeOf(HttpContext context) => (FailureMark.Of(context), context.Response.StatusCode) switch
+    private static string OutcomeOf(HttpContext context) => (FailureMark.Of(context), context.Response.ShownStatus()) switch
     {
         _ when context.RequestAborted.IsCancellationRequested => "left",
         (FailureKind.NotReachable, _) => "not_reachable",

@@ -2,6 +2,7 @@ using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Platform.Errors;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Settings;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -42,6 +43,7 @@ internal static class ShopEndpoints
         app.MapGet("/sites/{cluster}/cart", (string cluster) => Results.LocalRedirect($"~{CartForm.PageOf(cluster)}"))
             .ExcludeFromDescription();
         app.MapGet("/away.html", () => new HtmlResult(AwayPage.Create())).ExcludeFromDescription();
+        app.MapProxyCheck();
 
         var api = app.MapGroup("/api/v1/sites/{cluster}").WithTags("Shop");
         api.MapGet("/shop", ShopApi.ReadAsync).ProducesProblem(404).ProducesProblem(500).ProducesProblem(504)

@@ -1,10 +1,12 @@
+using DemoApp.Platform.Assets;
 using Microsoft.Extensions.Primitives;
 
 namespace DemoApp.Platform.Edge;
 
 /// <summary>
-/// Headers every answer has, fail pages included: scripts and styles come from here and from files only, text never becomes markup,
-/// and no other origin frames or reads a page. Only the shop and its fail pages can be framed, for the console and the stage.
+/// Headers every answer has, fail pages included: scripts and styles come from our own files, except for <see cref="ReloadScript"/>.
+/// Text never becomes markup, and no other origin frames or reads a page.
+/// Only the shop and its fail pages can be framed, for the console and the stage.
 /// </summary>
 internal static class SecurityHeaders
 {
@@ -15,8 +17,11 @@ internal static class SecurityHeaders
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; "
         + "manifest-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    /// <summary>Each policy names one worker's file, and nothing else (js/shop/offline.js, js/shared/live-shared.js).</summary>
-    private static readonly StringValues Policy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
+    /// <summary>Each policy names one worker's file, and nothing else (js/shop/away.js, js/shared/live-shared.js).</summary>
+    private static readonly string FilePolicy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
+
+    private static readonly StringValues Policy =
+        FilePolicy.Replace("script-src 'self'", $"script-src 'self' {ReloadScript.Hash}", StringComparison.Ordinal);
 
     private static readonly StringValues ShopPolicy =
         Policy.ToString().Replace("frame-ancestors 'none'", "frame-ancestors 'self'", StringComparison.Ordinal);
@@ -39,19 +44,26 @@ internal static class SecurityHeaders
         var headers = http.Response.Headers;
         headers.XContentTypeOptions = NoSniff;
         headers["Referrer-Policy"] = SameOrigin;
-        headers.XFrameOptions = Deny;
+        headers.XFrameOptions = IsShop(http.Request.Path) ? "SAMEORIGIN" : Deny;
         headers["Cross-Origin-Resource-Policy"] = SameOrigin;
         headers["Permissions-Policy"] = Nothing;
         headers[Marker] = Here;
-        headers.ContentSecurityPolicy =
-            http.Request.Path.StartsWithSegments("/swagger", StringComparison.OrdinalIgnoreCase) ? SwaggerPolicy : Policy;
-        if (IsShop(http.Request.Path))
-        {
-            headers.XFrameOptions = "SAMEORIGIN";
-            headers.ContentSecurityPolicy = ShopPolicy;
-        }
+        headers.ContentSecurityPolicy = PolicyFor(http.Request.Path);
         return next(http);
     });
+
+    private static StringValues PolicyFor(PathString path)
+    {
+        if (path.StartsWithSegments("/assets"))
+        {
+            return FilePolicy;
+        }
+        if (path.StartsWithSegments("/swagger"))
+        {
+            return SwaggerPolicy;
+        }
+        return IsShop(path) ? ShopPolicy : Policy;
+    }
 
     private static bool IsShop(PathString path) =>
         path.Value is "" or "/" or "/away.html" || path.StartsWithSegments("/sites", StringComparison.OrdinalIgnoreCase);

@@ -7,5 +7,6 @@ internal static class ShopFrame
 
     /// <summary>The framed page has the query in its address, so its refreshes and forms have it in their referrer.</summary>
     public static bool IsFromFrame(this HttpRequest request) =>
-        request.QueryString.Value == Query || request.Headers.Referer.ToString().EndsWith(Query, StringComparison.Ordinal);
+        request.QueryString.ToString().StartsWith(Query, StringComparison.Ordinal)
+        || request.Headers.Referer.ToString().Contains(Query, StringComparison.Ordinal);
 }

@@ -24,7 +24,8 @@ internal static class FailureAnswer
         }
         if (WantsHtml(context.Request))
         {
-            await new HtmlResult(FailurePage.Create(new(failure, sites, notice, room)), failure.Status).ExecuteAsync(context);
+            var page = FailurePage.Create(new(failure, sites, notice, room));
+            await new HtmlResult(page, ProxiedErrors.Wrap(context, failure.Status)).ExecuteAsync(context);
             return;
         }
         await TypedResults.Problem(ToProblem(failure)).ExecuteAsync(context);

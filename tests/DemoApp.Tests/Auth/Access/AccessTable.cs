@@ -63,6 +63,7 @@ internal static partial class AccessTable
         new("ANY", "/hubs/live", Caller.Anonymous),
         new("ANY", "/hubs/live/negotiate", Caller.Anonymous),
         new("GET", "/attendance", Caller.Anonymous),
+        new("GET", "/proxy-check", Caller.Anonymous),
         new("GET", "/away.html", Caller.Anonymous),
         new("GET", "/stage/", Caller.Anonymous),
         new("GET", "/stage/qr.svg", Caller.Anonymous),

@@ -1,4 +1,5 @@
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Requests;
@@ -19,10 +20,10 @@ internal sealed class RequestWatch(RequestDelegate next, RequestTallies tallies,
         var before = site.Route.Service;
         await next(context);
         // If the route changed meanwhile, a failure came from the old one and a page from the new one. That page is the failover.
-        var way = context.Response.StatusCode >= 500 ? before : site.Route.Service;
+        var way = context.Response.ShownStatus() >= 500 ? before : site.Route.Service;
         // Who left has not seen what would have come.
         if (!context.RequestAborted.IsCancellationRequested
-            && tally.Count(context.Response.StatusCode, time.GetElapsedTime(started), way) is { } turn)
+            && tally.Count(context.Response.ShownStatus(), time.GetElapsedTime(started), way) is { } turn)
         {
             tallies.Tell(turn);
         }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Edge;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Writes;
@@ -130,7 +131,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         ClaimCookie.Give(context, write);
         if (!context.RequestAborted.IsCancellationRequested && !write.IsFromFrame)
         {
-            write.Attendee.Answered(Outcomes.Of(context.Response.StatusCode), write.Site, time.GetUtcNow());
+            write.Attendee.Answered(Outcomes.Of(context.Response.ShownStatus()), write.Site, time.GetUtcNow());
         }
         return Task.CompletedTask;
     }

@@ -26,6 +26,9 @@ public sealed class FailurePageModel
     /// <inheritdoc cref="RoomStatus.IsCutOff"/>
     internal bool IsCutOff { get; }
 
+    /// <summary>An automatic reload may meet a busy or faulty server. Only the page of an outage follows the feed instead.</summary>
+    internal bool ShouldRetry => Failure is { IsOutage: false, Status: 429 or >= 500 };
+
     internal int RefreshSeconds { get; }
 
     internal string? Notice { get; }
