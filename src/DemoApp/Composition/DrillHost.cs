@@ -1,7 +1,8 @@
 using DemoApp.Cli;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;

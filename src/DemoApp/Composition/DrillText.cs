@@ -1,5 +1,5 @@
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Composition;
 

@@ -5,7 +5,7 @@ using DemoApp.Composition.Telemetry;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Threading.Channels;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Composition;

@@ -1,6 +1,4 @@
 using DemoApp.Composition.Telemetry;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Reports;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Edge;

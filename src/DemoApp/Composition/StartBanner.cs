@@ -1,7 +1,7 @@
 using System.Net;
 using DemoApp.Auth;
 using DemoApp.Cli;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Stage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using DemoApp.Common;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Database;

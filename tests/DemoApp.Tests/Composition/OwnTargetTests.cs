@@ -4,7 +4,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using DemoApp.Composition;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations.Setup;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 using DemoApp.Redis.Connections;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Storage;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using DemoApp.Composition;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;
 using DemoApp.Lab.Hosting;

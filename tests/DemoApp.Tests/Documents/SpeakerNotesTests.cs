@@ -1,5 +1,5 @@
 using DemoApp.Features.Console;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Talk.Stories;
 using Xunit;
 
 namespace DemoApp.Tests.Documents;

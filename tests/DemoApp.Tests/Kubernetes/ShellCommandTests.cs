@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Operations.Lessons;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using Xunit;
 

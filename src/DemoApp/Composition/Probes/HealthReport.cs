@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Platform;
 using DemoApp.Redis;

@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Telemetry;
 using static DemoApp.Platform.Telemetry.Observed;
 

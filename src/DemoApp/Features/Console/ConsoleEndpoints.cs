@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DemoApp.Features.Console.Pages;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using DemoApp.Features.Operations.Lessons;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Stories;
 
 namespace DemoApp.Features.Console;
 

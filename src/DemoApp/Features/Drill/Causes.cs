@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Drill;
 

@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Features.Drill.Pages;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Api;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;

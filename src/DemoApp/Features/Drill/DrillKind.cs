@@ -1,6 +1,7 @@
 using System.ComponentModel;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 
 [assembly: RegisterKind<DemoApp.Features.Drill.DrillKind>]
 

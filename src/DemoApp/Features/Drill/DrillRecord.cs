@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 using DemoApp.Platform;
 

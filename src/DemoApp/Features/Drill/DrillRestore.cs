@@ -1,6 +1,5 @@
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Drill;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Drill;
 

@@ -1,5 +1,6 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Drill;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform;
 using DemoApp.Redis;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Drill;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Operations.Lessons;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;

@@ -1,6 +1,6 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Errors;
 
 namespace DemoApp.Features.Live;

@@ -4,9 +4,8 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using DemoApp.Auth;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Live;

@@ -1,6 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Builder;

@@ -1,5 +1,5 @@
 using System.Security.Claims;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Targets;
 

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Operations.Api;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Live;
 

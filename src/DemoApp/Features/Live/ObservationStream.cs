@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;

@@ -1,8 +1,8 @@
 using DemoApp.Auth;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
-using DemoApp.Platform.Edge;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Platform.Edge;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp;

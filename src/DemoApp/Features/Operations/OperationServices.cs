@@ -1,11 +1,13 @@
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Api;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Lessons;
-using DemoApp.Features.Operations.Limits;
-using DemoApp.Features.Operations.Setup;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Talk.Api;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Talk.Stories;
 
 namespace DemoApp.Features.Reports;
 

@@ -1,6 +1,6 @@
 using DemoApp.Composition;
 using DemoApp.EndToEnd.Running;
-using DemoApp.Features.Operations.Setup;
+using DemoApp.Features.Talk.Setup;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.Own;

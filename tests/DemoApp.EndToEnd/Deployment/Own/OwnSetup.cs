@@ -1,7 +1,7 @@
 using DemoApp.Cli;
 using DemoApp.Composition;
 using DemoApp.EndToEnd.Running;
-using DemoApp.Features.Operations.Setup;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.EndToEnd.Deployment.Own;

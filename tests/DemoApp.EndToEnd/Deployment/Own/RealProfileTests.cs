@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
-using DemoApp.Features.Operations.Setup;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Lab.Controllers;
 using Xunit;
 

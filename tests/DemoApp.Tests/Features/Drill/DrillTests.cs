@@ -1,7 +1,6 @@
 using DemoApp.Composition;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;

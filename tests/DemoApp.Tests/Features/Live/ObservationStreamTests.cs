@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json.Nodes;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Tests.Running;
 using Xunit;
 

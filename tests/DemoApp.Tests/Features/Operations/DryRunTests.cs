@@ -1,5 +1,5 @@
 using System.Text;
-using DemoApp.Features.Operations;
+using DemoApp.Composition;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

@@ -1,6 +1,6 @@
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Operations;

@@ -1,6 +1,7 @@
 using System.Text.Json;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Files;
 using Xunit;
 

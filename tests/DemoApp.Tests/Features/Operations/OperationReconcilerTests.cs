@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Operations.Model;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.Worlds;
 

@@ -3,7 +3,7 @@ using DemoApp.Auth.Issuer;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;

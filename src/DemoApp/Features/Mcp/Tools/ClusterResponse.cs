@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Talk.Guidance;
 using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp.Tools;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using ModelContextProtocol.Server;
 

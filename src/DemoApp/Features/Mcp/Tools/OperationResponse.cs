@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Mcp.Tools;
 

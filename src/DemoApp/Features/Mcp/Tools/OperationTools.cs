@@ -1,7 +1,8 @@
 using System.ComponentModel;
 using System.Security.Claims;
 using DemoApp.Auth;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
 using ModelContextProtocol.Server;
 
 namespace DemoApp.Features.Mcp.Tools;

@@ -3,7 +3,7 @@ using System.ComponentModel;
 using System.Security.Claims;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Storage;
 using ModelContextProtocol.Server;

@@ -1,4 +1,5 @@
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

@@ -3,9 +3,8 @@ using System.ComponentModel;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
-using DemoApp.Features.Operations.Limits;
-using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
@@ -225,7 +224,7 @@ internal sealed record BreakRequest(
         (null, null) => null,
         (null, _) or (_, null) => throw OperationRefusedException.Malformed(
             """timeLimit and then must be set together. Example: "timeLimit":"PT2M","then":"repair"."""),
-        (var text, FederateKind.Id or RepairKind.Id) => Limits.TimeLimit.Parse(text, OperationKinds.Named(Then)),
+        (var text, FederateKind.Id or RepairKind.Id) => Model.TimeLimit.Parse(text, OperationKinds.Named(Then)),
         _ => throw OperationRefusedException.Malformed($"then is '{Then}'. Use {FederateKind.Id} or {RepairKind.Id}."),
     };
 }

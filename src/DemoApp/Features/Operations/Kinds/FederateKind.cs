@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds.Federations;
-using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

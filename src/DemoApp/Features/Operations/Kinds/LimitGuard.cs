@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations.Limits;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

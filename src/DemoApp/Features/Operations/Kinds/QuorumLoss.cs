@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

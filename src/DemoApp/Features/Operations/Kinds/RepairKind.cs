@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using DemoApp.Features.Operations.Kinds.Federations;
-using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;

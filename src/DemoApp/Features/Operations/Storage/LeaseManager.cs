@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Storage;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Watches;
 using Microsoft.Extensions.Hosting;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Storage;

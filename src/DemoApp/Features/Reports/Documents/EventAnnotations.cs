@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Talk.Guidance;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;

@@ -1,13 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Reports.Documents;
 

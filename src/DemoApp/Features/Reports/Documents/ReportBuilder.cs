@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Lessons;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

@@ -1,4 +1,4 @@
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Reports.Events;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Redis;

@@ -2,8 +2,8 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Guidance;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Reports.Events;
 

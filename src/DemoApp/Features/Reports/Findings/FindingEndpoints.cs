@@ -1,5 +1,5 @@
 using DemoApp.Auth;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Api;
 using DemoApp.Platform.Edge;
 using Microsoft.AspNetCore.Http.HttpResults;
 

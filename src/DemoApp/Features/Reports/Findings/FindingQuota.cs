@@ -1,5 +1,5 @@
 using System.Net;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Reports.Findings;
 

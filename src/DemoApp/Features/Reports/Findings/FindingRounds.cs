@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Runs;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Runs;

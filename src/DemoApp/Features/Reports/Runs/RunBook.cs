@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Requests;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Reports.Runs;
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Redis;

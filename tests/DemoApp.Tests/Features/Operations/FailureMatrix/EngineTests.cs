@@ -1,7 +1,8 @@
 using System.Net;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
 using k8s;
 using k8s.Models;
 using Xunit;

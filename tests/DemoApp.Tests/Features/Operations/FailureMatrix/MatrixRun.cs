@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Lessons;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Stories;
 using k8s;
 using k8s.Models;
 using Xunit;

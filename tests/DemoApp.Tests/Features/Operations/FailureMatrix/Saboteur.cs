@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 

@@ -1,7 +1,7 @@
 using DemoApp.Features.Drill;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
 

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Hosting;

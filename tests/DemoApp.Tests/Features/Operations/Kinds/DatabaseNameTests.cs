@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Platform.Targets;

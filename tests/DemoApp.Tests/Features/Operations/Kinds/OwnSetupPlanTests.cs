@@ -1,6 +1,6 @@
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using Xunit;

@@ -1,9 +1,9 @@
 using DemoApp.Composition;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Setup;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Setup;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;

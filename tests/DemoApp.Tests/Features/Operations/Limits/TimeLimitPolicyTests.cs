@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Operations;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Limits;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.Worlds;

@@ -1,6 +1,6 @@
 using DemoApp.Features.Audience;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using Xunit;
 

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using DemoApp.Features.Operations.Limits;
-using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Operations.Stories;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
 
@@ -163,7 +162,7 @@ internal sealed record FaultRequest(
     public TimeLimit? Limit { get; } = (TimeLimit, Then) switch
     {
         (null, null) => null,
-        ({ } text, null or EndFaultKind.Id) => Limits.TimeLimit.Parse(text, new EndFaultKind()),
+        ({ } text, null or EndFaultKind.Id) => Model.TimeLimit.Parse(text, new EndFaultKind()),
         _ => throw OperationRefusedException.Malformed(
             """A fault ends at its time limit. Set timeLimit and leave out then. Example: "timeLimit":60."""),
     };

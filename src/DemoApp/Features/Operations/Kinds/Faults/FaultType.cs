@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
 using DemoApp.Kubernetes.Federation;

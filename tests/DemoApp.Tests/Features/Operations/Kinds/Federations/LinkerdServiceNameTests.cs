@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Lab.KubeApi;

@@ -1,0 +1,256 @@
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
+
+namespace DemoApp.Features.Operations.Engine;
+
+/// <summary>
+/// Plans, admits and cancels operations of every kind. To admit one, it checks the guards and the rights, claims the Leases, stores the
+/// record, and hands the operation to the runner.
+/// </summary>
+internal sealed class OperationEngine(
+    OperationLog log, ObservedStates states, OperationGuards guards, OperationAccess access, LeaseManager leases, ClusterWatchers clusters,
+    OperationRegistry registry, OperationStore store, OperationRunner runner, OperationOptions options, Target target,
+    TimeProvider time) : IDisposable
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Admits one request at a time, so that the second of two presses sees the first one running.</summary>
+    private readonly SemaphoreSlim admissionLock = new(1);
+
+    /// <exception cref="OperationRefusedException">The request cannot be planned.</exception>
+    public async Task<OperationPlan> PlanAsync(OperationRequest request, OperationCaller caller, CancellationToken ct)
+    {
+        var draft = Draft(request, await InspectAsync(request.Kind, ct), caller);
+        return OperationPlan.Create(request, draft, await access.ReviewAsync(draft, caller, fresh: false, ct));
+    }
+
+    /// <summary>Starts an operation, and returns before its first step is done.</summary>
+    /// <param name="key">The caller's Idempotency-Key, or null. A repeated key returns the operation that it has started.</param>
+    /// <param name="ct">Ends the waits, during which nothing is held. Once the Leases are claimed, it is ignored.</param>
+    /// <param name="undoes">The id of the operation that this one undoes.</param>
+    /// <exception cref="OperationRefusedException">The operation may not start, and has changed nothing.</exception>
+    public async Task<OperationView> StartAsync(
+        OperationRequest request, OperationCaller caller, string? key, CancellationToken ct, string? undoes = null)
+    {
+        var id = IdempotencyKeys.IdOf(key, request.Kind.Subject == OperationSubject.Story);
+        await registry.FirstSync.WaitAsync(ct);
+        var stopAtArrival = log.Stop;
+        var admission = new Admission(id, request, caller, await InspectAsync(request.Kind, ct), undoes, stopAtArrival);
+        await admissionLock.WaitAsync(ct);
+        try
+        {
+            return FindStarted(admission) ?? await AdmitAsync(admission, ct);
+        }
+        catch (OperationRefusedException) when (log.Find(id) is { Cancellation: null })
+        {
+            // Another replica got the same key at the same time.
+            return FindStarted(admission)!;
+        }
+        finally
+        {
+            admissionLock.Release();
+        }
+    }
+
+    /// <summary>Returns the request that takes an operation back.</summary>
+    /// <exception cref="OperationRefusedException">There is no such operation, or nothing takes it back.</exception>
+    public OperationRequest Inverse(string id) => log.Find(id) is { } view && registry.OriginOf(id) is { } origin
+        ? view.Kind.Undo(view, origin, states.Current)
+        : throw new OperationRefusedException(OperationRefusal.Unknown(id));
+
+    /// <summary>Runs no further step. What a cluster has begun goes on: a recovery cannot be called back.</summary>
+    /// <returns>The operation, which still runs for a moment if it belongs to another replica; null if there is none.</returns>
+    /// <exception cref="OperationRefusedException">The replica that runs it cannot be reached.</exception>
+    public async Task<OperationView?> CancelAsync(string id, string by, CancellationToken ct)
+    {
+        if (runner.Cancel(id, new(by)) is { } cancelled)
+        {
+            // A replica that dies after the response must not leave a record that says "running".
+            await store.SaveAsync(id);
+            return cancelled;
+        }
+
+        try
+        {
+            if (log.Find(id) is { IsRunning: true })
+            {
+                await store.RequestCancellationAsync(id, by, ct);
+            }
+
+            return log.Find(id);
+        }
+        catch (ApiAnswerException e)
+        {
+            throw new OperationRefusedException(
+                OperationRefusal.Unreachable($"Operation {id} runs on another replica, which could not be told to cancel it: {e.Message}"));
+        }
+    }
+
+    public void Dispose() => admissionLock.Dispose();
+
+    private async Task<Inventory> InspectAsync(OperationKind kind, CancellationToken ct)
+    {
+        await states.Looked.WaitAsync(ct);
+        if (!target.HasKubernetes)
+        {
+            throw OperationRefusedException.NotPossible(
+                "Operations need Redis Enterprise on Kubernetes, and DemoApp was started with --redis. Cause the outage yourself: "
+                + "stopping the server gives 500, and pausing it gives 504.");
+        }
+        return await kind.InspectAsync(states, ct);
+    }
+
+    private OperationDraft Draft(OperationRequest request, Inventory inventory, OperationCaller caller) =>
+        guards.Draft(request, states.Current with { Inventory = inventory }, caller.Parent);
+
+    /// <exception cref="OperationRefusedException">The key has started an operation with another request.</exception>
+    private OperationView? FindStarted(Admission admission)
+    {
+        var (id, request) = (admission.Id, admission.Request);
+        var started = log.Find(id) ?? log.Find(IdempotencyKeys.Other(id));
+        return started is not null && (started.Id != id || registry.OriginOf(id)?.IsOf(request.Kind.Redact(request)) == false)
+            ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(started.Id)) : started;
+    }
+
+    /// <exception cref="OperationRefusedException">A guard forbids the operation now.</exception>
+    private OperationDraft Check(Admission admission)
+    {
+        var draft = Draft(admission.Request, admission.Inventory, admission.Caller);
+        var refusal = admission.Caller.IsAutomatic && log.Stop is { } stop ? OperationGuards.Stopped(stop) : draft.Refusal;
+        return refusal is null ? draft : throw new OperationRefusedException(refusal);
+    }
+
+    private async Task<OperationView> AdmitAsync(Admission admission, CancellationToken ct)
+    {
+        var draft = Check(admission);
+        if ((await access.ReviewAsync(draft, admission.Caller, fresh: true, ct)).Refusal is { } refusal)
+        {
+            throw new OperationRefusedException(refusal);
+        }
+
+        var cancelsOthers = admission.Request.Kind.Subject == OperationSubject.Everything;
+        foreach (var other in log.Current.Where(other => cancelsOthers && other.IsRunning && other.Id != admission.Caller.Parent))
+        {
+            await CancelAsync(other.Id, admission.Caller.Name, ct);
+        }
+
+        var claim = await ClaimAsync(admission, draft, ct);
+        var isHandedOver = false;
+        try
+        {
+            // A reset keeps its first draft, which covers what the operations that it has cancelled were about to change.
+            draft = cancelsOthers ? draft : await RecheckAsync(admission, draft, claim);
+            var (view, error) = await StoreAsync(admission, draft);
+            var hasLostRace = draft.StopsTestdb && !await leases.VerifyAsync(claim, LeaseManager.BreakLease);
+            if (hasLostRace)
+            {
+                runner.Cancel(view.Id, new("another break, which was accepted at the same time"));
+            }
+            else if (log.Stop is { } stop && stop.Since != admission.StopAtArrival?.Since)
+            {
+                runner.Cancel(view.Id, stop.ToCancellation());
+            }
+            else if (draft.StopsTestdb && IsUncoordinated(admission, error))
+            {
+                runner.Fail(view.Id, $"not started, because other replicas could not be told of it: {error!.Message}");
+            }
+
+            runner.Start(view, draft.Steps, claim);
+            isHandedOver = true;
+            return !hasLostRace ? view : throw new OperationRefusedException(OperationRefusal.Conflict(
+                "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."));
+        }
+        finally
+        {
+            await (isHandedOver ? claim.ReleaseAsync(LeaseManager.BreakLease) : claim.DisposeAsync().AsTask());
+        }
+    }
+
+    /// <summary>
+    /// Waits for Leases that are about to be free: those of an operation that has ended or is being cancelled, and those of a dead replica,
+    /// which expire. The guards refuse as soon as the holder turns out to run.
+    /// </summary>
+    private async Task<LeaseClaim> ClaimAsync(Admission admission, OperationDraft draft, CancellationToken ct)
+    {
+        var names = LeaseManager.NamesFor(draft.Clusters, admission.Request.Kind.Subject);
+        var started = time.GetTimestamp();
+        while (true)
+        {
+            var (claim, blocker) = await leases.TryClaimAsync(admission.Id, draft.StopsTestdb ? names.Add(LeaseManager.BreakLease) : names);
+            if (claim is not null)
+            {
+                return claim;
+            }
+
+            if (time.GetElapsedTime(started) > options.Lease * 1.5)
+            {
+                throw new OperationRefusedException(OperationGuards.Busy(log.Find(blocker), blocker));
+            }
+
+            await Task.Delay(PollInterval, time, ct);
+            Check(admission);
+        }
+    }
+
+    /// <summary>Checks the guards again under the Leases. Before a break, it reads what other replicas have accepted until now.</summary>
+    private async Task<OperationDraft> RecheckAsync(Admission admission, OperationDraft first, LeaseClaim claim)
+    {
+        if (first.StopsTestdb && clusters.IsHomeConnected && (await registry.CatchUpAsync() ?? claim.Error) is var error
+            && IsUncoordinated(admission, error))
+        {
+            throw new OperationRefusedException(OperationRefusal.Unreachable(
+                $"DemoApp cannot check whether another replica is breaking a cluster too: {error!.Message.TrimEnd('.')}. "
+                    + "Try again, or confirm with the cluster's name."));
+        }
+
+        var draft = Check(admission);
+        return draft.StopsTestdb && !first.StopsTestdb
+            ? throw new OperationRefusedException(OperationRefusal.Conflict(
+                "The clusters have changed", "The operation would now take a database down. Check its plan, then try again."))
+            : draft;
+    }
+
+    /// <summary>Creates the record, and lists the operation. One that cannot be stored yet runs all the same.</summary>
+    private async Task<(OperationView View, ApiAnswerException? Error)> StoreAsync(Admission admission, OperationDraft draft)
+    {
+        var (id, kind) = (admission.Id, admission.Request.Kind);
+        var view = draft.Begin(id, kind, admission.Caller.Name, admission.Undoes, time.GetUtcNow());
+        view = view with { OrderedAt = log.OrderAfterAll(view.StartedAt), Parent = admission.Caller.Parent };
+        var origin = new OperationOrigin(kind.Redact(admission.Request), draft.Marks, OperationOrigin.RoutesOf(states.Current));
+        registry.Adopt(id, origin);
+        ApiAnswerException? error = null;
+        try
+        {
+            var isReachable = clusters.IsHomeConnected;
+            if (isReachable && !await store.CreateAsync(view, origin))
+            {
+                registry.Leave(id);
+                await registry.FindAsync(id, CancellationToken.None);
+                throw new OperationRefusedException(OperationGuards.Busy(null, id));
+            }
+
+            view = view with { Kept = isReachable };
+        }
+        catch (ApiAnswerException e)
+        {
+            error = e;
+        }
+
+        log.Begin(view);
+        return (view, error);
+    }
+
+    /// <summary>
+    /// Returns whether a failed call leaves it open if another replica is breaking the other clusters. A caller who has confirmed accepts
+    /// that, and a Role without records or Leases is meant for one replica.
+    /// </summary>
+    private bool IsUncoordinated(Admission admission, ApiAnswerException? error) =>
+        error is { Forbidden: false } && clusters.IsHomeConnected
+        && !states.Current.Names.Contains((admission.Request as IConfirmable)?.Confirm);
+
+    /// <param name="StopAtArrival">A stop that is pressed later cancels the operation, even if it heals.</param>
+    private sealed record Admission(
+        string Id, OperationRequest Request, OperationCaller Caller, Inventory Inventory, string? Undoes, OperationStop? StopAtArrival);
+}

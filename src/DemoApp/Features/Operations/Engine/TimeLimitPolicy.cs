@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Operations.Engine;
+
+/// <summary>Decides from the observed state what an open time limit does next.</summary>
+internal static class TimeLimitPolicy
+{
+    /// <param name="isDue">Whether the time is up.</param>
+    /// <returns>The limit's next state, and the requests to start now.</returns>
+    public static (TimeLimitView Limit, OperationRequest[] Start) Next(
+        OperationView view, ObservedState world, ImmutableArray<OperationView> all, bool isDue)
+    {
+        var limit = view.TimeLimit!;
+        var attempts = all.Where(other => limit.Operations.Contains(other.Id)).ToArray();
+
+        // Whoever cancels an attempt has taken over.
+        if (attempts.Any(attempt => attempt.Status == OperationStatus.Cancelled))
+        {
+            return (limit with { InProgress = false, Retrying = null, Cancelled = true }, []);
+        }
+
+        // A running attempt blocks the next operation in its cluster, even when the failure is already over.
+        if (attempts.Any(attempt => attempt.IsRunning))
+        {
+            return (limit, []);
+        }
+
+        if (!view.Clusters.All(cluster => world.Names.Contains(cluster) && world.IsSeen(cluster) && !IsAboutToBreak(cluster, world)))
+        {
+            return (limit, []);
+        }
+
+        // A reset ends every failure, although this replica may never observe the moment between it and the next one.
+        var isReset = all.Any(other =>
+            other is { Subject: OperationSubject.Everything, Status: OperationStatus.Succeeded } && other.Order > view.Order);
+        ImmutableArray<string> clusters = isReset ? [] : [.. view.Clusters.Except(OperationOrder.RepeatedIn(view, all))];
+        OperationRequest[] remedies = clusters.IsEmpty ? [] : [.. view.Kind.Remedies(view with { Clusters = clusters }, world)];
+
+        // Until the operation has ended, a cluster that serves may simply not be broken yet.
+        var isHealed = remedies.Length == 0 && !view.IsActive;
+        OperationRequest[] open = [.. remedies.Where(remedy => !attempts.Any(attempt => HasDone(attempt, remedy)))];
+        if (clusters.IsEmpty || isHealed || (remedies.Length > 0 && open.Length == 0))
+        {
+            var status = limit.Operations.IsEmpty ? TimeLimitStatus.NotNeeded : TimeLimitStatus.Started;
+            return (limit with { Status = status, InProgress = false, Retrying = null }, []);
+        }
+
+        if (!isDue)
+        {
+            return (limit, []);
+        }
+
+        var failure = attempts.FirstOrDefault(attempt => attempt.Status != OperationStatus.Succeeded)?.FailureReason;
+        return (limit with { Retrying = failure ?? limit.Retrying }, open);
+    }
+
+    private static bool HasDone(OperationView attempt, OperationRequest remedy) =>
+        attempt.Status == OperationStatus.Succeeded
+        && (remedy is not IClusterRequest { Cluster: { } cluster } || attempt.Clusters.Contains(cluster));
+
+    /// <summary>A cluster that was asked to recover and still serves is not healed, and has nothing to heal yet.</summary>
+    private static bool IsAboutToBreak(string cluster, ObservedState world) =>
+        world.Serves(cluster) && world.Cluster(cluster).Rec is { ClusterRecovery: true };
+}

@@ -1,8 +1,0 @@
-namespace DemoApp.Features.Operations;
-
-/// <summary>Looks after one aspect of stored operations. <see cref="OperationReconciler"/> calls it for each of them in a loop.</summary>
-internal interface IOperationController
-{
-    /// <summary>Calls for one operation never overlap, but those for different operations do.</summary>
-    Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct);
-}

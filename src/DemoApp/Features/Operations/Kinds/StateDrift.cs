@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Kinds;
+
+/// <summary>Lists how the observed state differs from the state at the start of the story.</summary>
+internal static class StateDrift
+{
+    public static ImmutableArray<string> Of(ObservedState world) =>
+        world.Clusters.Any(cluster => cluster.Federated is not null && !cluster.IsFederatedByOthers)
+            ? [.. Obstacles(world), "testdb is still federated."] : Obstacles(world);
+
+    /// <summary>
+    /// Returns the differences that keep a story from starting. A federation that no shop uses is none, because a GitOps controller may
+    /// recreate it after every reset.
+    /// </summary>
+    public static ImmutableArray<string> Obstacles(ObservedState world) =>
+    [
+        .. world.Clusters.Select(cluster => Of(cluster, world)).OfType<string>(),
+        .. from cluster in world.Clusters
+           from chaos in cluster.Chaos.Faults
+           where (chaos.IsInjected || chaos.IsOwn) && FaultTypes.Classify(chaos) is not null
+           select $"The fault {chaos.Name} {(chaos.IsInjected ? "is active" : "still exists")} in {cluster.Name}.",
+        .. world.Routes.Where(route => route.Service != ClusterConfig.Own)
+            .Select(route => $"The shop in {route.Site} uses {route.Service}."),
+    ];
+
+    private static string? Of(ClusterSnapshot cluster, ObservedState world) => world.Diagnose(cluster.Name) switch
+    {
+        _ when !cluster.Connected => $"The API server in {cluster.Name} is unreachable.",
+        { Facts.IsDatabaseServing: false } => $"The database in {cluster.Name} is down.",
+        { Phase: var phase } when phase == ClusterPhase.Recovering || world.Breaking.Contains(cluster.Name) =>
+            $"{cluster.Name} is about to go down.",
+        { Phase: ClusterPhase.Degraded, Facts.Rec: { IsUp: false } rec } => $"{cluster.Name} is in state {rec.State}.",
+        _ => null,
+    };
+}

@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using System.Threading.Channels;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
+using DemoApp.Redis;
+using DemoApp.Redis.Probing;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>Provides the current <see cref="ObservedState"/> and its changes, in the order in which the watches saw them.</summary>
+internal sealed class ObservedStates(
+    ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
+    DiagnosisService diagnosis, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
+    Target target, double labPace = 1, StoryOptions? story = null)
+{
+    /// <inheritdoc cref="ObservedState.IsLab"/>
+    public bool IsLab => target.IsLab;
+
+    public ObservedState Current => Read(diagnosis.Diagnoses);
+
+    /// <summary>The diagnoses are read first, because facts that are older than they are would look like a new incident.</summary>
+    private ObservedState Read(ImmutableDictionary<string, ClusterDiagnosis> diagnoses) => new(
+        clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
+    {
+        IsLab = target.IsLab,
+        Pace = target.IsLab ? labPace : 1,
+        MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
+        Now = time.GetUtcNow(),
+        Diagnoses = diagnoses,
+        IsCauseHidden = story is { Hidden: true },
+        CanRemoveNodes = options.RemoveNodes,
+        Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
+    };
+
+    /// <summary>
+    /// Completes once every cluster and database has been probed. Before that, a request would be checked against no data.
+    /// </summary>
+    public Task Looked { get; } = Task.WhenAll(clusters.FirstSync, testdb.Looked);
+
+    public ClusterCommands Commands(string cluster) => apis[cluster].Commands;
+
+    /// <summary>Returns what a step in the cluster acts with. It has the current state, because a lane's queue may lag behind.</summary>
+    public StepContext CreateContext(string cluster) => new(Current, Commands(cluster), services);
+
+    /// <summary>Repeats the discovery of federation products, so that no plan uses one that was uninstalled.</summary>
+    public async Task<Inventory> RediscoverAsync(CancellationToken ct)
+    {
+        await clusters.RediscoverAsync(ct);
+        return Inventory.Empty;
+    }
+
+    /// <summary>Subscribes to all later states. None is dropped, so the subscriber also sees short-lived ones.</summary>
+    public Subscription Follow() => new(this, diagnosis);
+
+    internal sealed class Subscription : IDisposable
+    {
+        private readonly Channel<ObservedState> seen = Channel.CreateUnbounded<ObservedState>(new() { SingleReader = true });
+        private readonly ObservedStates states;
+        private readonly DiagnosisService source;
+
+        public Subscription(ObservedStates states, DiagnosisService source)
+        {
+            (this.states, this.source) = (states, source);
+            source.Changed += OnChanged;
+            OnChanged();
+        }
+
+        public ChannelReader<ObservedState> Seen => seen.Reader;
+
+        public void Dispose() => source.Changed -= OnChanged;
+
+        private void OnChanged() => seen.Writer.TryWrite(states.Current);
+    }
+
+    private SiteRoute RouteOf(TestdbSite site)
+    {
+        var config = site.Config;
+        var twins = sites.All.Where(other => other != site && other.Config.Access.IsSameServer(config.Access));
+        return new(config.Name, site.Route.Service, site.Services, site.Health.Status == TestdbStatus.Serving)
+        {
+            Status = site.Health.Status,
+            IsOutOfMemory = site.Health.IsOutOfMemory,
+            Settings = config.Settings,
+            Address = config.Access.Endpoint,
+            SameServerAs = [.. twins.Select(other => other.Config.Name)],
+        };
+    }
+}

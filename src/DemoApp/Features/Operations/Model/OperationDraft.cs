@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>What a kind makes of a request in the observed state: the steps, their description, and what forbids them.</summary>
+/// <param name="Plan">What the room will see, in order.</param>
+/// <param name="Refusal">Null if the operation may start.</param>
+internal sealed record OperationDraft(
+    ImmutableArray<string> Clusters, ImmutableArray<OperationStep> Steps, ImmutableArray<PlanLine> Plan, OperationRefusal? Refusal = null)
+{
+    public ImmutableArray<string> WillHappen => [.. Plan.Select(line => line.Text)];
+
+    /// <summary>The equivalent commands.</summary>
+    public ImmutableArray<string> Kubectl => [.. Steps.Where(step => !step.IsIdle).Select(step => step.Command).OfType<string>()];
+
+    /// <summary>What the kind must remember to draft the same steps after a restart. It is stored with the operation.</summary>
+    public ImmutableDictionary<string, string> Marks { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    public TimeLimit? TimeLimit { get; init; }
+
+    /// <inheritdoc cref="OperationView.StopsTestdb"/>
+    public bool StopsTestdb { get; init; }
+
+    /// <summary>The steps of the operations that it will start. Their rights count as its own.</summary>
+    public ImmutableArray<OperationStep> Starts { get; init; } = [];
+
+    /// <inheritdoc cref="OperationView.Fault"/>
+    public string? Fault { get; init; }
+
+    /// <summary>Adds the kind's own state to the operation's first view.</summary>
+    public Func<OperationView, OperationView> Initialize { get; init; } = view => view;
+
+    /// <summary>
+    /// Returns the steps that continue a stored operation. Earlier releases stored no ids, so their steps match by name. A step that
+    /// only waits may have been added since, and is left out.
+    /// </summary>
+    /// <returns>Null if the operation was stored with other steps.</returns>
+    public ImmutableArray<OperationStep>? Resume(ImmutableArray<OperationStepView> stored)
+    {
+        ImmutableArray<OperationStep> steps = [.. Steps.Where(step => step.Act is not null || stored.Any(view => Matches(step, view)))];
+        return steps.Length == stored.Length && steps.Zip(stored, Matches).All(isMatch => isMatch) ? steps : null;
+
+        static bool Matches(OperationStep step, OperationStepView view) =>
+            view.Id is null ? view.Name == step.Name : view.Id == step.Pending.Id;
+    }
+
+    /// <summary>Returns the operation's first view, in which no step has begun.</summary>
+    public OperationView Begin(string id, OperationKind kind, string by, string? undoes, DateTimeOffset now) => Initialize(new(
+        id, kind, OperationStatus.Running, Clusters, now, null, by, [.. Steps.Select(step => step.Pending)], string.Join('\n', Kubectl))
+    {
+        Undoes = undoes,
+        StopsTestdb = StopsTestdb,
+        Fault = Fault,
+        TraceId = OperationTrace.Id,
+        TimeLimit = TimeLimit is { } limit ? new(now + limit.After, limit.Then, TimeLimitStatus.Waiting, []) : null,
+    });
+}
+
+/// <summary>One paragraph of a plan.</summary>
+internal readonly record struct PlanLine(string Text, bool IsWarning)
+{
+    public static implicit operator PlanLine(string text) => new(text, IsWarning: false);
+
+    public static PlanLine Warning(string text) => new($"Warning: {text}", IsWarning: true);
+
+    /// <summary>Returns a warning for each text that is not null.</summary>
+    public static IEnumerable<PlanLine> Warnings(params IEnumerable<string?> texts) => texts.OfType<string>().Select(Warning);
+
+    /// <summary>Returns the line if the condition holds, and otherwise nothing.</summary>
+    public static PlanLine[] If(bool condition, PlanLine line) => condition ? [line] : [];
+
+    public override string ToString() => Text;
+}

@@ -1,0 +1,185 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>
+/// Everything that DemoApp knows about one kind of operation. A kind changes nothing itself: it turns a request and the observed state
+/// into steps, which the engine runs. The steps name the rights that they need.
+/// </summary>
+/// <param name="Name">The kind's name in the API, which is also its JSON form.</param>
+[JsonConverter(typeof(NameConverter))]
+internal abstract record OperationKind(string Name)
+{
+    /// <summary>Describes the kind to assistants and in the OpenAPI document.</summary>
+    public abstract string Description { get; }
+
+    /// <summary>The fields that a request may have besides <c>kind</c>.</summary>
+    public virtual ImmutableArray<OperationField> Fields => [];
+
+    public abstract Type RequestType { get; }
+
+    public abstract OperationSubject Subject { get; }
+
+    /// <summary>The console's tab that shows this kind's results.</summary>
+    public abstract string Act { get; }
+
+    /// <summary>Whether the kind only heals, and may therefore start during an emergency stop.</summary>
+    public virtual bool Heals => false;
+
+    /// <summary>Whether the kind brings the clusters closer to their initial state.</summary>
+    public virtual bool Reverts => Heals;
+
+    /// <summary>What the kind means for the phase of an outage.</summary>
+    public Intent Intent => this switch
+    {
+        { Cause: not null } => Intent.Fail,
+        { Subject: OperationSubject.Route } => Intent.Reroute,
+        { Subject: OperationSubject.Story } => Intent.Present,
+        { Subject: OperationSubject.Everything } => Intent.Reset,
+        { Heals: true } => Subject == OperationSubject.Database ? Intent.Repair : Intent.Heal,
+        _ => Intent.Other,
+    };
+
+    /// <summary>Whether <see cref="Undo"/> can succeed.</summary>
+    public virtual bool CanUndo => false;
+
+    /// <summary>Whether it fails after <see cref="OperationOptions.Deadline"/>. One that waits for a person does not.</summary>
+    public virtual bool HasDeadline => true;
+
+    /// <summary>Replaces the engine's run of the steps, for a kind that sets their status and ends the operation itself.</summary>
+    public virtual OperationDriver? Driver => null;
+
+    /// <summary>Names the kind as the cause of an outage in a finding. It is null if the kind cannot cause one.</summary>
+    public virtual string? Cause => null;
+
+    /// <summary>Has one entry for each failure that the kind can cause.</summary>
+    public virtual IEnumerable<Explanation> Explanations => [];
+
+    /// <summary>Completes "The time limit will …".</summary>
+    public virtual string Remedy => Name;
+
+    /// <summary>The result of an operation that had nothing to do.</summary>
+    protected virtual string NoChange => "Nothing had to change.";
+
+    /// <summary>Tells the user what to do after a failure.</summary>
+    protected virtual string Advice => "Try again, or use the kubectl line.";
+
+    /// <param name="clusters">The operation's clusters, such as "a and b".</param>
+    public abstract OperationVerbs Verbs(string clusters);
+
+    /// <summary>Returns a request that shows how the kind is used. A lab in which nothing was done yet can plan it.</summary>
+    /// <param name="clusters">The names of the configured clusters.</param>
+    public abstract OperationRequest Example(IReadOnlyList<string> clusters);
+
+    /// <summary>Names an operation of this kind as the beginning of a report.</summary>
+    public virtual string DescribeCause(string clusters) => $"{Name} in {clusters}";
+
+    /// <summary>Reads what the plan depends on and no watch provides.</summary>
+    public virtual Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => Task.FromResult(Inventory.Empty);
+
+    /// <exception cref="OperationRefusedException">The request cannot be planned: a name is wrong, or a value out of range.</exception>
+    public abstract OperationDraft Draft(OperationRequest request, ObservedState world);
+
+    /// <summary>Returns the request as it is stored in the cluster, where anyone with kubectl can read it.</summary>
+    public virtual OperationRequest Redact(OperationRequest request) => request;
+
+    /// <summary>Checks the kind's own part of a stored operation, which anyone with kubectl can edit.</summary>
+    public virtual bool IsValid(OperationView view) => view is { Story: null, Lesson: null };
+
+    /// <summary>Returns whether the operation may take a database down, so that a report and a comparison of routes begin.</summary>
+    public virtual bool Disrupts(OperationView view) => Cause is not null;
+
+    /// <summary>Returns whether the clusters are still as the operation left them.</summary>
+    public virtual bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => true;
+
+    /// <summary>Returns the request that takes the operation back.</summary>
+    /// <exception cref="OperationRefusedException">Nothing takes it back.</exception>
+    public virtual OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
+        throw OperationRefusedException.NotPossible($"A {Name} cannot be undone.");
+
+    /// <summary>Returns the requests that the operation's time limit still has to start; none once the failure is over.</summary>
+    public virtual IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world) => [];
+
+    /// <summary>Summarizes a finished operation in one sentence.</summary>
+    /// <param name="time">Its duration, such as "3 s".</param>
+    public virtual string Result(OperationView view, string time) => view.Status switch
+    {
+        OperationStatus.Cancelled =>
+            $"Cancelled after {time}. {view.Cancellation?.Rollback ?? "The cluster finishes what it has started"}.",
+        not OperationStatus.Succeeded when StepFacts.Blocked.In(view).Any() => $"Failed: {view.FailureReason}",
+        not OperationStatus.Succeeded => $"Failed: {view.FailureReason}. {Advice}",
+        _ when StepFacts.LeftUnchanged.In(view).Distinct().ToArray() is [_, ..] left =>
+            $"{PartialSuccess(time)} Left unchanged: {string.Join("; ", left)}.",
+        _ => view.ChangedNothing ? NoChange : Success(view, time),
+    };
+
+    public sealed override string ToString() => Name;
+
+    protected virtual string Success(OperationView view, string time) => $"Done in {time}.";
+
+    /// <summary>Begins the result of an operation that has left something unchanged.</summary>
+    protected virtual string PartialSuccess(string time) => $"Done in {time}.";
+
+    private sealed class NameConverter : JsonConverter<OperationKind>
+    {
+        public override OperationKind Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            OperationKinds.Named(reader.GetString()!);
+
+        public override void Write(Utf8JsonWriter writer, OperationKind value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.Name);
+    }
+}
+
+/// <inheritdoc cref="OperationKind"/>
+internal abstract record OperationKind<TRequest>(string Name) : OperationKind(Name) where TRequest : OperationRequest
+{
+    private static readonly ImmutableArray<OperationField> RequestFields = OperationField.From(typeof(TRequest));
+
+    public sealed override ImmutableArray<OperationField> Fields => RequestFields;
+
+    public sealed override Type RequestType => typeof(TRequest);
+
+    public sealed override OperationDraft Draft(OperationRequest request, ObservedState world) => Draft((TRequest)request, world);
+
+    /// <inheritdoc cref="OperationKind.Draft"/>
+    public abstract OperationDraft Draft(TRequest request, ObservedState world);
+}
+
+/// <summary>Runs the operation with this id until it has ended or the token is cancelled.</summary>
+internal delegate Task OperationDriver(string id, IServiceProvider services, CancellationToken ct);
+
+/// <param name="Title">Such as "Repair a".</param>
+/// <param name="Doing">Such as "Repairing a".</param>
+/// <param name="Done">Such as "Repaired a".</param>
+internal sealed record OperationVerbs(string Title, string Doing, string Done);
+
+/// <summary>
+/// What an operation changes. Two operations on the same subject of a cluster do not run at once, and the later one supersedes the earlier.
+/// </summary>
+[JsonConverter(typeof(JsonStringEnumConverter<OperationSubject>))]
+internal enum OperationSubject
+{
+    /// <summary>The operation changes a cluster's pods or database.</summary>
+    Database,
+
+    /// <summary>The operation changes how a shop reaches a database.</summary>
+    Route,
+
+    /// <summary>Network faults can start and end while the database is being broken or repaired.</summary>
+    Network,
+
+    /// <summary>The operation cancels all others first.</summary>
+    Everything,
+
+    /// <summary>The operation changes nothing itself, but starts others. Only one runs at a time.</summary>
+    Story,
+
+    /// <summary>Other operations may run beside a drill, because any fix counts. A story or a second drill may not.</summary>
+    Drill,
+
+    /// <summary>The operation starts others, and measures their effect. Beside it, only operations that heal may start.</summary>
+    Lesson,
+}

@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Stories;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>The registry of kinds. Another feature adds its own with <see cref="RegisterKindAttribute{T}"/>.</summary>
+internal static class OperationKinds
+{
+    public static ImmutableArray<OperationKind> All { get; } =
+    [
+        new BreakKind(),
+        new RepairKind(),
+        new FederateKind(),
+        new UnfederateKind(),
+        new RouteKind(),
+        new KillPodsKind(),
+        new ScaleKind(),
+        new ResetKind(),
+        new StoryKind(),
+        new FaultKind(),
+        new EndFaultKind(),
+        new LessonKind(),
+        .. typeof(OperationKind).Assembly.GetCustomAttributes<RegisterKindAttribute>().Select(registration => registration.Kind),
+    ];
+
+    /// <summary>The kinds that can cause an outage.</summary>
+    public static IEnumerable<OperationKind> Causes => All.Where(kind => kind.Cause is not null);
+
+    /// <summary>The fields of all kinds, each with a description of its meaning for every kind that takes it.</summary>
+    public static ImmutableArray<OperationField> Fields { get; } =
+    [
+        .. from kind in All
+           from one in kind.Fields
+           group (Kind: kind, Field: one) by one.Name into uses
+           let meanings = uses.GroupBy(use => use.Field.Description, use => use.Kind.Name)
+           select uses.First().Field with
+           {
+               Description = string.Join(' ', meanings.Select(kinds => $"For {Wording.List(kinds)}: {kinds.Key}")),
+           },
+    ];
+
+    /// <summary>Has a line for each kind, with its fields and its description.</summary>
+    public static string Manual { get; } = string.Join('\n', All.Select(kind => kind.Fields.IsEmpty
+        ? $"{kind}: {kind.Description}" : $"{kind} ({string.Join(", ", kind.Fields.Select(one => one.Name))}): {kind.Description}"));
+
+    public static OperationKind? Find(string? name) => All.FirstOrDefault(kind => kind.Name == name);
+
+    /// <summary>Also returns a kind for a name that another version of DemoApp has stored.</summary>
+    public static OperationKind Named(string name) => Find(name) ?? new UnknownKind(name);
+
+    private sealed record UnknownKind(string Name) : OperationKind(Name)
+    {
+        public override string Description => "";
+
+        /// <summary>It might change anything, so nothing else may run beside it.</summary>
+        public override OperationSubject Subject => OperationSubject.Everything;
+
+        public override string Act => "";
+
+        public override OperationVerbs Verbs(string clusters) =>
+            new($"{Name} {clusters}", $"Running {Name} in {clusters}", $"Finished {Name} in {clusters}");
+
+        public override Type RequestType => typeof(UnknownRequest);
+
+        public override OperationRequest Example(IReadOnlyList<string> clusters) => new UnknownRequest(this);
+
+        public override OperationDraft Draft(OperationRequest request, ObservedState world) =>
+            throw OperationRefusedException.NotPossible($"There is no kind '{Name}'.");
+    }
+}
+
+/// <summary>Stands for the stored request of a kind that only another version of DemoApp has.</summary>
+internal sealed record UnknownRequest(OperationKind Kind) : OperationRequest
+{
+    public override OperationKind Kind { get; } = Kind;
+}

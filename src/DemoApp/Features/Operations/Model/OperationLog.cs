@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>
+/// Holds the operations of all replicas (a running story, then the newest first) and the emergency stop. Reading never waits. Events
+/// are raised in order and under a lock, so handlers must be quick and must not throw.
+/// </summary>
+internal sealed class OperationLog
+{
+    public const int MaxOperations = 100;
+
+    private readonly Lock gate = new();
+    private volatile OperationView[] current = [];
+    private volatile OperationStop? stop;
+
+    public ImmutableArray<OperationView> Current => ImmutableCollectionsMarshal.AsImmutableArray(current);
+
+    /// <summary>Null: there is none.</summary>
+    public OperationStop? Stop => stop;
+
+    /// <summary>Raised with the new view of one operation, begun or moved on.</summary>
+    public event Action<OperationView>? Changed;
+
+    /// <summary>Raised when it was this program that began it or moved it on.</summary>
+    public event Action<OperationView>? ChangedHere;
+
+    public event Action? StopChanged;
+
+    public OperationView? Find(string id) => Array.Find(current, known => known.Id == id);
+
+    /// <summary>Returns the <see cref="OperationView.OrderedAt"/> of an operation that starts now.</summary>
+    public DateTimeOffset? OrderAfterAll(DateTimeOffset now) =>
+        current.Max(known => (DateTimeOffset?)known.Order) is { } last && last >= now && last < DateTimeOffset.MaxValue
+            ? last.AddTicks(1) : null;
+
+    /// <summary>Puts an operation in front that this program begins.</summary>
+    public void Begin(OperationView view)
+    {
+        lock (gate)
+        {
+            Put(view);
+            ChangedHere?.Invoke(view);
+        }
+    }
+
+    /// <summary>Moves on an operation that runs here; one that has ended stays as it ended.</summary>
+    /// <returns>As it is now; null when there is none.</returns>
+    public OperationView? Change(string id, Func<OperationView, OperationView> change)
+    {
+        lock (gate)
+        {
+            if (Find(id) is not { IsRunning: true } view)
+            {
+                return Find(id);
+            }
+            var next = change(view);
+            if (next.Status != view.Status || next.Story != view.Story || next.Lesson != view.Lesson
+                || !next.Steps.SequenceEqual(view.Steps))
+            {
+                Put(next);
+                ChangedHere?.Invoke(next);
+            }
+            return next;
+        }
+    }
+
+    /// <summary>Notes what is known of an operation beside its progress: whether it is kept, what became of its time limit.</summary>
+    public void Note(string id, Func<OperationView, OperationView> note)
+    {
+        lock (gate)
+        {
+            if (Find(id) is { } view && note(view) is var next && next != view)
+            {
+                Put(next);
+            }
+        }
+    }
+
+    public void CloseLesson(string id) =>
+        Note(id, view => view.Lesson is { } lesson ? view with { Lesson = lesson with { IsClosed = true } } : view);
+
+    /// <summary>Takes over what another replica, or this program before its restart, told of an operation.</summary>
+    public void Learn(OperationView view)
+    {
+        lock (gate)
+        {
+            // The watch may deliver an earlier state after this replica has seen a later one.
+            if (Find(view.Id) is { } known && ((view.IsRunning && !known.IsRunning) || (view.IsActive && !known.IsActive)))
+            {
+                return;
+            }
+            Put(view);
+        }
+    }
+
+    public void Say(OperationStop? next)
+    {
+        lock (gate)
+        {
+            if (next != stop)
+            {
+                stop = next;
+                StopChanged?.Invoke();
+            }
+        }
+    }
+
+    /// <summary>A story that runs all day stays in front of the many operations it starts.</summary>
+    private static bool IsStory(OperationView view) => view is { IsRunning: true, Story: not null };
+
+    private void Put(OperationView view)
+    {
+        var index = Array.FindIndex(current, known => known.Id == view.Id);
+        current = index >= 0
+            ? [.. current[..index], view, .. current[(index + 1)..]]
+            : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.Order)
+                .Where((known, place) => place < MaxOperations || known.IsActive || known.TimeLimit is { IsOpen: true })];
+        Changed?.Invoke(view);
+    }
+}

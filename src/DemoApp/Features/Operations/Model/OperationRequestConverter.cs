@@ -1,0 +1,128 @@
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>
+/// Reads JSON into the request record of its kind, for the HTTP API, the assistants' tools and stored operations. Invalid JSON throws an
+/// <see cref="OperationRefusedException"/> that says what to send instead.
+/// </summary>
+internal sealed class OperationRequestConverter : JsonConverter<OperationRequest>
+{
+    private static readonly string[] ExampleClusters = ["demo-clustera", "demo-clusterb"];
+
+    /// <summary>Earlier releases wrote these fields for every kind, also as null, and scripts may rely on them.</summary>
+    private static readonly string[] CommonFields = ["kind", "clusters", "cluster", "service", "pods", "confirm", "timeLimit", "then"];
+
+    public override OperationRequest Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        var sent = ReadFields(JsonElement.ParseValue(ref reader));
+        var kind = TakeKind(sent);
+        if (kind.Fields.Any(field => field.Name == "clusters"))
+        {
+            AcceptCluster(sent);
+        }
+        else if (kind.Fields.Any(field => field.Name == "cluster"))
+        {
+            AcceptClusters(sent, kind);
+        }
+
+        var accepted = kind.Fields.Select(field => field.Name).ToArray();
+        if (sent.Keys.Except(accepted, sent.Comparer).ToArray() is [_, ..] unknown)
+        {
+            var hint = accepted.Length == 0 ? " no fields but kind" : $": {string.Join(", ", accepted)}";
+            throw OperationRefusedException.Malformed($"{kind} does not accept {string.Join(", ", unknown)}. It accepts{hint}.");
+        }
+
+        var values = kind.Fields.Select(field => sent.TryGetValue(field.Name, out var value) ? field.Parse(value) : null).ToArray();
+        foreach (var (field, value) in kind.Fields.Zip(values))
+        {
+            if (field.IsRequired && value is null or "" or IReadOnlyList<string> { Count: 0 })
+            {
+                throw OperationRefusedException.Malformed($"{field.Name} is missing. Example: {kind.Example(ExampleClusters)}.");
+            }
+        }
+
+        return (OperationRequest)kind.RequestType.GetConstructors().Single().Invoke(BindingFlags.DoNotWrapExceptions, null, values, null);
+    }
+
+    public override void Write(Utf8JsonWriter writer, OperationRequest value, JsonSerializerOptions options)
+    {
+        var json = new JsonObject(CommonFields.Select(name => KeyValuePair.Create(name, (JsonNode?)null)));
+        foreach (var (name, field) in value.ToJson())
+        {
+            json[name] = field?.DeepClone();
+        }
+
+        json.WriteTo(writer);
+    }
+
+    /// <summary>Leaves out a null in a field of any kind, because generated clients send all fields.</summary>
+    private static Dictionary<string, JsonElement> ReadFields(JsonElement body)
+    {
+        string[] known = ["kind", .. OperationKinds.Fields.Select(field => field.Name)];
+        if (body.ValueKind != JsonValueKind.Object)
+        {
+            throw OperationRefusedException.Malformed($"The body must be a JSON object. Its fields are: {string.Join(", ", known)}.");
+        }
+
+        var sent = new Dictionary<string, JsonElement>(StringComparer.OrdinalIgnoreCase);
+        foreach (var field in body.EnumerateObject())
+        {
+            if (field.Value.ValueKind != JsonValueKind.Null || !known.Contains(field.Name, sent.Comparer))
+            {
+                sent[field.Name] = field.Value;
+            }
+        }
+
+        return sent;
+    }
+
+    private static OperationKind TakeKind(Dictionary<string, JsonElement> sent)
+    {
+        if (!sent.Remove("kind", out var value) || OperationField.Parse("kind", typeof(string), value) is not string { Length: > 0 } name)
+        {
+            var unknown = sent.Keys.Except(OperationKinds.Fields.Select(field => field.Name), sent.Comparer).FirstOrDefault();
+            var problem = unknown is null ? "kind is missing" : $"kind is missing, and there is no field '{unknown}'";
+            throw OperationRefusedException.Malformed($"{problem}. Example: {OperationKinds.All[0].Example(ExampleClusters)}.");
+        }
+
+        // Some generated clients send the name of their enum's member, such as "Break".
+        var found = OperationKinds.All.FirstOrDefault(kind => kind.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return found ?? throw OperationRefusedException.NotPossible(
+            $"There is no kind '{name}'. Use one of {string.Join(", ", OperationKinds.All)}.");
+    }
+
+    private static void AcceptCluster(Dictionary<string, JsonElement> sent)
+    {
+        if (sent.Remove("cluster", out var value))
+        {
+            Rename(sent, "clusters", new[] { OperationField.Parse("cluster", typeof(string), value) });
+        }
+    }
+
+    private static void AcceptClusters(Dictionary<string, JsonElement> sent, OperationKind kind)
+    {
+        if (!sent.Remove("clusters", out var value))
+        {
+            return;
+        }
+
+        if (OperationField.Parse("clusters", typeof(string[]), value) is not string[] { Length: 1 } names || names[0] is null)
+        {
+            throw OperationRefusedException.Malformed($"{kind} takes one name in cluster or clusters. Send a request for each cluster.");
+        }
+
+        Rename(sent, "cluster", names[0]);
+    }
+
+    private static void Rename(Dictionary<string, JsonElement> sent, string name, object value)
+    {
+        if (!sent.TryAdd(name, JsonSerializer.SerializeToElement(value)))
+        {
+            throw OperationRefusedException.Malformed("Send either cluster or clusters, not both.");
+        }
+    }
+}

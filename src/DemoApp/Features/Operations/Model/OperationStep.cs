@@ -1,0 +1,135 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>
+/// One step of an operation: an action, a condition to wait for, or both. The steps of one lane run in order, and lanes run in parallel.
+/// </summary>
+/// <param name="Lane">The cluster that the step concerns.</param>
+/// <param name="Id">Identifies the step in its lane when another version resumes the operation, so it never changes.</param>
+/// <param name="Command">The equivalent kubectl line; null if there is none.</param>
+internal sealed record OperationStep(string Lane, string Id, string Name, string? Command = null)
+{
+    /// <summary>The action. It reports itself as skipped if it finds nothing to do, and fails by throwing.</summary>
+    public Func<StepContext, CancellationToken, Task<StepProgress>>? Act { get; init; }
+
+    /// <summary>
+    /// The condition, checked after the action and on every new state. Its second argument says whether the step was under way before.
+    /// </summary>
+    public Func<ObservedState, bool, StepProgress>? Check { get; init; }
+
+    /// <summary>Says what keeps <see cref="Check"/> from succeeding, as "waiting for …", and the remedy; or null.</summary>
+    public Func<ObservedState, string?>? Obstacle { get; init; }
+
+    /// <summary>
+    /// Runs if the operation fails or is cancelled after this step has begun, and again until it does not throw. It returns what it
+    /// restored, or null.
+    /// </summary>
+    public Func<StepContext, CancellationToken, Task<string?>>? Rollback { get; init; }
+
+    /// <summary>The timeout for the first sign of progress. Without one, only the operation's deadline applies.</summary>
+    public StepTimeout? Timeout { get; init; }
+
+    /// <summary>The rights that the action needs in the lane's cluster.</summary>
+    public ImmutableArray<AccessNeed> Needs { get; init; } = [];
+
+    /// <summary>The writes that the plan lists for this step. By default they follow from <see cref="Needs"/>.</summary>
+    public ImmutableArray<AccessNeed> Writes { get => field.IsDefault ? [.. Needs.Where(need => need.IsWrite)] : field; init; }
+
+    /// <summary>Whether the step has nothing to do now. The plan then omits it, and its action does not run.</summary>
+    public bool IsIdle { get; init; }
+
+    /// <summary>Whether an idle step may get work from what is under way. The plan then lists it, and its action runs.</summary>
+    public bool IsConditional { get; init; }
+
+    /// <summary>The facts that are known before the step runs.</summary>
+    public ImmutableDictionary<string, JsonElement>? Facts { get; init; }
+
+    public StepRole Role => Act is null ? StepRole.Wait : !IsIdle ? StepRole.Write : IsConditional ? StepRole.Conditional : StepRole.Idle;
+
+    public OperationStepView Pending => new(Name, StepStatus.Pending, null, Command) { Id = $"{Lane}/{Id}", Role = Role, Facts = Facts };
+}
+
+/// <summary>Deletes the shop's data in a cluster's full database, and returns the number of deleted keys.</summary>
+/// <param name="mayDeleteOtherKeys">Whether all other keys are deleted too if the database is still nearly full.</param>
+internal delegate Task<long> FreeMemory(string cluster, bool mayDeleteOtherKeys, CancellationToken ct);
+
+/// <summary>What a step acts with: the current state, the commands for its cluster, and the application's services.</summary>
+internal sealed record StepContext(ObservedState World, ClusterCommands Commands, IServiceProvider Services)
+{
+    /// <summary>The id of the operation that the step belongs to.</summary>
+    public string Operation { get; init; } = "";
+
+    /// <summary>Publishes a line of progress while the action runs.</summary>
+    public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>Whether the action may already have run before a restart.</summary>
+    public bool Again { get; init; }
+
+    /// <summary>Whether the action only reports what it would do. Only the steps that remove a federation support that.</summary>
+    public bool IsDryRun { get; init; }
+
+    public T Get<T>() where T : notnull => Services.GetRequiredService<T>();
+
+    /// <summary>Returns a cluster once the watch shows every patch of its rec so far, including one whose reply was lost.</summary>
+    public async Task<ClusterSnapshot> CatchUpWithRecAsync(string name, CancellationToken ct)
+    {
+        long? generation;
+        try
+        {
+            generation = await Commands.ReadRecGenerationAsync(ct);
+        }
+        catch (ApiAnswerException e) when (e.Forbidden)
+        {
+            generation = null;
+        }
+
+        using var states = Get<ObservedStates>().Follow();
+        return await states.Seen.ReadAllAsync(ct).Select(state => state.Cluster(name))
+            .FirstAsync(cluster => cluster.IsListed && !(cluster.Rec?.Generation < generation), ct);
+    }
+}
+
+internal readonly record struct StepProgress(bool UnderWay, bool Over, string? Detail)
+{
+    public static StepProgress Accepted { get; } = Done("accepted by the API server");
+
+    public static StepProgress Seen { get; } = Done("seen");
+
+    public bool HasFailed { get; init; }
+
+    /// <summary>Whether the lane goes on after this failure. The operation still fails.</summary>
+    public bool Continues { get; init; }
+
+    /// <summary>Whether the step fails unless a later state contradicts this one soon, because the watches may disagree briefly.</summary>
+    public bool IsSuspect { get; init; }
+
+    /// <summary>The lane that this step waits for. If that lane fails, this one stops too.</summary>
+    public string? BlockedBy { get; init; }
+
+    public ImmutableDictionary<string, JsonElement>? Facts { get; init; }
+
+    public static StepProgress Waits(string? detail = null) => new(false, false, detail);
+
+    public static StepProgress Goes(string detail) => new(true, false, detail);
+
+    public static StepProgress Done(string? detail) => new(true, true, detail);
+
+    /// <summary>There was nothing to do, or the state passed between two observations.</summary>
+    public static StepProgress Skipped(string? detail = null) => new(false, true, detail);
+
+    /// <summary>The condition can no longer be met.</summary>
+    public static StepProgress Failed(string reason) => new(true, true, reason) { HasFailed = true };
+
+    /// <summary>Someone else has taken back the operation's change of <paramref name="field"/>.</summary>
+    public static StepProgress Reverted(string field, string cluster) =>
+        Waits($"{field} in {cluster} was reverted before it took effect. If Argo CD or Flux manages it, make them ignore that field") with
+        {
+            IsSuspect = true,
+        };
+
+    /// <summary>The step leaves something that the operation's result has to name.</summary>
+    public static StepProgress Left(string what) => Skipped($"left unchanged: {what}") with { Facts = StepFacts.LeftUnchanged.Of(what) };
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>A typed entry in the <c>facts</c> of a step. Results and pages are built from facts, never from a step's sentences.</summary>
+internal sealed record StepFact<T>(string Name)
+{
+    public ImmutableDictionary<string, JsonElement> Of(T value) =>
+        ImmutableDictionary<string, JsonElement>.Empty.Add(Name, JsonSerializer.SerializeToElement(value, JsonSerializerOptions.Web));
+
+    /// <summary>Returns the values in all steps of an operation.</summary>
+    public IEnumerable<T> In(OperationView view) => In(view.Steps);
+
+    public IEnumerable<T> In(IEnumerable<OperationStepView> steps) => steps.Select(Read).OfType<T>();
+
+    private object? Read(OperationStepView step)
+    {
+        try
+        {
+            return step.Facts?.TryGetValue(Name, out var value) == true ? value.Deserialize<T>(JsonSerializerOptions.Web) : null;
+        }
+        catch (JsonException)
+        {
+            // Operations are stored in ConfigMaps, which others can edit.
+            return null;
+        }
+    }
+}
+
+/// <summary>The facts that belong to no single kind.</summary>
+internal static class StepFacts
+{
+    /// <summary>Names something that the step leaves for a person to handle.</summary>
+    public static StepFact<string> LeftUnchanged { get; } = new("leftUnchanged");
+
+    /// <summary>Marks a step that timed out for a known reason. Its detail has the remedy, and trying again would not help.</summary>
+    public static StepFact<bool> Blocked { get; } = new("blocked");
+}

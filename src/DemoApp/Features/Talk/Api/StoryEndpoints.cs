@@ -1,0 +1,47 @@
+using DemoApp.Features.Operations.Api;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
+using DemoApp.Platform.Edge;
+
+namespace DemoApp.Features.Talk.Api;
+
+/// <summary>The services of stories, and their routes below <c>/api/v1/operations</c>.</summary>
+internal static class StoryEndpoints
+{
+    public static IServiceCollection AddStories(this IServiceCollection services) => services
+        .AddSingleton<StoryRunner>()
+        .AddSingleton<StoryMailbox>();
+
+    public static void MapStories(RouteGroupBuilder everyone, RouteGroupBuilder presenter)
+    {
+        everyone.MapPost("/{id}/stage", ReportStageAsync).RequireSameOrigin().Accepts<StageReport>("application/json")
+            .Produces<OperationView>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
+            .WithSummary("Notifies a rehearsal that the stage page is open. The page calls this itself.");
+        MapCommand("pause", StoryCommand.Pause).WithSummary("Pauses a story until resume or next is called. A running act continues.");
+        MapCommand("resume", StoryCommand.Resume)
+            .WithSummary("Resumes a paused story where it was, without skipping a pause between two acts.");
+        MapCommand("next", StoryCommand.Next).WithSummary("Resumes a story: the next act starts without a pause.");
+
+        RouteHandlerBuilder MapCommand(string path, StoryCommand command) => presenter
+            .MapPost($"/{{id}}/{path}", (string id, StoryMailbox mailbox, CancellationToken ct) => mailbox.SendAsync(id, command, ct))
+            .ProducesProblem(404);
+    }
+
+    private static async Task<OperationView> ReportStageAsync(string id, HttpContext http, StoryMailbox mailbox, TimeProvider time)
+    {
+        var report = await http.Request.BodyAsync<StageReport>();
+        if (report is not { Width: > 0 and <= StageReport.Largest, Height: > 0 and <= StageReport.Largest })
+        {
+            throw OperationRefusedException.Malformed($"width and height must be whole numbers from 1 to {StageReport.Largest}.");
+        }
+
+        var stage = new StageSight(time.GetUtcNow(), report.Phones, report.Width, report.Height);
+        return await mailbox.SendAsync(id, stage, http.RequestAborted);
+    }
+}
+
+/// <param name="Phones">Whether phones can open the address on the stage.</param>
+internal sealed record StageReport(bool Phones, int Width, int Height)
+{
+    public const int Largest = 100_000;
+}

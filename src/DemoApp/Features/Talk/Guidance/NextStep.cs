@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Talk.Guidance;
+
+/// <summary>What to do next about one cluster.</summary>
+/// <param name="Advice">Says why, in one or two sentences. It is empty while an operation runs.</param>
+internal sealed record NextStep(string Advice)
+{
+    public static NextStep None { get; } = new("");
+
+    /// <summary>The sensible next action. Null while there is nothing to do but wait, or the guards allow nothing.</summary>
+    public NextAction? Action { get; init; }
+
+    /// <summary>Names what is going on instead of an action, such as "Waiting for the pods".</summary>
+    public string? Waiting { get; init; }
+
+    /// <summary>The commands that do the same as the action, or that show what is being waited for.</summary>
+    public ImmutableArray<string> Kubectl { get; init; } = [];
+
+    /// <summary>Further actions that the guards allow.</summary>
+    public ImmutableArray<NextAction> Others { get; init; } = [];
+}
+
+/// <param name="Name">The name of the step on every screen, such as "Fail over".</param>
+/// <param name="Label">The name with its target, such as "Fail over to demo-clusterb".</param>
+/// <param name="Request">The body for POST /api/v1/operations. A break may also need a confirmation.</param>
+internal sealed record NextAction(string Name, string Label, OperationRequest Request)
+{
+    /// <summary>Has the same effect, for a caller who lacks the rights for the request.</summary>
+    public OperationRequest? Fallback { get; init; }
+}
+
+/// <summary>The one name of each step, for buttons and for the marks on a timeline.</summary>
+internal static class StepNames
+{
+    public const string Break = "Break";
+    public const string FailOver = "Fail over";
+    public const string FailBack = "Fail back";
+    public const string Repair = "Repair";
+    public const string EndFault = "End fault";
+    public const string Reset = "Reset";
+    public const string Again = "Again";
+    public const string Play = "Play";
+}

@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.ComponentModel;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Guidance;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Talk.Lessons;
+
+/// <summary>Plays a <see cref="LessonScript"/>: a failure that the shop survives, its remedy, and a measured result.</summary>
+internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
+{
+    /// <summary>The mark that keeps the default cluster the same after a restart.</summary>
+    private const string ClusterMark = "cluster";
+
+    public override string Description =>
+        "causes a failure that the shop survives, heals it, and ends with measured figures. Other failures are refused meanwhile.";
+
+    public override OperationSubject Subject => OperationSubject.Lesson;
+
+    public override string Act => Name;
+
+    /// <summary>Each operation that it starts has the deadline, and each of its waits has a timeout.</summary>
+    public override bool HasDeadline => false;
+
+    public override OperationVerbs Verbs(string clusters) =>
+        new($"Play a lesson in {clusters}", $"Playing a lesson in {clusters}", $"Played a lesson in {clusters}");
+
+    public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) => states.RediscoverAsync(ct);
+
+    public override OperationRequest Example(IReadOnlyList<string> clusters) => new LessonRequest(LessonScript.All[0].Id, clusters[0]);
+
+    public override bool IsValid(OperationView view) => view is { Story: null, Lesson.IsSound: true };
+
+    /// <summary>Says why this setup can never play a lesson, or returns null.</summary>
+    public static string? WhyNever(LessonScript script, ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.IsCauseHidden)
+        {
+            return "It would name a cause that the room is to find.";
+        }
+
+        return cluster.HasKubernetes ? script.WhyNever(cluster, world) : "It needs Redis Enterprise on Kubernetes.";
+    }
+
+    public override OperationDraft Draft(LessonRequest request, ObservedState world)
+    {
+        var script = LessonScript.Find(request.Lesson)
+            ?? throw OperationRefusedException.NotPossible($"There is no lesson '{request.Lesson}'. Use one of {LessonScript.Ids}.");
+        var ending = LessonHistory.FindCurrent(world) is { Lesson: { } previous } ? previous.Ending : OutageStatus.Find(world).Ending;
+        var cluster = world.Cluster(
+            request.Marks?.GetValueOrDefault(ClusterMark) ?? request.Cluster ?? ending?.Cluster ?? world.Clusters[0].Name);
+        var steps = script.Steps.Select(step => ToStep(step, cluster.Name, world));
+        var draft = new OperationDraft([cluster.Name], [.. steps], [script.Summary])
+        {
+            Marks = ImmutableDictionary<string, string>.Empty.Add(ClusterMark, cluster.Name),
+            Initialize = view => view with
+            {
+                Lesson = new(script.Id, script.Title, cluster.Name, script.Title, script.Summary) { Ending = ending },
+            },
+        };
+        if ((WhyNever(script, cluster, world) ?? WhyNotNow(world)) is { } obstacle)
+        {
+            return draft with { Refusal = Refuse(obstacle) with { Operation = world.Running.FirstOrDefault()?.Id } };
+        }
+
+        var failure = script.Failure(cluster.Name, world).Draft(world);
+        var requests = script.Steps.Select(step => step.Request?.Invoke(cluster.Name, world)).OfType<OperationRequest>();
+        return draft with
+        {
+            Plan = Plan(script, cluster, failure, world),
+            Refusal = RefusalOf(failure, script, cluster, world),
+            Starts = [.. requests.SelectMany(child => child.Draft(world).Steps), .. failure.Starts],
+        };
+    }
+
+    public override string Result(OperationView view, string time) => view switch
+    {
+        { Lesson: null } => base.Result(view, time),
+        { Status: OperationStatus.Succeeded } => $"{view.Lesson.Headline} {view.Lesson.Text}",
+        { Status: OperationStatus.Failed } => $"{view.Lesson.Title} stopped early. {view.Lesson.Text}",
+        _ => base.Result(view, time),
+    };
+
+    private static OperationStep ToStep(LessonStep step, string cluster, ObservedState world) => new(cluster, step.Id, step.Name)
+    {
+        IsIdle = step == LessonScript.UndoFailover && step.Request!(cluster, world) is null,
+        Act = (context, ct) => context.Get<LessonRunner>().RunAsync(step, context, ct),
+        Rollback = step.Id == LessonScript.FailureStep ? (context, _) => context.Get<LessonRunner>().HealAsync(context.Operation) : null,
+    };
+
+    private static ImmutableArray<PlanLine> Plan(
+        LessonScript script, ClusterSnapshot cluster, OperationDraft failure, ObservedState world) =>
+    [
+        .. PlanLine.If(
+            LessonScript.UndoFailover.Request!(cluster.Name, world) is not null,
+            "It first undoes the failover with a reset: every shop returns to the database in its own cluster."),
+        $"In {cluster.Name}: {script.Summary}",
+        .. failure.Plan.Where(line => line.IsWarning),
+        "Until it ends, other failures are refused. If it stops early, DemoApp still heals what it has caused.",
+    ];
+
+    private static string? WhyNotNow(ObservedState world)
+    {
+        if (world.Running is [var running, ..])
+        {
+            return OperationGuards.Busy(running, running.Id).Detail;
+        }
+
+        return world.FindUnsettled() is { } why ? $"A lesson needs healthy clusters. {why}" : null;
+    }
+
+    /// <summary>A lesson is about a failure that the shop survives, so it takes no confirmation for one that it may not.</summary>
+    private static OperationRefusal? RefusalOf(OperationDraft failure, LessonScript script, ClusterSnapshot cluster, ObservedState world)
+    {
+        if (script.Failure(cluster.Name, world) is KillPodsRequest && failure.StopsTestdb)
+        {
+            return Refuse($"{cluster.Name} would lose its quorum with one pod.");
+        }
+
+        return failure.Refusal is { } refusal ? Refuse(refusal.Risk ?? refusal.Detail) : null;
+    }
+
+    private static OperationRefusal Refuse(string why) => OperationRefusal.Conflict("The lesson cannot start", why);
+}
+
+internal sealed record LessonRequest(
+    [Description("lose-one-pod, break-prepared or cut-the-link.")] string Lesson,
+    [Description("the cluster that fails; by default that of the last outage, or else the first.")] string? Cluster = null)
+    : OperationRequest;

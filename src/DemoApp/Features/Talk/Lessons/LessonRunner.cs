@@ -1,0 +1,214 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+
+namespace DemoApp.Features.Talk.Lessons;
+
+/// <summary>Does the steps of a lesson. What a step finds goes into the operation.</summary>
+internal sealed class LessonRunner(
+    OperationLog log, OperationEngine engine, OperationStore store, ObservedStates states, ILessonMeter meter, TimeProvider time)
+{
+    private const string Interrupted = "DemoApp was interrupted, so it could not measure the whole lesson";
+    private const int MaxSamples = 200;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(30), MeetTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>On a busy machine, one slow probe makes the guards refuse for a moment.</summary>
+    private static readonly TimeSpan RefusalTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>A reset that has cancelled the lesson starts within this time, and then heals instead of the time limit.</summary>
+    private static readonly TimeSpan HealDelay = TimeSpan.FromSeconds(2);
+
+    private static readonly StepFact<RunFigures> Outage = new("outage");
+    private static readonly StepFact<VisitCounts> Counts = new("counts");
+
+    /// <summary>It outlasts a step, because a laptop may also fall asleep between two. Only one lesson plays at a time.</summary>
+    private DateTimeOffset awakeAt;
+
+    public async Task<StepProgress> RunAsync(LessonStep step, StepContext context, CancellationToken ct)
+    {
+        // No lesson resumes, because its figures would have a gap. So none goes on into a failure when the presenter may be gone.
+        if (context.Again)
+        {
+            return StepProgress.Failed(Interrupted);
+        }
+
+        var id = context.Operation;
+        var request = step.Request?.Invoke(Lesson(id).Cluster, context.World);
+        if (step.Goal == StepGoal.Operation && request is null)
+        {
+            return StepProgress.Skipped("not needed");
+        }
+
+        if (step.Caption is var (headline, text))
+        {
+            Change(id, lesson => lesson with { Headline = headline, Text = text });
+        }
+
+        var began = time.GetTimestamp();
+        while (true)
+        {
+            if (LessonHistory.FindInterference(log.Find(id)!, states.Current with { AllOperations = log.Current }) is { } interference)
+            {
+                return StepProgress.Failed(interference);
+            }
+
+            var waited = time.GetElapsedTime(began);
+            var counts = await CountAsync(id, step.Counting, waited, ct);
+            if (HasSlept(id))
+            {
+                return StepProgress.Failed(Interrupted);
+            }
+
+            var progress = step.Goal switch
+            {
+                StepGoal.Operation => await FollowAsync(id, step, request!, waited, ct),
+                StepGoal.Hold => waited >= Scale(step.Seconds) ? StepProgress.Done(null) : StepProgress.Waits(),
+                StepGoal.CountsMeet => CheckCounts(id, counts, waited),
+                _ when !meter.IsBetweenRuns => WaitForReport(waited),
+                StepGoal.Outage => await ReadOutageAsync(id, ct),
+                _ => await JudgeAsync(id, ct),
+            };
+            if (progress.HasFailed || (progress.Over && step.Counting == Counting.None))
+            {
+                return progress;
+            }
+
+            if (progress.Over && counts is not null)
+            {
+                return progress with { Facts = Counts.Of(counts) };
+            }
+
+            if (progress.Over && waited > MeetTimeout)
+            {
+                return StepProgress.Failed("A shop does not answer, so the counts cannot be read");
+            }
+
+            await Task.Delay(step.Counting == Counting.None ? PollInterval : Scale(seconds: 1), time, ct);
+        }
+    }
+
+    /// <summary>Brings the time limit of its failure forward, so that a lesson that stops early heals what it has caused.</summary>
+    /// <returns>What will happen; null if nothing has to.</returns>
+    public async Task<string?> HealAsync(string id)
+    {
+        // After an emergency stop, a person decides what happens next.
+        if (log.Stop is not null
+            || FindChild(id, LessonScript.FailureStep) is not { TimeLimit: { Status: TimeLimitStatus.Waiting } limit } failure)
+        {
+            return null;
+        }
+
+        await store.SaveLimitAsync(failure.Id, limit with { At = time.GetUtcNow() + HealDelay });
+        return $"DemoApp will now {limit.Action}";
+    }
+
+    private static string KeyOf(string id, string step) => $"lesson {id}: {step}";
+
+    private static StepProgress WaitForReport(TimeSpan waited) =>
+        waited > ReportTimeout ? StepProgress.Failed("Not every cluster is healthy") : StepProgress.Waits();
+
+    /// <summary>It reads the wall clock, because a monotonic one may stand still while a laptop sleeps.</summary>
+    private bool HasSlept(string id)
+    {
+        var (now, startedAt) = (time.GetUtcNow(), log.Find(id)!.StartedAt);
+        var gap = now - (awakeAt > startedAt ? awakeAt : startedAt);
+        awakeAt = now;
+        return gap > Unattended.MaxGap;
+    }
+
+    /// <summary>Starts the step's operation, with the same guards and audit as a presenter's, and waits for its end.</summary>
+    private async Task<StepProgress> FollowAsync(
+        string id, LessonStep step, OperationRequest request, TimeSpan waited, CancellationToken ct)
+    {
+        try
+        {
+            var caller = new OperationCaller($"{log.Find(id)!.By} (lesson)") { Parent = id, IsAutomatic = true };
+            return (FindChild(id, step.Id) ?? await engine.StartAsync(request, caller, KeyOf(id, step.Id), ct)) switch
+            {
+                { IsRunning: true } => StepProgress.Waits(),
+                { Status: OperationStatus.Succeeded } child => StepProgress.Done($"operation {child.Id}"),
+                var child => StepProgress.Failed($"{child.Verbs.Title}: {child.Result}"),
+            };
+        }
+        catch (OperationRefusedException e)
+        {
+            return waited > RefusalTimeout ? StepProgress.Failed(e.Message) : StepProgress.Waits();
+        }
+    }
+
+    private StepProgress CheckCounts(string id, VisitCounts? counts, TimeSpan waited) =>
+        counts?.CountMissing(CountsAfter(id, LessonScript.ApartStep)!) == 0 || waited > MeetTimeout
+            ? StepProgress.Done(null) : StepProgress.Waits();
+
+    /// <summary>Makes DemoApp's own visits, and adds the databases' counts to the lesson.</summary>
+    private async Task<VisitCounts?> CountAsync(string id, Counting counting, TimeSpan waited, CancellationToken ct)
+    {
+        if (counting == Counting.None)
+        {
+            return null;
+        }
+
+        var (world, cluster) = (states.Current, Lesson(id).Cluster);
+        // The lesson's shop gets twice the visits, because equal counts would hide the drift. A step's first sample has none,
+        // because it follows the last one of the step before at once.
+        string[] shops = counting == Counting.ReadAndVisit && waited >= PollInterval ? [.. world.Names, cluster] : [];
+        var visits = await Task.WhenAll(shops.Select(shop => meter.VisitAsync(shop, ct)));
+        var counts = await meter.ReadCountsAsync(ct);
+        var seconds = Math.Round((time.GetUtcNow() - log.Find(id)!.StartedAt).TotalSeconds, 2);
+        var isCut = world.Diagnose(cluster).Facts.Faults.Contains(NetworkFaults.LinkCut);
+        Change(id, lesson => lesson with
+        {
+            OwnVisits = lesson.OwnVisits + visits.Length,
+            OwnVisitsFailed = lesson.OwnVisitsFailed + visits.Count(succeeded => !succeeded),
+            Counts = counts is null ? lesson.Counts : [.. lesson.Counts.TakeLast(MaxSamples - 1), new(seconds, isCut, counts.Totals)],
+        });
+        return counts;
+    }
+
+    private async Task<StepProgress> ReadOutageAsync(string id, CancellationToken ct)
+    {
+        // The lesson's own run is about to become the latest, so the ending has to name its report.
+        if (Lesson(id).Ending is { Report: null } ending && await meter.ReadLastRunAsync(ending.Cluster, ct) is { } last)
+        {
+            Change(id, lesson => lesson with { Ending = ending with { Report = last.Report } });
+        }
+
+        return await meter.FindOutageAsync(Lesson(id).Cluster, ct) is { } outage
+            ? StepProgress.Done($"report {outage.Report}") with { Facts = Outage.Of(outage) }
+            : StepProgress.Skipped("this cluster has had no full outage");
+    }
+
+    private async Task<StepProgress> JudgeAsync(string id, CancellationToken ct)
+    {
+        var operation = log.Find(id)!;
+        if (await meter.ReadLastRunAsync(Lesson(id).Cluster, ct) is not { } run || run.BeganAt < operation.StartedAt)
+        {
+            return StepProgress.Failed("No report was recorded");
+        }
+
+        var measured = new LessonMeasurements(run, Outage.In(operation).FirstOrDefault())
+        {
+            AtCut = CountsAfter(id, LessonScript.FailureStep),
+            Apart = CountsAfter(id, LessonScript.ApartStep),
+            AtEnd = Counts.In(operation).LastOrDefault(),
+        };
+        Change(id, lesson => LessonScript.Find(lesson.Id)!.Judge(lesson, measured));
+        return StepProgress.Done($"report {run.Report}");
+    }
+
+    /// <summary>A fast lab shortens the time in which the room looks, but not below a quarter.</summary>
+    private TimeSpan Scale(int seconds) => TimeSpan.FromSeconds(seconds * Math.Clamp(states.Current.Pace, 0.25, 1));
+
+    private VisitCounts? CountsAfter(string id, string step) =>
+        Counts.In(log.Find(id)!.Steps.Where(view => view.Id == $"{Lesson(id).Cluster}/{step}")).FirstOrDefault();
+
+    private OperationView? FindChild(string id, string step) => log.Find(IdempotencyKeys.IdOf(KeyOf(id, step)));
+
+    private LessonView Lesson(string id) => log.Find(id)!.Lesson!;
+
+    private void Change(string id, Func<LessonView, LessonView> change) =>
+        log.Change(id, view => view with { Lesson = change(view.Lesson!) });
+}

@@ -1,0 +1,186 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Talk.Lessons;
+
+/// <summary>A short lesson about a failure that the shop survives. Its steps start ordinary operations.</summary>
+/// <param name="Summary">Says what will happen, before it starts.</param>
+internal sealed record LessonScript(string Id, string Title, string Summary)
+{
+    public const string FailureStep = "failure", ApartStep = "apart";
+
+    public static readonly LessonStep UndoFailover = new("undo-failover", "undo the failover", StepGoal.Operation)
+    {
+        Caption = ("First, the failover is undone.", "Every shop returns to the database in its own cluster."),
+        Request = (_, world) => world.Routes.Any(route => route.Service != TestdbRoute.Own) ? ResetKind.Request : null,
+    };
+
+    public static ImmutableArray<LessonScript> All { get; } = [LoseOnePod(), BreakPrepared(), CutTheLink()];
+
+    public static string Ids => string.Join(", ", All.Select(script => script.Id));
+
+    /// <summary>All steps, with those that every lesson begins and ends with.</summary>
+    public required ImmutableArray<LessonStep> Steps
+    {
+        get;
+        init => field =
+        [
+            new("outage", "read the figures of the last outage", StepGoal.Outage), UndoFailover, .. value,
+            new("verdict", "read the lesson's figures", StepGoal.Verdict),
+        ];
+    }
+
+    /// <summary>Says why a setup can never play it, or returns null.</summary>
+    public Func<ClusterSnapshot, ObservedState, string?> WhyNever { get; init; } = (_, _) => null;
+
+    /// <summary>Returns the clusters that its failure is in.</summary>
+    public Func<string, ObservedState, string[]> Targets { get; init; } = (cluster, _) => [cluster];
+
+    /// <summary>Returns whether its own failure explains all of an incident in one of those.</summary>
+    public required Func<ClusterIncident, bool> Explains { get; init; }
+
+    /// <summary>Returns whether the routes are still as the lesson needs them. Somebody may change one with kubectl.</summary>
+    public Func<string, ObservedState, bool> HasItsRoutes { get; init; } = (cluster, world) =>
+        world.Diagnose(cluster).OpenIncident is null || world.Routes.All(route => route.Service == TestdbRoute.Own);
+
+    public required Func<LessonView, LessonMeasurements, LessonView> Judge { get; init; }
+
+    public static LessonScript? Find(string? id) => All.FirstOrDefault(script => script.Id == id);
+
+    public OperationRequest Failure(string cluster, ObservedState world) =>
+        Steps.Single(step => step.Id == FailureStep).Request!(cluster, world)!;
+
+    private static LessonScript LoseOnePod() =>
+        new("lose-one-pod", "Lose one pod", "One database pod is deleted. The others keep the quorum, and it returns without a person.")
+        {
+            Steps =
+            [
+                new(FailureStep, "delete one pod, and wait until it is back", StepGoal.Operation)
+                {
+                    Caption = ("One pod is lost. The others are a quorum.", "They take over, and the pod returns without a person."),
+                    Request = (cluster, _) => new KillPodsRequest(cluster, Pods: 1),
+                },
+            ],
+            Explains = incident => incident is { Recovery: false, LostPods: <= 1, Faults: [] },
+            Judge = LessonVerdict.OfLostPod,
+        };
+
+    private static LessonScript BreakPrepared() =>
+        new("break-prepared", "Break it again, prepared", "The failover is set up first. Then all database pods are deleted, and repaired.")
+        {
+            Steps =
+            [
+                new("failover", "set up the failover", StepGoal.Operation)
+                {
+                    Caption = ("This time, the failover comes first.", "The shop gets a route to another cluster before anything breaks."),
+                    Request = (cluster, world) => FederateKind.Failovers(cluster, world).FirstOrDefault(),
+                },
+                new(FailureStep, "break the cluster, and wait until its pods are back", StepGoal.Operation)
+                {
+                    Caption = ("The same break, with the failover in place.", "All database pods are deleted again. Refresh the shop."),
+                    Request = (cluster, _) => new BreakRequest([cluster], TimeLimit: "600", Then: RepairKind.Id),
+                },
+                new("hold", "let the room look", StepGoal.Hold) { Seconds = 5 },
+                new("repair", "repair the database", StepGoal.Operation)
+                {
+                    Caption = ("The repair needs no hurry.", "The shop's route still includes another cluster."),
+                    Request = (cluster, world) => world.Serves(cluster) ? null : new RepairRequest(cluster),
+                },
+                new("reset", "undo the failover again", StepGoal.Operation) { Request = (_, _) => ResetKind.Request },
+            ],
+            WhyNever = (cluster, world) => FederateKind.Failovers(cluster.Name, world).Any() ? null : "It needs a second cluster.",
+            Explains = incident => incident.Faults is [],
+            HasItsRoutes = (cluster, world) => world.Diagnose(cluster) is not { OpenIncident.Recovery: true, Facts.IsDatabaseDown: true }
+                || world.Route(cluster).Service != TestdbRoute.Own,
+            Judge = LessonVerdict.OfPreparedBreak,
+        };
+
+    private static LessonScript CutTheLink() =>
+        new("cut-the-link", "Cut the link", "Replication is cut for a moment. Each database counts visits alone, until the link returns.")
+        {
+            Steps =
+            [
+                new("together", "count visits while the link works", StepGoal.Hold)
+                {
+                    Caption = ("Every database has the same count.", "Each visit is a write, and replication carries it to the others."),
+                    Seconds = 5,
+                    Counting = Counting.ReadAndVisit,
+                },
+                new(FailureStep, "cut the replication link", StepGoal.Operation)
+                {
+                    Request = (cluster, world) => new FaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut, TimeLimit: "120"),
+                    Counting = Counting.Read,
+                },
+                new(ApartStep, "count visits while the link is cut", StepGoal.Hold)
+                {
+                    Caption = ("Now each database counts alone.", "The link is cut, and Active-Active takes writes on both sides."),
+                    Seconds = 20,
+                    Counting = Counting.ReadAndVisit,
+                },
+                new("end-fault", "restore the link", StepGoal.Operation)
+                {
+                    Caption = ("The link returns.", "Each database now sends what the others have missed."),
+                    Request = (cluster, world) => new EndFaultRequest(EndsOfLink(cluster, world), NetworkFaults.LinkCut),
+                    Counting = Counting.Read,
+                },
+                new("meet", "wait until the counts meet", StepGoal.CountsMeet) { Counting = Counting.Read },
+                new("hold", "let the room look", StepGoal.Hold) { Seconds = 5, Counting = Counting.Read },
+            ],
+            WhyNever = (cluster, world) => world.Clusters.Length < 2
+                ? "It needs a second cluster."
+                : FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(cluster, world.Clusters, world.IsLab),
+            Targets = EndsOfLink,
+            Explains = incident => incident is { Recovery: false, LostPods: 0, Faults: [] or [NetworkFaults.LinkCut] },
+            Judge = LessonVerdict.OfCutLink,
+        };
+
+    /// <summary>A real cut stops replication in both directions. The lab's stops only one, so each end needs a fault.</summary>
+    private static string[] EndsOfLink(string cluster, ObservedState world) =>
+        world.IsLab ? [.. world.Names.Prepend(cluster).Distinct()] : [cluster];
+}
+
+internal sealed record LessonStep(string Id, string Name, StepGoal Goal)
+{
+    /// <summary>What the room reads from this step on.</summary>
+    public (string Headline, string Text)? Caption { get; init; }
+
+    /// <summary>Returns the operation that the step starts in a cluster, or null if it is not needed.</summary>
+    public Func<string, ObservedState, OperationRequest?>? Request { get; init; }
+
+    /// <summary>How long a hold lasts at the pace of real clusters.</summary>
+    public int Seconds { get; init; }
+
+    public Counting Counting { get; init; }
+}
+
+/// <summary>What ends a step.</summary>
+internal enum StepGoal
+{
+    /// <summary>The last run has ended, and the figures to compare with are read.</summary>
+    Outage,
+
+    /// <summary>The step's operation has succeeded.</summary>
+    Operation,
+
+    /// <summary>The step's seconds have passed.</summary>
+    Hold,
+
+    /// <summary>Every database has the visits that were made while the link was cut, or a minute has passed.</summary>
+    CountsMeet,
+
+    /// <summary>The lesson's own run has ended, and is judged.</summary>
+    Verdict,
+}
+
+/// <summary>What a step does about the counts of visits while it waits.</summary>
+internal enum Counting
+{
+    None,
+    Read,
+    ReadAndVisit,
+}

@@ -1,0 +1,139 @@
+using System.Globalization;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Platform.Settings;
+
+namespace DemoApp.Features.Talk.Lessons;
+
+/// <summary>Turns what a lesson has measured into its figures, and says so if they contradict its announcement. Pure.</summary>
+internal static class LessonVerdict
+{
+    /// <summary>If the lost pod served the database, requests fail until another pod has taken over. A longer gap is an outage.</summary>
+    private const int MaxTakeoverSeconds = 5;
+
+    public static LessonView OfLostPod(LessonView view, LessonMeasurements measured)
+    {
+        var seconds = measured.Run.DowntimeSeconds;
+        var (headline, text) = seconds switch
+        {
+            0 => ("One lost pod cost no downtime.", "The other pods kept the quorum, and the pod returned without a person."),
+            <= MaxTakeoverSeconds => (
+                $"One lost pod cost {seconds} {(seconds == 1 ? "second" : "seconds")}.",
+                "Another pod took over, and the lost one returned without a person."),
+            _ => ($"One lost pod took the shop down for {Duration(seconds)}.", "A takeover should cost only a few seconds."),
+        };
+        view = view with { Headline = headline, Text = text, AsAnnounced = seconds <= MaxTakeoverSeconds };
+        return Compare(view, measured, outageTitle: "All pods lost", title: "One pod lost");
+    }
+
+    public static LessonView OfPreparedBreak(LessonView view, LessonMeasurements measured)
+    {
+        var seconds = measured.Run.DowntimeSeconds;
+        var (headline, text) = seconds == 0
+            ? ("Prepared, losing all pods cost no downtime.", "The failover was in place, so another cluster served the shop.")
+            : ($"Prepared, the shop was still down for {Duration(seconds)}.", "The failover should have left no gap.");
+        view = view with { Headline = headline, Text = text, AsAnnounced = seconds == 0 };
+        return Compare(view, measured, outageTitle: "Unprepared", title: "Prepared");
+    }
+
+    public static LessonView OfCutLink(LessonView view, LessonMeasurements measured)
+    {
+        var (atCut, apart, atEnd) = (measured.AtCut!, measured.Apart!, measured.AtEnd!);
+        var missing = atEnd.CountMissing(apart);
+        var downtime = Math.Max(measured.Run.MaxDowntimeSeconds, Math.Min(view.OwnVisitsFailed, 1));
+        var problem = FindProblem(view.Cluster, apart, missing, downtime);
+        var writes = apart.Clusters.Select(name => (Name: name, Count: apart.Own(name) - atCut.Own(name))).ToArray();
+        var cut = view.Counts.Where(sample => sample.IsCut).Select(sample => sample.Seconds).DefaultIfEmpty().ToArray();
+        var cutFor = Duration((long)Math.Round(cut[^1] - cut[0]));
+        var shops = downtime == 0 ? "no shop had downtime" : $"a shop was down for {Duration(downtime)}";
+        var counted = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
+        return view with
+        {
+            Headline = problem ?? "The counts drifted apart, and met again.",
+            Text = $"Replication was cut for {cutFor}, and {shops}. Visits during the cut: {counted}.",
+            AsAnnounced = problem is null,
+            Figures =
+            [
+                .. writes.Select(shop => Count($"writes.{shop.Name}", shop.Count, $"writes in {shop.Name}")),
+                Downtime("shopDowntimeSeconds", downtime, "shop downtime") with { IsMain = false },
+                Count("commonTotal", atEnd.CommonTotal, "visits in each database") with { IsMain = true },
+                Count("writesLost", missing, missing == 0 ? "visits lost" : "visits lost or still missing") with { IsMain = true },
+            ],
+            Timelines = [new(view.Title, measured.Run.Report, view.Cluster)],
+        };
+    }
+
+    private static string? FindProblem(string cluster, VisitCounts apart, long missing, long downtime)
+    {
+        if (missing > 0)
+        {
+            return $"The counts did not meet: {Number(missing)} missing.";
+        }
+
+        if (apart.Clusters.Any(other => other != cluster && apart.Of(cluster, other) >= apart.Own(cluster)))
+        {
+            return "The counts did not drift apart: replication went on.";
+        }
+
+        return downtime > 0 ? $"The counts met, but a shop was down for {Duration(downtime)}." : null;
+    }
+
+    /// <summary>Puts the lesson beside the outage. Downtime is the figure, because it is measured with or without a room.</summary>
+    private static LessonView Compare(LessonView view, LessonMeasurements measured, string outageTitle, string title)
+    {
+        var (run, outage) = (measured.Run, measured.Outage);
+        var downtime = Downtime("shopDowntimeSeconds", run.DowntimeSeconds, LabelOf(title));
+        var failed = Count("failedRequests", run.FailedRequests, $"of {Number(run.Requests)} requests failed now");
+        var timeline = new LessonTimeline(title, run.Report, view.Cluster);
+        view = view with { Text = $"{view.Text}{DescribeRequests(run, outage)}" };
+        if (outage is null)
+        {
+            return view with { Figures = [downtime, failed], Timelines = [timeline] };
+        }
+
+        return view with
+        {
+            Figures =
+            [
+                Downtime("shopDowntimeSecondsInOutage", outage.DowntimeSeconds, LabelOf(outageTitle)), downtime,
+                Count("failedRequestsInOutage", outage.FailedRequests, $"of {Number(outage.Requests)} failed in the outage"), failed,
+            ],
+            Timelines = [new(outageTitle, outage.Report, view.Cluster), timeline],
+        };
+
+        static string LabelOf(string title) => $"shop downtime, {title.ToLowerInvariant()}";
+    }
+
+    private static string DescribeRequests(RunFigures run, RunFigures? outage)
+    {
+        if (run.Requests == 0)
+        {
+            return "";
+        }
+
+        var now = $"{Number(run.FailedRequests)} of {Number(run.Requests)}";
+        return outage is { Requests: > 0 }
+            ? $" Failed requests: {Number(outage.FailedRequests)} of {Number(outage.Requests)} before, {now} now."
+            : $" {now} requests failed.";
+    }
+
+    private static LessonFigure Downtime(string id, long seconds, string label) => new(id, seconds, label, Duration(seconds), IsMain: true);
+
+    private static LessonFigure Count(string id, long count, string label) => new(id, count, label, Number(count), IsMain: false);
+
+    private static string Duration(long seconds) => DurationText.ForPeople(seconds);
+
+    private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
+}
+
+/// <param name="Run">The lesson's own run.</param>
+/// <param name="Outage">The last full outage of the same cluster; null if it has had none.</param>
+internal sealed record LessonMeasurements(RunFigures Run, RunFigures? Outage)
+{
+    /// <summary>The counts when the link had just been cut. Only the cut link has counts.</summary>
+    public VisitCounts? AtCut { get; init; }
+
+    /// <summary>The counts just before the link returned.</summary>
+    public VisitCounts? Apart { get; init; }
+
+    public VisitCounts? AtEnd { get; init; }
+}

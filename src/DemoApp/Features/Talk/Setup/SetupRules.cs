@@ -1,0 +1,142 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
+using DemoApp.Redis;
+using static DemoApp.Features.Talk.Setup.CheckStatus;
+
+namespace DemoApp.Features.Talk.Setup;
+
+/// <summary>Turns what the plans' guards say about the observed state into the lines of the setup check.</summary>
+internal static class SetupRules
+{
+    public static SetupCheck ApiServer(ClusterSnapshot cluster)
+    {
+        if (!cluster.Connected)
+        {
+            return new(cluster.Name, "api", Fail, "The API server does not respond.", BreakGuard.Unreachable(cluster).Detail);
+        }
+        if (!cluster.NotAllowed.IsEmpty)
+        {
+            return Permissions(cluster.Name, "watch", "watch the cluster", new([.. cluster.NotAllowed]));
+        }
+        if (!cluster.Stale.IsEmpty)
+        {
+            return new(cluster.Name, "api", Fail, "The cluster cannot be watched.", OperationGuards.StaleData(cluster).Detail);
+        }
+        return new(cluster.Name, "api", Pass, "The API server responds.");
+    }
+
+    public static SetupCheck? Namespace(ClusterSettings cluster) => cluster.NamespaceWarning is { } warning
+        ? new(cluster.Name, "namespace", Warn, warning, $"To change it, set --namespace or {cluster.Section}:Namespace.") : null;
+
+    public static SetupCheck Rec(ClusterSnapshot cluster)
+    {
+        if (BreakGuard.OfRecovery(cluster) is { } refusal)
+        {
+            return new(cluster.Name, "rec", Fail, $"A break of the rec {cluster.RecName} would be refused.", refusal.Detail);
+        }
+
+        var licence = cluster.Rec!.License is { Length: > 0 } ? "its licence is valid" : "it does not report its licence";
+        var summary =
+            $"The rec {cluster.RecName} in namespace {cluster.Namespace} is in state {cluster.Rec.State} and has volumes, and {licence}.";
+        return cluster.Rec.IsUp
+            ? new(cluster.Name, "rec", Pass, summary)
+            : new(cluster.Name, "rec", Fail, summary, $"The talk needs the state Running. See {NodeLoss.DescribeLine(cluster)}");
+    }
+
+    /// <param name="purpose">Completes "DemoApp is allowed to …".</param>
+    public static SetupCheck Permissions(string? cluster, string act, string purpose, AccessReview review)
+    {
+        var name = $"permissions.{act}";
+        if (!review.Denied.IsEmpty)
+        {
+            var remedy = $"Grant the account each missing right, in a Role of that namespace. {string.Join(' ', review.Reasons)}";
+            return new(cluster, name, Fail, $"DemoApp is not allowed to {purpose}.", remedy);
+        }
+        if (review.Steps.FirstOrDefault(answer => answer?.Unknown is not null) is { } unknown)
+        {
+            return new(cluster, name, Warn, $"It is not known whether DemoApp is allowed to {purpose}.", unknown.Unknown);
+        }
+        return new(cluster, name, Pass, $"DemoApp is allowed to {purpose}.");
+    }
+
+    public static SetupCheck Database(ClusterSnapshot cluster, ObservedState world)
+    {
+        var (route, health) = (world.Route(cluster.Name), world.Health(cluster.Name)!);
+        var place = route.UsesPortForward ? $"through a port-forward to the Service {cluster.Service}" : $"at {route.Address}";
+        if (world.Serves(cluster.Name))
+        {
+            return new(cluster.Name, "database", Pass, $"The database responds {place}.");
+        }
+
+        if (world.Diagnose(cluster.Name).Phase == ClusterPhase.AwaitingRepair)
+        {
+            return new(
+                cluster.Name, "database", Fail, "The database has not served since a cluster recovery.",
+                $"Repair it on the console, or with {DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}");
+        }
+
+        var remedy = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world) ?? health switch
+        {
+            { Talks: true } => $"It {health.Detail}. {health.Remedy ?? AddressGuard.CredentialsAdvice(cluster, world)}",
+            _ when cluster.Rec is null => $"It has gone down ({health.Detail}). Start or resume the server.",
+            { NeverAnswered: true } => $"It has not answered yet ({health.Detail}). "
+                + (AddressGuard.SuspectedRecovery(cluster, world) ?? "If the cluster was broken, reset it on the console."),
+            _ => $"It is down ({health.Detail}). A reset on the console brings it back.",
+        };
+        return new(cluster.Name, "database", Fail, $"The database does not serve {place}.", remedy);
+    }
+
+    public static SetupCheck Distinct(ObservedState world) =>
+        AddressGuard.SharedDatabase(world) is { } problem
+            ? new(null, "distinct", Fail, "Two clusters share one database.", problem)
+            : new(null, "distinct", Pass, "Each cluster has its own database.");
+
+    public static SetupCheck Write(WriteResult write, ObservedState world)
+    {
+        if (write.Error is { } error)
+        {
+            var remedy = write.Remedy ?? AddressGuard.CredentialsAdvice(world.Cluster(write.Site), world);
+            return new(write.Site, "write", Fail, $"A test write failed: {error.TrimEnd('.')}.", remedy);
+        }
+        if (write.MissingIn is [var first, ..])
+        {
+            return new(
+                write.Site, "write", Fail,
+                $"A write did not arrive in {Wording.List(write.MissingIn)} within {Wording.Duration(WriteCheck.ArrivalTimeout)}.",
+                "A failover would lose the carts. The databases must be instances of one Active-Active database: check "
+                + $"{world.Route(first).Section}:Testdb, {world.Route(first).Section}:Database and the replication link.");
+        }
+
+        var others = Wording.List(world.Names.Where(name => name != write.Site));
+        return new(write.Site, "write", Pass, others.Length == 0 ? "The shop's commands work." : $"A write arrives in {others}.");
+    }
+
+    public static SetupCheck Repair(ClusterSnapshot cluster, ObservedState world)
+    {
+        var plan = RepairKind.DataPlan(cluster, world);
+        if (DataSource.Database(cluster) is null)
+        {
+            return new(cluster.Name, "repair", Warn, $"In a repair, {plan[0]}", DataSource.UndescribedAdvice(cluster, world));
+        }
+        if (plan[0].IsWarning)
+        {
+            return new(
+                cluster.Name, "repair", Warn, "After a repair, the database is empty.",
+                "It has neither persistence nor a peer. To keep its data, set persistence: aofEverySecond in its REDB.");
+        }
+        return new(cluster.Name, "repair", Pass, $"In a repair, {plan[0]}");
+    }
+
+    /// <param name="request">What act 4 would start.</param>
+    public static SetupCheck Failover(OperationRequest? request, ObservedState world) => request switch
+    {
+        null => new(null, "failover", Warn, "Act 4 is skipped.", "A failover needs a second cluster. Add another --context."),
+        FederateRequest => new(null, "failover", Pass, $"Act 4 federates the database with {FederationProviders.Of(world)!.Name}."),
+        _ => new(null, "failover", Pass, $"Act 4 uses the route group, because {FederateKind.WhyNot(world.Clusters[0].Name, world)}."),
+    };
+}

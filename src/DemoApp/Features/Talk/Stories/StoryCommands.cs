@@ -1,0 +1,55 @@
+using System.Globalization;
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>
+/// A presenter's command to a story, possibly sent through another replica. Stopping a story cancels its operation instead.
+/// </summary>
+internal enum StoryCommand
+{
+    Pause,
+    Next,
+    Resume,
+}
+
+/// <summary>Applies presenters' commands to a story. A stored command carries a GUID, so that a repeated one counts as new.</summary>
+internal static class StoryCommands
+{
+    public static OperationView Obey(OperationView view, StoryCommand word, DateTimeOffset now)
+    {
+        var attended = view with { Story = view.Story! with { WasInterrupted = false } };
+        return word switch
+        {
+            StoryCommand.Pause => StoryMachine.Pause(view),
+            StoryCommand.Resume => StoryMachine.Resume(attended, now),
+            _ => StoryMachine.Next(attended, now),
+        };
+    }
+
+    /// <summary>
+    /// Returns whether to record this stage report. The largest of several open pages wins, as it is likely the projector.
+    /// </summary>
+    public static bool IsNews(StoryView story, StageSight stage) => story.Rehearsal
+        && (story.Stage is not { } last || (stage.At - last.At is var age && age >= TimeSpan.FromSeconds(1)
+            && (age > StageSight.Fresh || stage.Width * (long)stage.Height >= last.Width * (long)last.Height)));
+
+    public static OperationView Note(OperationView view, StageSight stage) => view with { Story = view.Story! with { Stage = stage } };
+
+    public static string Text(StoryCommand word) => string.Create(CultureInfo.InvariantCulture, $"{word} {Guid.NewGuid():N}");
+
+    /// <param name="ask">A command from <see cref="Text"/>, or null. A command that was already applied is ignored.</param>
+    public static OperationView Hear(OperationView view, string? ask, StageSight? stage, DateTimeOffset now)
+    {
+        if (stage is not null && stage.At > (view.Story!.Stage?.At ?? DateTimeOffset.MinValue))
+        {
+            view = Note(view, stage);
+        }
+        if (ask is null || ask == view.Story!.Asked)
+        {
+            return view;
+        }
+        view = view with { Story = view.Story with { Asked = ask } };
+        return Enum.TryParse<StoryCommand>(ask.Split(' ')[0], out var word) ? Obey(view, word, now) : view;
+    }
+}

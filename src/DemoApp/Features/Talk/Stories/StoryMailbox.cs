@@ -1,0 +1,84 @@
+using System.Text.Json;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>
+/// Delivers presenters' commands and the stage page's reports to a story. For a story that another replica runs, they travel in two keys
+/// of its record.
+/// </summary>
+internal sealed class StoryMailbox(OperationLog log, OperationRegistry registry, ClusterRecords records, TimeProvider time)
+{
+    private const string CommandKey = "ask";
+    private const string StageKey = "stage";
+
+    /// <returns>The story, which does not show the command yet if another replica runs it.</returns>
+    /// <exception cref="OperationRefusedException">The story does not run, or its replica cannot be reached.</exception>
+    public Task<OperationView> SendAsync(string id, StoryCommand command, CancellationToken ct) =>
+        SendAsync(id, view => StoryCommands.Obey(view, command, time.GetUtcNow()), CommandKey, StoryCommands.Text(command), ct);
+
+    /// <inheritdoc cref="SendAsync(string, StoryCommand, CancellationToken)"/>
+    public async Task<OperationView> SendAsync(string id, StageSight stage, CancellationToken ct)
+    {
+        // Anyone may send a report, so one that adds nothing causes no write.
+        if (log.Find(id) is { Story: { } story } known && !(known.IsRunning && StoryCommands.IsNews(story, stage)))
+        {
+            return known;
+        }
+
+        var json = JsonSerializer.Serialize(stage, JsonSerializerOptions.Web);
+        return await SendAsync(id, view => StoryCommands.Note(view, stage), StageKey, json, ct);
+    }
+
+    /// <summary>Applies what was sent through other replicas, or while no replica ran the story.</summary>
+    public void Receive(string id)
+    {
+        if (records.Find(OperationRecord.NameOf(id)) is { Data: var data })
+        {
+            var stage = ParseStage(data.GetValueOrDefault(StageKey));
+            log.Change(id, view => StoryCommands.Hear(view, data.GetValueOrDefault(CommandKey), stage, time.GetUtcNow()));
+        }
+    }
+
+    private async Task<OperationView> SendAsync(
+        string id, Func<OperationView, OperationView> apply, string key, string value, CancellationToken ct)
+    {
+        var view = log.Find(id) ?? throw new OperationRefusedException(OperationRefusal.Unknown(id));
+        if (view is not { IsRunning: true, Story: not null })
+        {
+            throw new OperationRefusedException(
+                OperationRefusal.Conflict("No story runs", $"Operation {id} is not a story that is running."));
+        }
+
+        if (registry.IsMine(id))
+        {
+            return log.Change(id, apply) ?? view;
+        }
+
+        try
+        {
+            await records.PatchAsync(OperationRecord.NameOf(id), new Dictionary<string, string> { [key] = value }, ct);
+            return view;
+        }
+        catch (ApiAnswerException e)
+        {
+            throw new OperationRefusedException(
+                OperationRefusal.Unreachable($"Story {id} runs on another replica, which could not be told: {e.Message}"));
+        }
+    }
+
+    private static StageSight? ParseStage(string? json)
+    {
+        try
+        {
+            return json is null ? null : JsonSerializer.Deserialize<StageSight>(json, JsonSerializerOptions.Web);
+        }
+        catch (JsonException)
+        {
+            // Anyone with kubectl can edit a record.
+            return null;
+        }
+    }
+}

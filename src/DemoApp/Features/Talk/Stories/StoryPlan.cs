@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>Describes what each act will do and how long it will take.</summary>
+internal static class StoryPlan
+{
+    /// <summary>These times were measured in the lab with <c>Lab:Pace</c> 1.</summary>
+    private static readonly ImmutableArray<StoryTime> DefaultTimes =
+    [
+        new(StoryActs.Healthy, 0), new(StoryActs.Break, 2), new(StoryActs.Watch, 33), new(StoryActs.Federate, 1), new(StoryActs.Repair, 2),
+        new(StoryActs.Reset, 1),
+    ];
+
+    public static ImmutableArray<PlanLine> Of(StorySettings request, ClusterSnapshot cluster, ObservedState world)
+    {
+        var name = cluster.Name;
+        var watched = world.IsLab ? "stays silent: 504" : "may stay down: 500 or 504";
+        var away = request.Away(world) switch
+        {
+            null => "no failover is available, so this act is skipped.",
+            RouteRequest => $"the shop in {name} fails over in its Redis client (route group), because "
+                + $"{FederateKind.WhyNot(name, world)}.{Time(StoryActs.Federate, world)}",
+            _ => $"the shop in {name} fails over to another cluster via {ClusterConfig.Federated}.{Time(StoryActs.Federate, world)}",
+        };
+        return
+        [
+            "Healthy: every shop uses its local database.",
+            $"Break: the pods in {name} are deleted, and its shop returns 500. {ImpactSummary.Of([name], world)}"
+                + Time(StoryActs.Break, world),
+            $"Watch: the pods return, but the database {watched}.{Time(StoryActs.Watch, world)}",
+            $"Fail over: {away}",
+            $"Repair: the database in {name} is recovered.{Time(StoryActs.Repair, world)}",
+            $"Reset: every shop returns to its local database.{Time(StoryActs.Reset, world)}",
+            .. DataSource.Warnings([cluster], world),
+            .. LimitGuard.Plan(request.Break.Limit, [cluster], world),
+            .. Length(request, world),
+            .. PlanLine.If(request.Repeat, "It then repeats until you stop it."),
+            .. PlanLine.If(request.Rehearsal, "It begins with the setup check, and ends with a checklist of what is ready for the stage."),
+        ];
+    }
+
+    /// <summary>Rounds up to whole seconds, which is precise enough for planning a talk.</summary>
+    private static string Time(string act, ObservedState world) => string.Create(
+        CultureInfo.InvariantCulture,
+        $" {(IsMeasured(act, world) ? "Last time it took" : "It takes about")} {Math.Max(1, Math.Ceiling(Seconds(act, world))):0} s.");
+
+    private static IEnumerable<string> Length(StorySettings request, ObservedState world)
+    {
+        // Watch follows Break without a pause, and the last act has one only if the story repeats.
+        var pauses = request.Repeat ? 5 : 4;
+        var acts = StoryActs.All.Sum(act => Seconds(act, world));
+        yield return request.Pause is not { } pause ? "You start each act yourself. Watch follows Break automatically."
+            : pause == TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $"About {acts:0} s in total, without pauses.")
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"About {acts + (pauses * pause.TotalSeconds):0} s in total, with {pauses} pauses of {pause.TotalSeconds:0.#} s.");
+        if (!StoryActs.All.Any(act => IsMeasured(act, world)))
+        {
+            yield return "These are lab timings. Real clusters take minutes; a rehearsal measures yours.";
+        }
+    }
+
+    private static ImmutableArray<StoryTime> LastTimes(ObservedState world) =>
+        world.AllOperations.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
+
+    private static bool IsMeasured(string act, ObservedState world) => LastTimes(world).Any(time => time.Act == act);
+
+    private static double Seconds(string act, ObservedState world) =>
+        LastTimes(world).FirstOrDefault(time => time.Act == act)?.Seconds
+        ?? DefaultTimes.First(time => time.Act == act).Seconds * world.Pace;
+}

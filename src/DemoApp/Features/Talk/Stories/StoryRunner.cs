@@ -1,0 +1,114 @@
+using DemoApp.Auth;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Talk.Setup;
+using DemoApp.Platform.Targets;
+using Microsoft.Extensions.Logging;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>
+/// Drives <see cref="StoryMachine"/>: polls the observed state and starts each act's operation as a presenter would. These operations pass
+/// the same guards and audit, and continue if the story is stopped.
+/// </summary>
+internal sealed partial class StoryRunner(
+    OperationLog log, OperationRegistry registry, OperationGuards guards, ObservedStates states, OperationEngine engine,
+    StoryMailbox mailbox, OperationOptions options, PresenterOptions presenter, SetupChecker setup, Target target,
+    TimeProvider time, ILogger<StoryRunner> logger)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>Runs the story until it ends.</summary>
+    /// <exception cref="OperationCanceledException">The story was cancelled, or the program is stopping.</exception>
+    public async Task RunAsync(string id, CancellationToken ct)
+    {
+        if (log.Find(id)?.Story is { Rehearsal: true, Next: StoryActs.Healthy })
+        {
+            Wait(id, "Checking the setup.");
+            if (await setup.RunAsync(ct) is { Ok: false } report)
+            {
+                log.Change(id, view => StoryMachine.FailSetup(view, report, time.GetUtcNow()));
+            }
+        }
+
+        // This is the wall clock, because a monotonic one may stand still while a laptop sleeps.
+        var lastStep = time.GetUtcNow();
+        while (log.Find(id) is { IsRunning: true })
+        {
+            mailbox.Receive(id);
+            var world = states.Current;
+            // The state is stale after a restart or while an API server is unreachable, so the story waits.
+            if (world.Names.FirstOrDefault(name => !world.IsSeen(name)) is { } unseen)
+            {
+                Wait(id, $"The state of {unseen} is not known right now.");
+            }
+            else
+            {
+                if (!target.IsLab && time.GetUtcNow() - lastStep > Unattended.MaxGap)
+                {
+                    log.Change(id, Unattended.Mark);
+                }
+
+                lastStep = time.GetUtcNow();
+                if (Step(id, world) is { } request && !await TryStartAsync(id, request, ct))
+                {
+                    await Task.Delay(RetryInterval, time, ct);
+                }
+            }
+
+            await Task.Delay(PollInterval, time, ct);
+        }
+    }
+
+    /// <returns>The operation to start now, or null.</returns>
+    private OperationRequest? Step(string id, ObservedState world)
+    {
+        OperationRequest? start = null;
+        log.Change(id, view =>
+        {
+            var (request, now) = ((StoryRequest)registry.OriginOf(id)!.Request, time.GetUtcNow());
+            (var next, start) = StoryPosition.Step(
+                view, request, world with { AllOperations = log.Current }, wanted => Refusal(wanted, world), options.Deadline, now);
+            return next is { IsRunning: false, Story.Rehearsal: true }
+                ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now, target.CanFailOver) } }
+                : next;
+        });
+        return start;
+    }
+
+    /// <summary>Prefers a refusal based on the cluster's state, which is more helpful than a conflict with another operation.</summary>
+    private string? Refusal(OperationRequest request, ObservedState world) =>
+        (request.Draft(world).Refusal ?? guards.Draft(request, world).Refusal)?.Detail;
+
+    private async Task<bool> TryStartAsync(string id, OperationRequest request, CancellationToken ct)
+    {
+        var (view, story) = (log.Find(id)!, log.Find(id)!.Story!);
+        var key = StoryMachine.IdempotencyKey(view);
+        try
+        {
+            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Parent = id, IsAutomatic = true }, key, ct);
+            if (log.Change(id, known => known with { Story = known.Story! with { Operation = begun.Id } }) is not { IsRunning: true })
+            {
+                // The story was stopped meanwhile, so its new operation is cancelled too.
+                await engine.CancelAsync(begun.Id, view.By, CancellationToken.None);
+            }
+            return true;
+        }
+        catch (OperationRefusedException e)
+        {
+            Log.Waits(logger, id, story.Next!, e.Message);
+            Wait(id, e.Message);
+            return false;
+        }
+    }
+
+    private void Wait(string id, string why) => log.Change(id, view => StoryMachine.Wait(view, why));
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Information, Message = "Story {Id} cannot start act {Act} yet: {Why}")]
+        public static partial void Waits(ILogger logger, string id, string act, string why);
+    }
+}

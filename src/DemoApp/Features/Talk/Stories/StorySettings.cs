@@ -1,0 +1,21 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>A <see cref="StoryRequest"/> with its defaults filled in.</summary>
+/// <param name="Pause">The pause between acts; null if each act waits for the presenter.</param>
+/// <param name="Break">The request that the Break act sends.</param>
+internal sealed record StorySettings(string Cluster, TimeSpan? Pause, bool Repeat, bool Rehearsal, BreakRequest Break)
+{
+    /// <exception cref="OperationRefusedException">The cluster does not exist.</exception>
+    public static StorySettings From(StoryRequest request, ObservedState world)
+    {
+        var cluster = world.Cluster(request.Cluster ?? world.Clusters[0].Name).Name;
+        return new(
+            cluster, request.PauseTime, request.Repeat == true, request.Rehearsal == true, request.Break with { Clusters = [cluster] });
+    }
+
+    /// <summary>Returns the request that fails the shop over, by the federated service or in the client; null if neither exists.</summary>
+    public OperationRequest? Away(ObservedState world) => FederateKind.Failovers(Cluster, world).FirstOrDefault();
+}

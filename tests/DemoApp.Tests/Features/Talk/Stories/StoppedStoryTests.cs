@@ -1,0 +1,36 @@
+using System.Collections.Concurrent;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.FailureMatrix.Scenario;
+using static DemoApp.Tests.Features.Operations.FailureMatrix.TestLab;
+
+namespace DemoApp.Tests.Features.Talk.Stories;
+
+[CiTier]
+public sealed class StoppedStoryTests
+{
+    [Fact]
+    public async Task Story_ThatOffersAReset_NamesTheDamageInEveryUpdate()
+    {
+        var ct = TestContext.Current.CancellationToken;
+        await using var lab = await StartAsync();
+        var (engine, log) = (lab.Replica.Engine, lab.Replica.Log);
+        var updates = new ConcurrentQueue<OperationView>();
+        log.Changed += updates.Enqueue;
+        var story = await lab.WaitAsync(engine.StartAsync(new StoryRequest(A, Pause: "next"), Presenter, null, ct));
+        await lab.RunAsync(new BreakRequest([A]));
+
+        await lab.WaitAsync(engine.CancelAsync(story.Id, Presenter.Name, ct));
+        await lab.UntilAsync("the offer of a reset", () => updates.Any(OffersReset));
+
+        Assert.All(
+            updates.Where(OffersReset), view => Assert.Contains($"The database in {A} is down.", view.Result, StringComparison.Ordinal));
+
+        await lab.RunAsync(ResetKind.Request);
+        await lab.UntilAsync("a story without damage", () => log.Find(story.Id) is { Undo: null, Story.Left: [] });
+
+        bool OffersReset(OperationView view) => view.Id == story.Id && view.Undo is ResetKind;
+    }
+}

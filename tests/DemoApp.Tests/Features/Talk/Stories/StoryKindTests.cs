@@ -1,0 +1,141 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Talk.Stories;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Talk.Stories;
+
+public sealed class StoryKindTests
+{
+    private static readonly ObservedState Well = Of(Seen("a"), Seen("b")) with { IsLab = true };
+
+    [Fact]
+    public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
+    {
+        var last = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        last = last with { Story = last.Story! with { Took = [new("healthy", 0), new("watch", 3.4)] } };
+        var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true), Well with { AllOperations = [last] }).WillHappen;
+        Assert.Equal(["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
+        Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
+        Assert.EndsWith("Last time it took 4 s.", told[2], StringComparison.Ordinal);
+        Assert.EndsWith("It takes about 2 s.", told[4], StringComparison.Ordinal);
+        // 0 + 2 + 3.4 + 1 + 2 + 1 seconds of acts, and five pauses.
+        Assert.Equal("About 109 s in total, with 5 pauses of 20 s.", told[6]);
+    }
+
+    [Theory]
+    [InlineData("-1")]
+    [InlineData("3601")]
+    [InlineData("PT2H")]
+    [InlineData("-PT5S")]
+    [InlineData("soon")]
+    [InlineData("")]
+    [InlineData("NaN")]
+    public void Pause_ThatIsNone_IsRefusedInPlainWords(string pause) =>
+        Assert.StartsWith($"pause is '{pause}'. Use 0 seconds to 1 hour",
+            Refusal(() => new StoryRequest(Pause: pause)), StringComparison.Ordinal);
+
+    [Fact]
+    public void Rehearsal_ThatRepeats_IsRefused() =>
+        Assert.StartsWith("A rehearsal runs only once.",
+            Refusal(() => new StoryRequest(Repeat: true, Rehearsal: true)), StringComparison.Ordinal);
+
+    [Fact]
+    public void Story_BeginsWhenAllIsWell()
+    {
+        var down = Well with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Silent)] };
+        Assert.Equal("The story needs a healthy start. The database in b is down. Reset first.", Draft(new StoryRequest(), down).Refusal?.Detail);
+        Assert.Null(Draft(new StoryRequest(), Well).Refusal);
+    }
+
+    [Fact]
+    public void Story_NeedsTheRightsOfAllThatItStarts() => Assert.Superset(
+        Needs(new BreakRequest(["a"])).Union(Needs(new FederateRequest(["a"]))).Union(Needs(new RepairRequest(Cluster: "a"))).Union(Needs(new ResetRequest())).ToHashSet(),
+        Draft(new StoryRequest(), Well).Starts.SelectMany(step => step.Needs).ToHashSet());
+
+    [Fact]
+    public void Record_OfAStory_HasANameThatEarlierVersionsLeaveAlone_AndIsReadAgain()
+    {
+        var view = Draft(new StoryRequest(Pause: "next"), Well)
+            .Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        view = view with { Story = view.Story! with { Took = [new("break", 0.7)], Left = ["not stored"] } };
+        var origin = new OperationOrigin(new StoryRequest(), [], []);
+        Assert.Equal(("demoapp-story-1", "demoapp-operation-1"), (OperationRecord.NameOf("story-1"), OperationRecord.NameOf("1")));
+        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(origin));
+        var read = OperationRecord.Read(new("demoapp-story-1", "1", data), out _)!.View;
+        Assert.Equal((OperationStatus.Playing, null, "healthy"), (read.Status, read.Story!.Pause, read.Story.Next));
+        Assert.Equal([new StoryTime("break", 0.7)], read.Story.Took);
+        Assert.Empty(read.Story.Left);
+    }
+
+    [Theory]
+    [InlineData("\"act\":\"healthy\"", "\"act\":\"\"")]
+    [InlineData("\"act\":\"healthy\"", "\"act\":null")]
+    [InlineData("\"next\":\"healthy\"", "\"next\":\"encore\"")]
+    [InlineData("\"took\":[]", "\"took\":[null]")]
+    [InlineData("\"took\":[]", "\"took\":null")]
+    [InlineData("\"verdict\":[]", "\"verdict\":[{}]")]
+    public void Record_OfAStory_ThatSomebodyHasSpoiled_IsLeftAlone(string part, string spoiled)
+    {
+        var view = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
+        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(new OperationOrigin(new StoryRequest(), [], [])));
+        Assert.NotNull(OperationRecord.Read(new("demoapp-story-1", "1", data), out _));
+        Assert.Contains(part, data["operation"], StringComparison.Ordinal);
+        Assert.Null(OperationRecord.Read(new(
+            "demoapp-story-1", "1", data.SetItem("operation", data["operation"].Replace(part, spoiled, StringComparison.Ordinal))), out _));
+    }
+
+    /// <summary>Earlier versions would refuse to go on with an operation whose request has fields they do not know.</summary>
+    [Fact]
+    public void Record_OfABreak_HasNoFieldThatCameLater()
+    {
+        var origin = OperationRecord.Of(new OperationOrigin(new BreakRequest(["a"]), [], []))["origin"];
+        Assert.All(["nodes", "pause", "repeat", "rehearsal"], field => Assert.DoesNotContain(field, origin, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Verdict_SaysWhatWillWorkOnStage()
+    {
+        var now = DateTimeOffset.UnixEpoch;
+        var view = Draft(new StoryRequest(Rehearsal: true), Well)
+            .Begin("story-1", new StoryKind(), "presenter", null, now) with
+        { Kept = true };
+        view = view with { Steps = [.. view.Steps.Select(step => step with { Status = StepStatus.Succeeded })] };
+        var open = view with { Story = view.Story! with { Stage = new(now, true, 1920, 1080), Took = [new("healthy", 0), new("break", 0.7), new("watch", 15)] } };
+
+        Assert.All(StoryVerdict.Of(open, hasPasscode: true, now), check => Assert.True(check.Ok, check.Detail));
+        Assert.Equal("All six acts worked: Break 0.7 s, Watch 15 s.", StoryVerdict.Of(open, hasPasscode: true, now)[^1].Detail);
+        Assert.Equal([("phones", null), ("stage", false), ("passcode", false)], Bad(StoryVerdict.Of(view, hasPasscode: false, now)));
+        // A page that has said nothing for a minute is open no longer.
+        Assert.Equal([("phones", null), ("stage", false)], Bad(StoryVerdict.Of(open, hasPasscode: true, now.AddMinutes(1))));
+        var failed = open with { Steps = open.Steps.SetItem(3, open.Steps[3] with { Status = StepStatus.Failed, Detail = "no product" }) };
+        Assert.Equal("Fail over did not work. no product", StoryVerdict.Of(failed, true, now).Single(check => check.Ok != true).Detail);
+
+        static IEnumerable<(string, bool?)> Bad(IEnumerable<StoryCheck> checks) =>
+            checks.Where(check => check.Ok != true).Select(check => (check.Name, check.Ok));
+    }
+
+    [Fact]
+    public void Result_OfAStoppedStory_SaysWhatIsLeft()
+    {
+        var now = DateTimeOffset.UnixEpoch;
+        var view = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, now);
+        view = view with
+        {
+            Status = OperationStatus.Cancelled,
+            FinishedAt = now.AddSeconds(34),
+            Story = view.Story! with { Act = "watch", Left = ["testdb of a does not answer."] },
+        };
+        Assert.Equal("Stopped after 34 s, in Watch, act 3 of 6. testdb of a does not answer. Reset to bring everything back.", view.Result);
+    }
+
+    private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
+
+    private static HashSet<AccessNeed> Needs(OperationRequest request) => [.. Draft(request, Well).Steps.SelectMany(step => step.Needs)];
+
+    private static string Refusal(Func<OperationRequest> parse) => Assert.Throws<OperationRefusedException>(() => Draft(parse(), Well)).Refusal.Detail;
+}

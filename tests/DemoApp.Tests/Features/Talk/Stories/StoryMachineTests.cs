@@ -1,0 +1,150 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Talk.Stories;
+
+/// <summary>A story is told by hand: each line says what is seen, and what the story makes of it.</summary>
+public sealed class StoryMachineTests
+{
+    private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
+    private static readonly OperationRequest Wanted = new BreakRequest(["a"]);
+    private DateTimeOffset now = Start;
+
+    [Fact]
+    public void Act_BeginsAfterThePause_AndNotBeforeItIsAllowed()
+    {
+        var view = Begin(new StoryRequest(Pause: "10"));
+        (view, _) = Step(view, StoryContext.Seen("all well"));
+        Assert.Equal(("healthy", "break", Start.AddSeconds(10)), (view.Story!.Act, view.Story.Next, view.Story.NextAt));
+
+        now = Start.AddSeconds(9);
+        Assert.Null(Step(view, Wants).Start);
+        now = Start.AddSeconds(10);
+        (view, var start) = Step(view, Wants, refusal: "b is down.");
+        Assert.Equal((null, "b is down.", StepStatus.Pending), (start, view.Story!.WaitsFor, view.Steps[1].Status));
+        (view, start) = Step(view, Wants);
+        Assert.Equal((Wanted, null, StepStatus.Running), (start, view.Story!.WaitsFor, view.Steps[1].Status));
+    }
+
+    [Fact]
+    public void Break_IsFollowedByWatchAtOnce_AndWatchByAPause()
+    {
+        var view = At("break", new StoryRequest(Pause: "10"));
+        (view, _) = Step(view, StoryContext.Seen("down"));
+        Assert.Equal(("watch", now), (view.Story!.Next, view.Story.NextAt));
+        now += TimeSpan.FromSeconds(4);
+        (view, _) = Step(view with { Story = view.Story! with { BegunAt = now.AddSeconds(-4) } }, StoryContext.Seen("silent"));
+        Assert.Equal(("federate", now.AddSeconds(10)), (view.Story!.Next, view.Story.NextAt));
+        Assert.Equal(new StoryTime("watch", 4), view.Story.Took[^1]);
+    }
+
+    [Fact]
+    public void Story_ThatIsPaused_StartsNothingUntilNext_ButSeesWhatHasBegun()
+    {
+        var view = StoryMachine.Pause(At("break", new StoryRequest()));
+        Assert.Null(Step(view, Wants).Start);
+        Assert.Equal("watch", Step(view, StoryContext.Seen("down")).View.Story!.Next);
+        now += TimeSpan.FromHours(2);
+        Assert.False(StoryMachine.Next(view, now).Story!.Hurry);
+        view = StoryMachine.Pause(Step(At("federate", new StoryRequest()), StoryContext.Seen("served")).View);
+        Assert.Null(Step(view, Wants).View.Story!.BegunAt);
+        Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
+    }
+
+    [Fact]
+    public void Next_WhileAnActIsOnItsWay_LeavesThePauseAfterItOut_AndABouncingButtonDoesNot()
+    {
+        var view = At("federate", new StoryRequest(Pause: "next"));
+        Assert.Null(Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
+        now += TimeSpan.FromSeconds(2);
+        Assert.Equal(now, Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
+    }
+
+    [Fact]
+    public void Operation_ThatHasFailed_HoldsTheStoryForItsPresenter_WhoCanTryAgain()
+    {
+        var (view, _) = Step(At("federate", new StoryRequest()), Wants, Ended(OperationStatus.Failed));
+        Assert.Equal((OperationStatus.Paused, "federate", 1), (view.Status, view.Story!.Next, view.Story.Attempt));
+        Assert.StartsWith("Fail over: Failed", view.Story.WaitsFor, StringComparison.Ordinal);
+        Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
+    }
+
+    [Fact]
+    public void Operation_ThatHasFailedWhereNobodyIsThere_LeadsToTheReset_WhichIsTriedAgain()
+    {
+        var (view, _) =
+            Step(At("federate", new StoryRequest(Repeat: true)), Wants, Ended(OperationStatus.Failed));
+        Assert.Equal((OperationStatus.Playing, "reset", now), (view.Status, view.Story!.Next, view.Story.NextAt));
+        (view, _) = Step(view, Wants, Ended(OperationStatus.Failed));
+        Assert.Equal((OperationStatus.Playing, "reset", now.AddSeconds(30)), (view.Status, view.Story!.Next, view.Story.NextAt));
+    }
+
+    [Fact]
+    public void Act_WithoutAnOutcome_FailsAfterItsPatience()
+    {
+        var view = At("watch", new StoryRequest());
+        now += Timeout + TimeSpan.FromSeconds(1);
+        Assert.Equal(OperationStatus.Paused, Step(view, StoryContext.Waits("no pod yet")).View.Status);
+    }
+
+    [Fact]
+    public void LastAct_EndsTheStory_OrBeginsTheNextRound()
+    {
+        var (told, _) = Step(At("reset", new StoryRequest()), StoryContext.Seen("reset"));
+        Assert.Equal((OperationStatus.Succeeded, null, now), (told.Status, told.Story!.Next, told.FinishedAt));
+        var (again, _) = Step(
+            At("reset", new StoryRequest(Pause: "5", Repeat: true)), StoryContext.Seen("reset"));
+        Assert.Equal((OperationStatus.Playing, "healthy", 2, now.AddSeconds(5)),
+            (again.Status, again.Story!.Next, again.Story.Round, again.Story.NextAt));
+        Assert.Equal(["running", "pending", "pending", "pending", "pending", "pending"], again.Steps.Select(step => step.Status.Name()));
+    }
+
+    [Theory]
+    [InlineData("10", 10)]
+    [InlineData("next", null)]
+    public void Resume_AfterAPause_StartsNoActEarly(string pause, int? nextAt)
+    {
+        var (view, _) = Step(Begin(new StoryRequest(Pause: pause)), StoryContext.Seen("all well"));
+
+        view = StoryMachine.Resume(StoryMachine.Pause(view), now);
+
+        Assert.Equal((OperationStatus.Playing, nextAt), (view.Status, (int?)(view.Story!.NextAt - Start)?.TotalSeconds));
+    }
+
+    [Fact]
+    public void Word_FromAnotherReplica_IsObeyedOnce()
+    {
+        var view = Begin(new StoryRequest());
+        var ask = StoryCommands.Text(StoryCommand.Pause);
+        view = StoryCommands.Hear(view, ask, null, now);
+        Assert.Equal(OperationStatus.Paused, view.Status);
+        Assert.Equal(OperationStatus.Playing, StoryCommands.Hear(StoryMachine.Next(view, now), ask, null, now).Status);
+    }
+
+    private static StoryContext Wants => StoryContext.Wants(Wanted, "not yet");
+
+    private static OperationView Begin(OperationRequest request)
+    {
+        var world = Of(Seen("a"), Seen("b"));
+        return request.Draft(world).Begin("story-1", new StoryKind(), "presenter", null, Start);
+    }
+
+    /// <summary>The story while an act is on its way.</summary>
+    private OperationView At(string act, OperationRequest request)
+    {
+        var view = Begin(request);
+        return view with { Story = view.Story! with { Next = act, NextAt = null, BegunAt = now } };
+    }
+
+    private static OperationView Ended(OperationStatus status) =>
+        new("1", new FederateKind(), status, ["a"], Start, Start, "presenter (story)", ImmutableArray<OperationStepView>.Empty, "");
+
+    private (OperationView View, OperationRequest? Start) Step(
+        OperationView view, StoryContext look, OperationView? started = null, string? refusal = null) =>
+        StoryMachine.Step(view, look, started, refusal, Timeout, now);
+}

@@ -1,0 +1,147 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Talk.Stories;
+
+public sealed class StoryPositionTests
+{
+    private static readonly (string Name, Action<SimulatedTalk> Do)[] Moves =
+    [
+        ("wait", _ => { }),
+        ("wait long", talk => talk.Tick(4)),
+        ("forward", talk => talk.Send(StoryCommand.Next)),
+        ("pause", talk => talk.Send(StoryCommand.Pause)),
+        ("resume", talk => talk.Send(StoryCommand.Resume)),
+        ("kubectl patch", talk => talk.Enter(talk.Phase <= OperatorStep.Patched ? OperatorStep.Patched : OperatorStep.NoPods)),
+        ("fail over", talk => talk.IsFailedOver = true),
+        ("fail back", talk => talk.IsFailedOver = false),
+        ("repair", RepairByHand),
+        ("restart", RestartSlowly),
+    ];
+
+    [Fact]
+    public void Talk_WhateverThePresenterDoes_AnnouncesOnlyWhatIsStillToCome_AndCanEnd()
+    {
+        for (var seed = 0; seed < Seeds.Count(few: 10, many: 500); seed++)
+        {
+            var (random, talk, played) = (new Random(seed), InActOne(), new List<string>());
+            while (played.Count < 40 && talk.View.IsRunning)
+            {
+                var move = Moves[random.Next(Moves.Length)];
+                played.Add(move.Name);
+                move.Do(talk);
+                talk.Tick();
+                Check(NextIsStillToCome(talk), "the next step does not fit");
+                Check(PositionFits(talk), "the position does not fit");
+                Check(talk.Started.Count <= played.Count(name => name == "forward"), "an operation started without a press");
+            }
+            for (var press = 0; press < 40 && talk.View.IsRunning; press++)
+            {
+                talk.Send(StoryCommand.Next);
+                talk.Tick();
+            }
+            Check(talk.View.Status == OperationStatus.Succeeded, "the talk does not end");
+
+            void Check(bool holds, string problem)
+            {
+                if (!holds)
+                {
+                    Assert.Fail($"Seed {seed}: {problem} in {talk.Phase} after {string.Join(", ", played)}. {talk.Story}");
+                }
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("a")]
+    [InlineData("b")]
+    public void Talk_AfterAKubectlPatch_FollowsThatClusterWithoutAPress(string cluster)
+    {
+        var talk = InActOne(cluster);
+        talk.Enter(OperatorStep.Patched);
+        var seen = new List<(string?, string?)>();
+        for (var second = 0; second < 20; second++)
+        {
+            talk.Tick();
+            seen.Add((talk.Story.Position, talk.Story.Next));
+        }
+        Assert.Equal([("break", "watch"), ("watch", "watch"), ("watch", "federate")], seen.Distinct());
+
+        talk.Send(StoryCommand.Next);
+        talk.Tick();
+        Assert.Equal([cluster], Assert.IsType<FederateRequest>(Assert.Single(talk.Started)).Clusters);
+    }
+
+    [Fact]
+    public void Talk_AfterAStallInActOne_StillHasItsBreakAhead()
+    {
+        var talk = InActOne();
+        talk.Enter(OperatorStep.PodsBack);
+        talk.Tick(3);
+        talk.Enter(OperatorStep.Serving);
+        talk.Tick(3);
+
+        Assert.Equal(("healthy", "break", null), (talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt));
+    }
+
+    [Fact]
+    public void Talk_WithAPressEverySecond_ShowsEachOutcomeForThreeSeconds()
+    {
+        var talk = InActOne();
+        var seen = new List<string>();
+        for (var second = 0; second < 60 && talk.View.IsRunning; second++)
+        {
+            talk.Send(StoryCommand.Next);
+            talk.Tick();
+            seen.Add(talk.Story.Act);
+        }
+
+        Assert.All(["watch", "federate", "repair"], lesson => Assert.Equal(3, seen.Count(act => act == lesson)));
+    }
+
+    private static SimulatedTalk InActOne(string cluster = "a")
+    {
+        var talk = new SimulatedTalk(cluster);
+        talk.Tick(3);
+        return talk;
+    }
+
+    private static void RepairByHand(SimulatedTalk talk)
+    {
+        if (talk.Phase == OperatorStep.PodsBack)
+        {
+            talk.Enter(OperatorStep.Serving);
+        }
+    }
+
+    private static void RestartSlowly(SimulatedTalk talk)
+    {
+        var before = (talk.View.Status, talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt);
+        talk.Restart();
+        Assert.Equal(before, (talk.View.Status, talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt));
+        for (var second = 0; second < 5; second++)
+        {
+            talk.RunOperator();
+        }
+    }
+
+    private static bool NextIsStillToCome(SimulatedTalk talk) => talk.Story.Next switch
+    {
+        "break" => talk.Phase == OperatorStep.Serving || (talk.Phase == OperatorStep.Patched && talk.Story.Operation is not null),
+        "watch" => talk.Phase is not (OperatorStep.Serving or OperatorStep.PodsBack),
+        "federate" => talk is { Phase: OperatorStep.PodsBack, IsFailedOver: false },
+        "repair" => talk is { Phase: >= OperatorStep.NoPods, IsFailedOver: true },
+        _ => talk.Phase == OperatorStep.Serving,
+    };
+
+    private static bool PositionFits(SimulatedTalk talk) => talk.Phase switch
+    {
+        OperatorStep.Serving => talk.Story.Position is "healthy" or "repair" or "reset",
+        OperatorStep.Patched => talk.Story.Position is "healthy" or "break",
+        _ when talk.IsFailedOver && talk.Incident!.FailedOver => talk.Story.Position == "federate",
+        OperatorStep.NoPods => talk.Story.Position == "break",
+        _ => talk.Story.Position == "watch",
+    };
+}

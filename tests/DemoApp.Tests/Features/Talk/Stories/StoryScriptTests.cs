@@ -1,0 +1,99 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Stories;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Talk.Stories;
+
+/// <summary>Each act judges by what is observed, whoever brought it about.</summary>
+public sealed class StoryScriptTests
+{
+    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddMinutes(1);
+    private static readonly ObservedState Well = Of(Seen("a") with { Pods = [new PodSnapshot("a-0", "2/2", "Running", "0", "1m", null) { IsNode = true }] }, Seen("b"));
+    private static readonly StorySettings Order = StorySettings.From(new StoryRequest(), Well);
+
+    [Theory]
+    [InlineData("healthy", "over")]
+    [InlineData("break", "break")]
+    [InlineData("watch", "needless")]
+    [InlineData("federate", "needless")]
+    [InlineData("repair", "over")]
+    [InlineData("reset", "reset")]
+    public void Act_WhileAllIsWell(string act, string expected) => Assert.Equal(expected, Word(act, Well));
+
+    [Theory]
+    [InlineData("healthy", "reset")]
+    [InlineData("break", "over")]
+    [InlineData("watch", "over")]
+    [InlineData("federate", "federate")]
+    [InlineData("repair", "repair")]
+    public void Act_WhileTestdbIsSilent(string act, string expected) => Assert.Equal(expected, Word(act, Down(TestdbStatus.Silent)));
+
+    [Fact]
+    public void Watch_OfADatabaseThatRefuses_WaitsForItsFirstPod() => Assert.Equal("waits", Word("watch", Down(TestdbStatus.Refused)));
+
+    [Fact]
+    public void Watch_OfASilentDatabase_WaitsUntilThePodsAreBack()
+    {
+        var silent = Down(TestdbStatus.Silent);
+        var rebuilding = silent.Clusters[0] with { Rec = silent.Clusters[0].Rec! with { State = "Initializing", ClusterRecovery = true } };
+        Assert.Equal("waits", Word("watch", silent with { Clusters = silent.Clusters.SetItem(0, rebuilding) }));
+    }
+
+    [Fact]
+    public void Break_OfADatabaseThatWasLateOnce_IsNoOutage()
+    {
+        var late = Down(TestdbStatus.Silent) with { Testdb = [Health("a", TestdbStatus.Silent) with { Since = Now.AddSeconds(-1) }, Health("b", TestdbStatus.Serving)] };
+        Assert.Equal("break", Word("break", late));
+    }
+
+    [Fact]
+    public void Federate_OfAPageThatIsServedElsewhere_IsOver_AndWithoutAnotherDatabaseNeedless()
+    {
+        var away = Down(TestdbStatus.Silent) with { Routes = [new("a", "group", ["testdb", "group"]), new("b", "testdb", ["testdb"])] };
+        Assert.Equal("over", Word("federate", away));
+        var nobody = Down(TestdbStatus.Silent) with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Refused)] };
+        Assert.Equal("needless", Word("federate", nobody));
+    }
+
+    [Theory]
+    [InlineData("repair", "running", false)]
+    [InlineData("repair", "succeeded", true)]
+    [InlineData("federate", "running", false)]
+    [InlineData("federate", "succeeded", true)]
+    public void Act_WhoseOutcomeIsSeen_EndsOnlyWithItsOperation(string act, string status, bool isOver)
+    {
+        var world = Well with { Routes = [new("a", "testdb-federated", []), new("b", "testdb", [])] };
+        var started = new OperationView("1", OperationKinds.Named(act), Status(status), ["a"], Now, null, "presenter (story)", [], "");
+
+        var context = StoryScript.Look(act, Order, world, started, Now);
+
+        Assert.Equal((isOver, null), (context.IsOver, context.Request));
+    }
+
+    [Fact]
+    public void Left_IsWhatDiffersFromTheStart()
+    {
+        Assert.Empty(StateDrift.Of(Well));
+        var away = Down(TestdbStatus.Silent) with { Routes = [new("a", "testdb-federated", []), new("b", "testdb", [])] };
+        Assert.Equal(["The database in a is down.", "The shop in a uses testdb-federated."], StateDrift.Of(away));
+        Assert.Equal(["a is about to go down."], StateDrift.Of(Well with { Breaking = ["a"] }));
+    }
+
+    private static ObservedState Down(TestdbStatus status) => Well with
+    {
+        Testdb = [Health("a", status), Health("b", TestdbStatus.Serving)],
+        Routes = [new("a", "testdb", ["testdb", "testdb-federated"], Answers: false), new("b", "testdb", ["testdb", "testdb-federated"])],
+    };
+
+    private static string Word(string act, ObservedState world) => StoryScript.Look(act, Order, world, null, Now) switch
+    {
+        { IsOver: true, HasOutcome: true } => "over",
+        { IsOver: true } => "needless",
+        { Request.Kind: { } kind } => kind.Name,
+        _ => "waits",
+    };
+}
