@@ -12,10 +12,13 @@ namespace DemoApp.Redis.Connections;
 /// <param name="nodes">The networks that are allowed. Null allows every node, but only if the given server redirects.</param>
 internal sealed class GivenAddressTunnel(ConfigurationOptions settings, IReadOnlyList<IPNetwork>? nodes) : Tunnel
 {
+    /// <summary>Names what has kept the client from a node; null if nothing has.</summary>
+    public string? RuledOutBy { get; private set; }
+
     public override async ValueTask<EndPoint?> GetSocketConnectEndpointAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
         var given = settings.EndPoints[0];
-        if (endpoint.Equals(given) || nodes is [])
+        if (endpoint.Equals(given))
         {
             return given;
         }
@@ -23,8 +26,13 @@ internal sealed class GivenAddressTunnel(ConfigurationOptions settings, IReadOnl
         {
             return await ShardProbe.RedirectsAsync(settings, cancellationToken) ? endpoint : given;
         }
-        var addresses = await ResolveAsync(endpoint, cancellationToken);
-        return addresses.FirstOrDefault(address => nodes.Any(network => network.Contains(address.Address))) ?? given;
+        var addresses = nodes is [] ? [] : await ResolveAsync(endpoint, cancellationToken);
+        if (addresses.FirstOrDefault(address => nodes.Any(network => network.Contains(address.Address))) is { } allowed)
+        {
+            return allowed;
+        }
+        RuledOutBy = nodes is [] ? "the port-forward" : "the setting TestdbNodes";
+        return given;
     }
 
     private static async Task<IEnumerable<IPEndPoint>> ResolveAsync(EndPoint endpoint, CancellationToken cancellationToken)

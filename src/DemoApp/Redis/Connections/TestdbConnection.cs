@@ -88,7 +88,8 @@ internal sealed partial class TestdbConnection(
             if (await AskAsync(fresh.GetDatabase(), ShardProbe.ReadAllAsync, CancellationToken.None) is { IsServing: false } failure)
             {
                 await fresh.DisposeAsync();
-                return failure;
+                // The library takes a redirect to the node that it believes it has asked for a broken connection.
+                return !failure.Talks && now.Tunnel is GivenAddressTunnel { RuledOutBy: { } rule } ? ServerComplaint.RuledOutNode(rule) : failure;
             }
             settings = now;
             fresh.ConnectionFailed += (_, _) => Broken?.Invoke();

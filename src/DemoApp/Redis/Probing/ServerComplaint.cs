@@ -30,8 +30,6 @@ internal static class ServerComplaint
         ("NOPERM", TestdbStatus.Refused, "does not allow this user to do that (NOPERM)",
             "Add these rules to the user's ACL: ~shop:* +@read +@write +@connection +info"),
         ("MOVED", TestdbStatus.Refused, "redirects to another address (MOVED)", ReachNodes),
-        // The library says this after a second MOVED, which it gets when GivenAddressTunnel has kept it at the given address.
-        ("Key has MOVED", TestdbStatus.Refused, "redirects to a node that TestdbNodes or a port-forward rules out (MOVED)", ReachNodes),
         ("ASK ", TestdbStatus.Refused, "redirects to another address (ASK)", ReachNodes),
         ("ERR max number of clients", TestdbStatus.Refused, "accepts no more connections (max number of clients)",
             "Close other clients, or raise maxclients."),
@@ -48,6 +46,9 @@ internal static class ServerComplaint
         Talks = true,
         Remedy = "Wait for its failover to end, or end a CLIENT PAUSE with CLIENT UNPAUSE.",
     };
+
+    public static PingResult RuledOutNode(string rule) =>
+        Of("MOVED")!.Value with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
 
     public static PingResult SpeaksHttp { get; } = new(TestdbStatus.Refused, null, "answers in HTTP, as a web server or a router does")
     {

@@ -40,7 +40,8 @@ public sealed class WhoMayCallWhatTests(RunningApplication program) : IClassFixt
                 using var answer = await AskAsync(row, caller, cookie);
                 // The sign-in page refuses with 401 too, but asks nobody for a token.
                 var refused = answer.StatusCode == HttpStatusCode.Unauthorized && answer.Headers.WwwAuthenticate.Count > 0;
-                if (refused != caller < row.Needs || answer.StatusCode is HttpStatusCode.MethodNotAllowed or >= HttpStatusCode.InternalServerError)
+                var fails = answer.StatusCode is HttpStatusCode.MethodNotAllowed or >= HttpStatusCode.InternalServerError;
+                if (refused != caller < row.Needs || fails != (row.Address == "/proxy-check"))
                 {
                     wrong.Add($"{row.Key} as {caller}: {(int)answer.StatusCode}");
                 }

@@ -60,7 +60,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     /// <summary>Returns the preferred failover of each shop. One request covers all that federate, because it locks every cluster.</summary>
     public static OperationRequest[] PreferredFailovers(IEnumerable<string> shops, ObservedState world)
     {
-        var preferred = shops.SelectMany(shop => Failovers(shop, world).Take(1)).ToArray();
+        // A shop without a way right now gets a request all the same, because its refusal says why.
+        var preferred = shops.Select(shop => Failovers(shop, world).FirstOrDefault(new FederateRequest([shop]))).ToArray();
         var federating = preferred.OfType<FederateRequest>().SelectMany(request => request.Clusters!).ToArray();
         return federating.Length == 0 ? preferred : [new FederateRequest(federating), .. preferred.OfType<RouteRequest>()];
     }
