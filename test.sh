@@ -197,7 +197,8 @@ area() { # name -> runs its tests and ends
   [ "$name" = "$1" ] || among=("$stories")
   if [ "$1" = js ]; then javascript; finish; fi
   for project in "${among[@]}"; do
-    [[ -d tests/$project/$name || -d tests/$project/Features/$name || -d tests/$project/Features/Operations/$name || $project == *".$name.Tests" ]] && found+=("$project")
+    [[ -d tests/$project/$name || -d tests/$project/Features/$name || -d tests/$project/Features/Operations/$name || -d tests/$project/Features/Talk/$name \
+      || $project == *".$name.Tests" ]] && found+=("$project")
   done
   if [ ${#found[@]} = 0 ]; then
     echo "test.sh: there is no area '$1'. There are: js Tester KubeApi Database $(for project in "${units[@]}"; do ls -d "tests/$project"/{,Features/}[A-Z]*/ 2>/dev/null; done | xargs -n 1 basename | sort -u | tr '\n' ' ')"

@@ -14,7 +14,7 @@ using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
-using DemoApp.Features.Talk.Api;
+using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
 using DemoApp.Platform;
 using DemoApp.Platform.Assets;
@@ -66,7 +66,7 @@ internal partial class Program
         builder.Services.AddShop(builder.Configuration);
         builder.Services.AddOperations(builder.Configuration);
         builder.Services.AddDrill(builder.Configuration);
-        builder.Services.AddLessons();
+        builder.Services.AddTalk<LessonMeter>();
         builder.Services.AddStrategies();
         builder.Services.AddStage(builder.Configuration);
         builder.Services.AddLive();
@@ -91,9 +91,8 @@ internal partial class Program
         app.MapSignIn();
         app.MapConsole();
         app.MapOperations();
-        app.MapSetupCheck();
+        app.MapTalk();
         app.MapDrill();
-        app.MapLessons();
         app.MapStrategies();
         app.MapTimeline();
         app.MapMcpTools();

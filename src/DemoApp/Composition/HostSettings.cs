@@ -39,6 +39,7 @@ internal static class HostSettings
             builder.Configuration.OpenToRoom();
         }
         builder.Services.AddFormerLogCategories();
+        builder.Services.AddReleasedLoggers();
         return target;
     }
 

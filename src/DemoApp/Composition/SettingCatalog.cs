@@ -31,7 +31,7 @@ internal static class SettingCatalog
         .. Setting.Of<ReportOptions>("Report"),
         .. Setting.Of<ShopOptions>("Shop"),
         .. Setting.Of<StageOptions>("Stage"),
-        .. Setting.Of<StoryOptions>("Story"),
+        .. Setting.Of<CauseOptions>("Story"),
         .. Setting.Of<TestdbOptions>("Testdb"),
 
         // These are read by key, and have no options class.

@@ -43,7 +43,7 @@ public sealed class UnreliableProxyTests
         {
             await Expect(phone.Locator(".live h1")).ToContainTextAsync("504");
         }
-        await Expect(stage.Locator("#headline")).ToContainTextAsync("demo-clustera");
+        await Expect(stage.Locator("#headline")).ToHaveTextAsync("The pods are back. The database is not.");
         await Expect(console.FrameLocator("iframe").Locator(".live h1")).ToContainTextAsync("504");
         Assert.Equal(504, (await phones[0].GotoAsync(proxy.Address))!.Status);
         await Expect(phones[0].Locator(".live h1")).ToContainTextAsync("504");

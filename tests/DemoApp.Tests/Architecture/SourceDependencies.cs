@@ -27,8 +27,8 @@ internal static partial class SourceDependencies
             .Select(part => part.Key);
     }
 
-    /// <summary>Finds which top-level folders of a lab project use which others.</summary>
-    /// <param name="entryPoint">A type in the project's own namespace.</param>
+    /// <summary>Finds which top-level folders of a project or a part use which others.</summary>
+    /// <param name="entryPoint">A type in its own namespace.</param>
     public static Dictionary<string, string[]> ReadFolders(Type entryPoint, string project)
     {
         var prefix = $"{entryPoint.Namespace}.";

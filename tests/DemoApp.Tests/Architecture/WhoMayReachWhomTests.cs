@@ -1,7 +1,9 @@
 using System.Reflection;
 using DemoApp.Common;
+using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Shop;
+using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Hosting;
@@ -52,6 +54,19 @@ public sealed class WhoMayReachWhomTests
         var uses = SourceDependencies.ReadFolders(entryPoint, Path.Combine(Root, "src", entryPoint.Namespace!));
 
         Assert.Contains(used, uses[folder]);
+        Assert.Empty(SourceDependencies.FindCircles(uses));
+    }
+
+    [Theory]
+    [InlineData(typeof(OperationServices), "Api Kinds Engine Storage Model")]
+    [InlineData(typeof(TalkServices), "Api Guidance Lessons Stories Setup")]
+    public void Folders_OfAFeature_UseOnlyThoseToTheirRight(Type entryPoint, string order)
+    {
+        var layers = order.Split(' ');
+        var uses = SourceDependencies.ReadFolders(entryPoint, Path.Combine([Root, "src", .. entryPoint.Namespace!.Split('.')]));
+
+        Assert.Equal(layers.Order(), uses.Keys.Order());
+        Assert.All(layers, (folder, index) => Assert.Empty(uses[folder].Intersect(layers[..index])));
         Assert.Empty(SourceDependencies.FindCircles(uses));
     }
 

@@ -13,9 +13,11 @@ public sealed class FormerLogCategoriesTests
     [InlineData("demoapp.testdb.*", "Redis.Routes.Failback")]
     [InlineData("DemoApp.Testdb.Probing.OwnDatabaseProbe", "Redis.Probing.LocalDatabaseProbe")]
     [InlineData("DemoApp.Clusters.ClusterWatcher", "Kubernetes.ClusterWatcher")]
-    [InlineData("DemoApp.Operations", "Features.Operations.OperationAudit")]
+    [InlineData("DemoApp.Operations", "Features.Operations.Engine.OperationAudit")]
+    [InlineData("DemoApp.Features.Operations.OperationAudit", "Features.Operations.Engine.OperationAudit")]
+    [InlineData("DemoApp.Features.Operations", "Features.Talk.Stories.StoryRunner")]
     [InlineData("DemoApp.Operations.Keeping.OperationKeeper", "Features.Operations.Storage.OperationStore")]
-    [InlineData("DemoApp.Operations.Stories.StoryTeller", "Features.Operations.Stories.StoryRunner")]
+    [InlineData("DemoApp.Operations.Stories.StoryTeller", "Features.Talk.Stories.StoryRunner")]
     [InlineData("DemoApp.Timeline", "Features.Reports.Storage.ReportWriter")]
     [InlineData("DemoApp.Hosting", "Composition.ClusterFollower")]
     [InlineData("DemoApp.Hosting", "Auth.Keys.SessionFile")]
@@ -42,7 +44,11 @@ public sealed class FormerLogCategoriesTests
         var configuration = new ConfigurationBuilder().AddCommandLine(["LogLevel:DemoApp=Warning", .. settings]).Build();
         var services = new ServiceCollection().AddLogging(logging => logging.AddConfiguration(configuration).AddConsole());
         services.AddFormerLogCategories();
+        services.AddReleasedLoggers();
         using var provider = services.BuildServiceProvider();
-        return Enum.GetValues<LogLevel>().First(provider.GetRequiredService<ILoggerFactory>().CreateLogger(category).IsEnabled);
+        var logger = typeof(FormerLogCategories).Assembly.GetType(category) is { } type
+            ? (ILogger)provider.GetRequiredService(typeof(ILogger<>).MakeGenericType(type))
+            : provider.GetRequiredService<ILoggerFactory>().CreateLogger(category);
+        return Enum.GetValues<LogLevel>().First(logger.IsEnabled);
     }
 }

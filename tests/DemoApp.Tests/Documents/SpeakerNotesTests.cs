@@ -1,4 +1,5 @@
 using DemoApp.Features.Console;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
 
@@ -16,7 +17,7 @@ public sealed class SpeakerNotesTests
     public void Lines_OfTheBreak_CanBeSaidWhileThe500Lasts()
     {
         const int Seconds = 15, WordsPerSecond = 2;
-        var words = Notes.Cues.Single(cue => cue.Act == StoryActs.Break).Say.Sum(line => line.Text.Split(' ').Length);
+        var words = Notes.Cues.Single(cue => cue.Act == Act.Break).Say.Sum(line => line.Text.Split(' ').Length);
 
         Assert.InRange(words, 1, Seconds * WordsPerSecond);
     }

@@ -10,8 +10,11 @@ namespace DemoApp.Features.Console;
 /// <summary>Serves the presenter's console, a shell that the feed fills. Anyone may watch it.</summary>
 internal static class ConsoleEndpoints
 {
-    private static readonly string Explanations =
-        JsonSerializer.Serialize(OperationKinds.All.SelectMany(kind => kind.Explanations), JsonSerializerOptions.Web);
+    private static readonly string Explanations = JsonSerializer.Serialize(
+        from kind in OperationKinds.All
+        from text in kind.Explanations
+        select new { text.Failure, text.Title, Break = text.Onset, Watch = text.Course, Federate = text.Failover, Repair = text.Remedy },
+        JsonSerializerOptions.Web);
 
     private static readonly string Notes = JsonSerializer.Serialize(SpeakerNotes.Load(), JsonSerializerOptions.Web);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Stories;
 
@@ -27,7 +28,7 @@ internal sealed partial record SpeakerNotes(
         new(LessonScript.All.Single(script => script.Title == row["lesson"]).Id, row["while it plays"], row["at its result"]);
 
     /// <param name="cell">The act's number and title, such as "4 Fail over".</param>
-    private static string FindAct(string cell) => StoryActs.All.Single(act => StoryActs.Title(act) == cell.Split(' ', 2)[1]);
+    private static Act FindAct(string cell) => StoryActs.All.Single(act => StoryActs.Title(act) == cell.Split(' ', 2)[1]);
 
     private static CueLine ToLine(string text)
     {
@@ -57,7 +58,7 @@ internal sealed partial record SpeakerNotes(
 
 /// <summary>One state of the talk. An act with two cues has one for while it runs, and one for its outcome.</summary>
 /// <param name="Act">The act's name in the API.</param>
-internal sealed record Cue(string Act, string Sees, ImmutableArray<CueLine> Say);
+internal sealed record Cue(Act Act, string Sees, ImmutableArray<CueLine> Say);
 
 /// <param name="Result">Fits only a lesson that went as announced.</param>
 internal sealed record LessonCue(string Id, string Playing, string Result);

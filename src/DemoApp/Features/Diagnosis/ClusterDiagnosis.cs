@@ -1,4 +1,3 @@
-using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Diagnosis;
@@ -34,7 +33,7 @@ internal sealed record ClusterDiagnosis(
         Facts.IsDatabaseServing && Facts.IsCurrent && (!Facts.HasKubernetes || Facts.Rec is { IsUp: true, IsRecovering: false });
 
     /// <summary>Whether a story, a lesson or a drill may begin. A rollout leaves a cluster Healthy between two pods.</summary>
-    internal bool IsSettled => Phase == ClusterPhase.Healthy && !Facts.Quorum.IsRollingOut && Facts.Rec?.State != RecSnapshot.RollingUpdate;
+    internal bool IsSettled => Phase == ClusterPhase.Healthy && !Facts.IsUpdating;
 
     /// <summary>Whether a ready pod accepts connections that nothing answers, which turns 500 into 504.</summary>
     internal bool TimesOut => Facts is { Database: TestdbStatus.Silent, Quorum.Ready: > 0 };

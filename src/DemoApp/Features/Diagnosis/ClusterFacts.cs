@@ -52,6 +52,8 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>Null while the pods cannot be seen, or the database serves on pods that DemoApp does not recognize.</summary>
     public bool? HasQuorum => ArePodsVisible && Quorum.Size > 0 && !(Quorum.Pods.IsEmpty && IsDatabaseServing) ? Quorum.IsReached : null;
 
+    public bool IsUpdating => Quorum.IsRollingOut || Rec?.State == RecSnapshot.RollingUpdate;
+
     public bool LacksPods => HasQuorum is not null && Quorum.Ready < Quorum.Desired;
 
     /// <summary>Whether rladmin could help: the database is down in a cluster that runs.</summary>

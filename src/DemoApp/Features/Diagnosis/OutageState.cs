@@ -11,19 +11,29 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
 
     public OutagePhase CalmPhase => HasFailover ? OutagePhase.Prepared : OutagePhase.Healthy;
 
+    public Act Act => Phase switch
+    {
+        OutagePhase.Breaking => Act.Break,
+        OutagePhase.Watching => Act.Watch,
+        OutagePhase.FailingOver => Act.Federate,
+        OutagePhase.Repairing or OutagePhase.Repaired => Act.Repair,
+        OutagePhase.Resetting or OutagePhase.Closed => Act.Reset,
+        _ => HasFailover ? Act.Federate : Act.Healthy,
+    };
+
     public static OutageState Find(IReadOnlyList<ClusterDiagnosis> clusters, IReadOnlyList<Intervention> interventions, DateTimeOffset now)
     {
         var running = interventions.Where(intervention => intervention.FinishedAt is null).ToArray();
         var worst = clusters.Where(cluster => cluster.OpenIncident is not null || cluster.Facts.IsShopDown || cluster.Facts.IsDatabaseDown)
             .OrderByDescending(cluster => cluster.Facts.IsShopDown).ThenByDescending(cluster => cluster.Facts.IsDatabaseDown)
-            .ThenBy(cluster => cluster.Incident?.BeganAt).FirstOrDefault();
+            .ThenBy(IsInMaintenance).ThenBy(cluster => cluster.Incident?.BeganAt).FirstOrDefault();
         var hasFailover = clusters.Any(cluster => cluster.Facts.IsRerouted || cluster.Facts.IsFederated);
         var state = new OutageState(default, clusters.Prepend(worst).OfType<ClusterDiagnosis>().FirstOrDefault()?.Facts.Name, hasFailover);
         if (running.Any(intervention => intervention.Intent == Intent.Reset))
         {
             return state with { Phase = OutagePhase.Resetting };
         }
-        if (worst is not null)
+        if (worst is not null && !IsInMaintenance(worst))
         {
             var isBeingRepaired = running.Any(repair => repair.Intent == Intent.Repair && repair.Clusters.Contains(worst.Facts.Name));
             return state with { Phase = isBeingRepaired ? OutagePhase.Repairing : FindPhaseDuring(worst) };
@@ -35,7 +45,7 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
             return state with { Phase = OutagePhase.Breaking, Cluster = target };
         }
         var last = clusters.Where(cluster => HasEnding(cluster, interventions)).MaxBy(cluster => cluster.Incident!.EndedAt);
-        if (last?.Incident is not { EndedAt: { } end } incident || !Ending.Holds(end, clusters, interventions, now))
+        if (worst is not null || last?.Incident is not { EndedAt: { } end } incident || !Ending.Holds(end, clusters, interventions, now))
         {
             return state with { Phase = state.CalmPhase };
         }
@@ -45,6 +55,11 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
         };
         return state with { Phase = state.FindPhaseAfter(incident, interventions, now), Cluster = ending.Cluster, Ending = ending };
     }
+
+    /// <summary>A cluster that grows, or replaces its pods one by one, lacks a pod although nothing has failed.</summary>
+    private static bool IsInMaintenance(ClusterDiagnosis cluster) =>
+        cluster is { Phase: ClusterPhase.Degraded, Facts.IsShopDown: false, OpenIncident: { Recovery: false, Faults: [] } incident }
+        && (cluster.Facts.IsUpdating || (incident.LostPods == 0 && cluster.Facts.Quorum.Desired > incident.ReadyBefore));
 
     private static OutagePhase FindPhaseDuring(ClusterDiagnosis cluster)
     {

@@ -25,6 +25,15 @@ internal static class Projections
         return facts.CanBeRepaired ? RepairNeed.Unknown : RepairNeed.None;
     }
 
+    public static Act ActOf(Intent intent) => intent switch
+    {
+        Intent.Fail => Act.Break,
+        Intent.Reroute => Act.Federate,
+        Intent.Repair or Intent.Heal => Act.Repair,
+        Intent.Reset => Act.Reset,
+        _ => Act.Healthy,
+    };
+
     public static Lesson? LessonOf(ClusterDiagnosis cluster) => cluster switch
     {
         { Phase: ClusterPhase.AwaitingRepair } => Lesson.PodsBack,

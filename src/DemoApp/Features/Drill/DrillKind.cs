@@ -1,9 +1,10 @@
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 
-[assembly: RegisterKind<DemoApp.Features.Drill.DrillKind>]
+[assembly: RegisterKind<DemoApp.Features.Drill.DrillKind>(Order = 13)]
 
 namespace DemoApp.Features.Drill;
 
@@ -20,9 +21,9 @@ internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
 
     public override OperationSubject Subject => OperationSubject.Drill;
 
-    public override string Act => Name;
+    public override Intent Intent => Intent.Other;
 
-    public override bool HasDeadline => false;
+    public override bool IsScenario => true;
 
     public override OperationVerbs Verbs(string clusters) => new("Start a drill", "Running a drill", "Finished a drill");
 

@@ -28,7 +28,7 @@ internal sealed class ClusterViews(
     public (ImmutableArray<ClusterView> Clusters, OutageStatus Outage) Read()
     {
         diagnoses.Update();
-        var world = states.Current with { AllOperations = operations.Current };
+        var world = states.Current;
         var outage = LessonMenu.AddTo(OutageStatus.Find(world), world, operations.Stop);
         return ([.. world.Clusters.Select(cluster => Create(cluster, world, outage))], outage);
     }

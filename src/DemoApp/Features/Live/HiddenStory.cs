@@ -11,7 +11,7 @@ using DemoApp.Kubernetes;
 namespace DemoApp.Features.Live;
 
 /// <summary>With <c>Story:Hidden</c> and during a drill, only presenters see what was done. Everyone else has to diagnose it.</summary>
-internal sealed class HiddenStory(StoryOptions options, OperationLog operations)
+internal sealed class HiddenStory(CauseOptions options, OperationLog operations)
 {
     private static readonly Lazy<JsonSerializerOptions> WithoutCause = new(() => new(LiveMessage.Options)
     {

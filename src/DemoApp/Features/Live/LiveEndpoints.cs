@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Api;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Settings;
 using Microsoft.AspNetCore.Builder;
@@ -36,7 +37,8 @@ internal static class LiveEndpoints
 
     public static void AddHiddenStory(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<StoryOptions>().BindAndValidate(configuration.GetSection("Story")).ValidateOnStart();
+        services.AddSingleton<IsCauseHiddenFrom>(provider => provider.GetRequiredService<HiddenStory>().IsFrom);
+        services.AddOptions<CauseOptions>().BindAndValidate(configuration.GetSection("Story")).ValidateOnStart();
         services.AddSingleton<HiddenStory>();
     }
 

@@ -5,9 +5,6 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Talk.Api;
-using DemoApp.Features.Talk.Lessons;
-using DemoApp.Features.Talk.Setup;
 using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -28,8 +25,8 @@ internal static class OperationServices
             options.OperationFilter<OperationExamplesFilter>();
         });
         services.AddSingleton<OperationLog>();
-        services.AddSingleton<FindUnhealedBreak>(s => cluster =>
-            BreakKind.FindUnhealed(s.GetRequiredService<OperationLog>().Current, cluster));
+        services.AddSingleton<FindUnhealedBreak>(s => cluster => OperationKinds.All
+            .Max(kind => kind.FindUnhealedBreak(s.GetRequiredService<OperationLog>().Current, cluster)));
         services.AddShared<DiagnosisService>();
         var pace = double.TryParse(configuration["Lab:Pace"], CultureInfo.InvariantCulture, out var factor) ? factor : 1;
         services.AddSingleton(s => ActivatorUtilities.CreateInstance<ObservedStates>(s, pace));
@@ -37,8 +34,6 @@ internal static class OperationServices
         services.AddSingleton<OperationAccess>();
         services.AddSingleton<LeaseManager>();
         services.AddSingleton<OperationEngine>();
-        services.AddSingleton<SetupChecker>();
-        services.AddSingleton<LessonRunner>();
         services.AddShared<PendingRoutes>();
         // In this order: what runs is let go before what keeps it ends.
         services.AddHostedService<OperationAudit>();
@@ -51,7 +46,7 @@ internal static class OperationServices
         services.AddSingleton<IOperationController, TimeLimitController>();
         services.AddSingleton<Func<ObservedState>>(s => () => s.GetRequiredService<ObservedStates>().Current);
         services.AddHostedService<OperationReconciler>();
-        return services.AddStories();
+        return services;
     }
 
     private static void AddShared<T>(this IServiceCollection services) where T : class, IHostedService =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
@@ -116,7 +117,7 @@ internal sealed class TimelineRecorder(
         // The replay of a story is the fallback for a talk, so its run includes the last act.
         // A lesson does not count, because it waits for the end of the run.
         var isBusy = operations.Current.Any(operation => operation
-            is { Status: OperationStatus.Running, Lesson: null } or { Status: OperationStatus.Playing, Story.Next: StoryActs.Reset });
+            is { Status: OperationStatus.Running, Lesson: null } or { Status: OperationStatus.Playing, Story.Next: Act.Reset });
         return new(at, [.. clusters.Select(cluster => cluster.Diagnosis)], isBusy, seconds.IsShopFailing, lastEvent);
     }
 

@@ -28,6 +28,7 @@ internal static class Facts
             "partition" => facts with { Faults = [NetworkFaults.Silent], IsBlocked = true },
             NetworkFaults.Slow or NetworkFaults.LinkCut or NetworkFaults.Other => facts with { Faults = [word] },
             "rollout" => facts with { Quorum = new(3, facts.Quorum.Pods.SetItem(2, facts.Quorum.Pods[2] with { Revision = "2" })) },
+            "growing" => facts with { Quorum = new(5, facts.Quorum.Pods) },
             "0" or "1" or "2" => facts with { Quorum = Pods(name, word[0] - '0') },
             _ => facts with { Rec = facts.Rec! with { State = word } },
         });

@@ -129,6 +129,19 @@ public sealed class PhaseTests
         Assert.Equal($"Every call needs {need}.", takeaways[1]);
     }
 
+    [Theory]
+    [InlineData("growing", OutagePhase.Healthy)]
+    [InlineData("RunningRollingUpdate 2", OutagePhase.Healthy)]
+    [InlineData("2", OutagePhase.Breaking)]
+    [InlineData("2 growing", OutagePhase.Breaking)]
+    [InlineData("RunningRollingUpdate 1 refused", OutagePhase.Breaking)]
+    internal void MissingPod_IsABreakUnlessItWasPlanned(string facts, OutagePhase expected)
+    {
+        var cluster = ClusterDiagnosis.Next(ClusterDiagnosis.Next(null, Facts.Parse("ok"), default), Facts.Parse(facts), default);
+
+        Assert.Equal(expected, OutageState.Find([cluster], [], default).Phase);
+    }
+
     private static List<ClusterDiagnosis> Play(string script, string name = "a")
     {
         List<ClusterDiagnosis> history = [];

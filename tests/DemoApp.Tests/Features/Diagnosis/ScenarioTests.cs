@@ -49,7 +49,7 @@ public sealed class ScenarioTests
 
         string?[] parts =
         [
-            $"{outage.Act} in {outage.Cluster}", outage.Ended ? "ended" : null, $"{cluster.Nodes.Ready} of {cluster.Nodes.Total}",
+            $"{outage.Act.Name()} in {outage.Cluster}", outage.Ended ? "ended" : null, $"{cluster.Nodes.Ready} of {cluster.Nodes.Total}",
             cluster.InRecovery ? "recovering" : null, $"repair {cluster.Repair}", cluster.Failure,
         ];
         Assert.Equal(expected, string.Join(", ", parts.OfType<string>()));

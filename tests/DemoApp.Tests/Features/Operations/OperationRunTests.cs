@@ -87,7 +87,7 @@ public sealed class OperationRunTests
         using var replication = new ReplicationWatch(sites, monitor, null!, options, time, loggers);
         var states = new ObservedStates(
             clusters, apis, monitor, sites, replication, new(clusters, monitor, sites, _ => null, time), new(), options, time,
-            services: null!, new(TargetKind.Lab, []));
+            services: null!, new(TargetKind.Lab, []), new());
         var reports = new ConcurrentDictionary<int, string>();
         var run = new OperationRun(
             steps, [.. steps.Select(step => step.Pending)], again: false, states,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
@@ -33,6 +34,9 @@ internal static class Worlds
 
     /// <summary>One that was asked and answered, also for its route.</summary>
     public static ClusterSnapshot Seen(string name) => Cluster(name) with { Route = "testdb", IsListed = true };
+
+    public static OperationView BreakOf(ImmutableArray<string> clusters) =>
+        new("accepted", new BreakKind(), OperationStatus.Running, clusters, Now, null, "presenter", [], "") { StopsTestdb = true };
 
     public static OperationStatus Status(string name) => Enum.Parse<OperationStatus>(name, ignoreCase: true);
 

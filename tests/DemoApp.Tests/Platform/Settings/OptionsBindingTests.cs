@@ -63,7 +63,7 @@ public sealed class OptionsBindingTests
         Assert.Equal(100_000, Create<ShopOptions>(("shop:queue", "100000")).Queue);
         Assert.Equal(TimeSpan.FromMilliseconds(10), Create<TestdbOptions>(("Testdb:Deadline", " 0:0:0.01 ")).Deadline);
         Assert.Equal(TimeSpan.FromDays(1), Create<AudienceOptions>(("Audience:LostAfter", "1")).LostAfter);
-        Assert.True(Create<StoryOptions>(("Story:Hidden", " TRUE\n")).Hidden);
+        Assert.True(Create<CauseOptions>(("Story:Hidden", " TRUE\n")).Hidden);
         Assert.Equal("from-a-file", Create<PresenterOptions>(("Presenter:Passcode", "from-a-file\n")).Passcode);
         Assert.Equal("http://demo.example:8080", Create<StageOptions>(("Stage:Address", " demo.example:8080")).Address);
     }

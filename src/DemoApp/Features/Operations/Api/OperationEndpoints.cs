@@ -2,7 +2,6 @@ using DemoApp.Auth;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
-using DemoApp.Features.Talk.Api;
 using DemoApp.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -18,9 +17,15 @@ internal static class OperationEndpoints
     private const string Key = "Idempotency-Key";
     private const string ValidateOnly = "To get only the plan, add /plan to the path. ?validateOnly=true does the same, and returns 200.";
 
+    public static RouteGroupBuilder MapOpenGroup(IEndpointRouteBuilder app) =>
+        app.MapGroup(Address).WithTags("Operations").AddEndpointFilter(RefusedAsync).ProducesProblem(503);
+
+    public static RouteGroupBuilder MapPresenterGroup(IEndpointRouteBuilder app) => MapOpenGroup(app).RequireAuthorization(Presenter.Policy)
+        .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422);
+
     public static void MapOperations(this IEndpointRouteBuilder app)
     {
-        var all = app.MapGroup(Address).WithTags("Operations").AddEndpointFilter(RefusedAsync).ProducesProblem(503);
+        var all = MapOpenGroup(app);
         all.MapGet("/", List).Produces<OperationView[]>().ProducesProblem(403)
             .WithSummary("Lists the stored operations: a running story, then the newest first.");
         all.MapGet("/{id}", Find)
@@ -28,8 +33,7 @@ internal static class OperationEndpoints
         all.MapGet("/stop", GetStop).Produces<OperationStopAnswer>()
             .WithSummary("Returns the emergency stop, or null if there is none.");
 
-        var presenter = app.MapGroup(Address).WithTags("Operations").RequireAuthorization(Presenter.Policy).AddEndpointFilter(RefusedAsync)
-            .ProducesProblem(401).ProducesProblem(403).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
+        var presenter = MapPresenterGroup(app);
         presenter.MapPost("/", PostAsync).Accepts<OperationRequest>("application/json")
             .Produces<OperationView>(202).ProducesProblem(400)
             .WithSummary("Starts an operation.").WithDescription(ValidateOnly);
@@ -45,7 +49,6 @@ internal static class OperationEndpoints
             .Produces<OperationStopAnswer>().ProducesProblem(400)
             .WithSummary($"Emergency stop: cancels running operations. Until it is lifted, only {OperationGuards.Healing} can start.");
         presenter.MapDelete("/stop", LiftAsync).Produces<OperationStopAnswer>().WithSummary("Lifts the emergency stop.");
-        StoryEndpoints.MapStories(all, presenter);
     }
 
     private static IResult List(OperationLog log, OperationRegistry registry) =>

@@ -1,11 +1,10 @@
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Operations.Engine;
 
 /// <summary>
-/// Notes on each finished operation whether its result is outdated, which kind would undo it, and what a story has left behind. These are
+/// Notes on each finished operation whether its result is outdated, which kind would undo it, and what its kind observes. These are
 /// one update, so that no client sees an undo without the damage that it would repair.
 /// </summary>
 internal sealed class EffectController(OperationLog log, OperationRegistry registry, OperationGuards guards) : IOperationController
@@ -23,20 +22,8 @@ internal sealed class EffectController(OperationLog log, OperationRegistry regis
         var isLatest = OperationOrder.IsLatest(view, log.Current);
         var outdated = OperationOrder.IsOutdated(view, log.Current, () => origin is null || view.Kind.IsInEffect(view, origin, world));
         var undo = isLatest && origin is not null && view.Kind.IsInEffect(view, origin, world) ? FindUndo(view, origin, world) : null;
-        log.Note(view.Id, known => known with { Undo = undo, Outdated = outdated, Story = WithDrift(known.Story, isLatest, world) });
+        log.Note(view.Id, known => known.Kind.Observe(known with { Undo = undo, Outdated = outdated }, isLatest, world));
         return Task.CompletedTask;
-    }
-
-    private static StoryView? WithDrift(StoryView? story, bool isLatest, ObservedState world)
-    {
-        if (story is null)
-        {
-            return null;
-        }
-
-        var left = isLatest ? StateDrift.Of(world) : [];
-        // Records compare arrays by reference, so an equal copy would be published as a change.
-        return story.Left.SequenceEqual(left) ? story : story with { Left = left };
     }
 
     private OperationKind? FindUndo(OperationView view, OperationOrigin origin, ObservedState world)

@@ -34,7 +34,7 @@ internal sealed class OperationEngine(
     public async Task<OperationView> StartAsync(
         OperationRequest request, OperationCaller caller, string? key, CancellationToken ct, string? undoes = null)
     {
-        var id = IdempotencyKeys.IdOf(key, request.Kind.Subject == OperationSubject.Story);
+        var id = IdempotencyKeys.IdOf(key, request.Kind.IsBackground);
         await registry.FirstSync.WaitAsync(ct);
         var stopAtArrival = log.Stop;
         var admission = new Admission(id, request, caller, await InspectAsync(request.Kind, ct), undoes, stopAtArrival);
@@ -174,7 +174,7 @@ internal sealed class OperationEngine(
     /// </summary>
     private async Task<LeaseClaim> ClaimAsync(Admission admission, OperationDraft draft, CancellationToken ct)
     {
-        var names = LeaseManager.NamesFor(draft.Clusters, admission.Request.Kind.Subject);
+        var names = LeaseManager.NamesFor(draft.Clusters, admission.Request.Kind);
         var started = time.GetTimestamp();
         while (true)
         {

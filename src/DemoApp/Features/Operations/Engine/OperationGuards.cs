@@ -16,7 +16,7 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     public OperationDraft Draft(OperationRequest request, ObservedState world, string? parent = null)
     {
         var isSynced = registry.NotSynced is null;
-        return Draft(request, world with { AllOperations = log.Current.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
+        return Draft(request, world with { AllOperations = world.AllOperations.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
     }
 
     /// <param name="isSynced">Whether the stored operations and the emergency stop have been read.</param>
@@ -24,9 +24,7 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     public static OperationDraft Draft(OperationRequest request, ObservedState world, OperationStop? stop, bool isSynced = true)
     {
         var kind = request.Kind;
-        // An accepted break counts, even while its clusters still look healthy.
-        var breaking = world.AllOperations.Where(o => o is { IsActive: true, StopsTestdb: true }).SelectMany(o => o.Clusters);
-        var draft = kind.Draft(request, world with { Breaking = [.. breaking] });
+        var draft = kind.Draft(request, world);
         if (stop is not null && !kind.Heals)
         {
             return draft with { Refusal = Stopped(stop) };
@@ -38,15 +36,13 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
             return draft with { Refusal = Busy(busy, busy.Id) };
         }
 
-        var causesFailure = kind.Cause is not null
-            || kind.Subject is OperationSubject.Story or OperationSubject.Drill or OperationSubject.Lesson;
         var stale = world.Clusters.FirstOrDefault(cluster => !cluster.Stale.IsEmpty && draft.Clusters.Contains(cluster.Name));
-        if (causesFailure && stale is not null)
+        if (kind.CausesFailure && stale is not null)
         {
             return draft with { Refusal = StaleData(stale) };
         }
 
-        return causesFailure && !isSynced ? AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name) : draft;
+        return kind.CausesFailure && !isSynced ? AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name) : draft;
     }
 
     /// <param name="busy">Null: nothing is known of it but its id.</param>
@@ -95,14 +91,14 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
             return false;
         }
 
-        if (other.Subject == OperationSubject.Lesson)
+        if (other.Kind.IsExclusive)
         {
             return !kind.Heals;
         }
 
-        if (kind.Subject == OperationSubject.Story)
+        if (kind.IsBackground)
         {
-            return other.Subject is OperationSubject.Story or OperationSubject.Drill;
+            return other.Kind.IsScenario;
         }
 
         return other.Clusters.Intersect(draft.Clusters).Any()

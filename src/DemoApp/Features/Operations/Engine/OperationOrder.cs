@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Operations.Engine;
@@ -7,13 +8,13 @@ namespace DemoApp.Features.Operations.Engine;
 internal static class OperationOrder
 {
     /// <summary>
-    /// Returns whether no later operation has changed the same subject. A story that ended early owns the remaining drift until a new
-    /// operation starts; one that only heals a part of it does not count.
+    /// Returns whether no later operation has changed the same subject. A background operation that ended early owns the remaining drift until
+    /// a new one starts; one that only heals a part of it does not count.
     /// </summary>
     public static bool IsLatest(OperationView view, ImmutableArray<OperationView> all)
     {
         var effective = all.Where(other => other.Status is not (OperationStatus.Failed or OperationStatus.Cancelled));
-        return view.Story is null
+        return !view.Kind.IsBackground
             ? !effective.Any(other => Follows(other, view))
             : view.Status != OperationStatus.Succeeded && !effective.Any(other => other.StartedAt > view.FinishedAt
                 && (other.Subject == OperationSubject.Everything || !other.Kind.Reverts));
@@ -22,7 +23,7 @@ internal static class OperationOrder
     /// <summary>An operation that was undone keeps its result, which then says so. It does not outdate the one before it.</summary>
     public static bool IsOutdated(OperationView view, ImmutableArray<OperationView> all, Func<bool> isInEffect)
     {
-        return view.Story is null
+        return !view.Kind.IsBackground
             && (all.Any(other => other.Undoes is null && Follows(other, view) && UndoOf(other)?.Status != OperationStatus.Succeeded)
                 || (view.Status == OperationStatus.Succeeded && UndoOf(view) is null && !isInEffect()));
 
@@ -36,7 +37,16 @@ internal static class OperationOrder
             .SelectMany(other => other.Clusters),
     ];
 
+    /// <summary>
+    /// Lists the operations with which a person has moved on, the latest first. A part of another operation does not count, nor does a
+    /// remedy. A background operation counts from its end, so it comes after everything that started while it ran.
+    /// </summary>
+    public static IEnumerable<OperationView> Requested(ImmutableArray<OperationView> all) => all
+        .Where(view => view.Kind.Intent is not (Intent.Repair or Intent.Heal) && all.All(parent => parent.Id != view.Parent))
+        .OrderByDescending(view => view.Kind.IsBackground ? view.FinishedAt ?? DateTimeOffset.MaxValue : view.Order)
+        .ThenByDescending(view => view.Order);
+
     private static bool Follows(OperationView later, OperationView view) =>
-        later.Order > view.Order && later.Story is null && later.Parent != view.Id && later.Clusters.Any(view.Clusters.Contains)
+        later.Order > view.Order && !later.Kind.IsBackground && later.Parent != view.Id && later.Clusters.Any(view.Clusters.Contains)
         && (later.Subject == view.Subject || later.Subject == OperationSubject.Everything || view.Subject == OperationSubject.Everything);
 }

@@ -179,7 +179,7 @@ internal sealed partial class OperationRunner(
     /// <summary>After a restart only the start date is known, and the clock may have been set since.</summary>
     private TimeSpan TimeLeft(Execution execution)
     {
-        if (!execution.View.Kind.HasDeadline || !execution.View.IsRunning)
+        if (execution.View.Kind.IsScenario || !execution.View.IsRunning)
         {
             return Timeout.InfiniteTimeSpan;
         }

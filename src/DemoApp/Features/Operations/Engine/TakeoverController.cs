@@ -33,7 +33,7 @@ internal sealed partial class TakeoverController(
         }
 
         lastPolls[view.Id] = time.GetTimestamp();
-        if (await leases.TryClaimAsync(view.Id, LeaseManager.NamesFor(view.Clusters, view.Subject)) is not ({ } claim, _))
+        if (await leases.TryClaimAsync(view.Id, LeaseManager.NamesFor(view.Clusters, view.Kind)) is not ({ } claim, _))
         {
             return;
         }
@@ -103,7 +103,7 @@ internal sealed partial class TakeoverController(
 
         if (!world.IsLab && !IsHandover(view, claim))
         {
-            log.Change(id, Unattended.Mark);
+            log.Change(id, view.Kind.MarkInterrupted);
             steps = view.Kind.Cause is null ? steps : [.. steps.Select(Unattended.WithoutWrite)];
         }
 

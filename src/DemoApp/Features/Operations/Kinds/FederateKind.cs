@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Guidance;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.FederateKind>(Order = 3)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -22,7 +23,7 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
 
     public override OperationSubject Subject => OperationSubject.Route;
 
-    public override string Act => StoryActs.Federate;
+    public override Intent Intent => Intent.Reroute;
 
     public override string Remedy => "fail over";
 

@@ -3,8 +3,9 @@ using System.ComponentModel;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.KillPodsKind>(Order = 6)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -22,7 +23,9 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
 
     public override OperationSubject Subject => OperationSubject.Database;
 
-    public override string Act => StoryActs.Break;
+    public override Intent Intent => Intent.Fail;
+
+    public override string TimelineMark => StepNames.Break;
 
     public override string Cause => "Deleted database pods";
 
@@ -30,29 +33,29 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
     [
         new($"{Name}.minority", "the quorum holds")
         {
-            Break = new("The remaining pods are a majority. If a deleted pod hosted the database, another takes over within moments."),
-            Watch = new("Kubernetes replaces what was deleted, and the database keeps serving. 3 nodes survive the loss of one, 5 of two."),
-            Federate = new("No failover to another cluster is needed: the nodes of this cluster stand in for each other."),
-            Repair = new("Nothing needs a repair. A new pod rejoins the cluster by itself."),
+            Onset = new("The remaining pods are a majority. If a deleted pod hosted the database, another takes over within moments."),
+            Course = new("Kubernetes replaces what was deleted, and the database keeps serving. 3 nodes survive the loss of one, 5 of two."),
+            Failover = new("No failover to another cluster is needed: the nodes of this cluster stand in for each other."),
+            Remedy = new("Nothing needs a repair. A new pod rejoins the cluster by itself."),
         },
         new($"{Name}.majority", "the quorum is lost")
         {
-            Break = ActExplanation.Outage(
+            Onset = ExplanationPart.Outage(
                 "The remaining pods are not a majority, so the database stops.", "The shop fails until the quorum is back."),
-            Watch = ActExplanation.Outage(
+            Course = ExplanationPart.Outage(
                 "A minority cannot rule out that the other nodes decide differently, so it waits for them to return.",
                 "The shop fails meanwhile."),
-            Federate = ActExplanation.FailOver,
-            Repair = new("In the lab the database returns with the quorum. Redis Enterprise may need a cluster recovery and a repair."),
+            Failover = ExplanationPart.FailOver,
+            Remedy = new("In the lab the database returns with the quorum. Redis Enterprise may need a cluster recovery and a repair."),
         },
         new($"{Name}.all", "all pods are lost")
         {
-            Break = ActExplanation.Outage("With no pod there is no quorum, and no node to rejoin.", "The shop fails with 500."),
-            Watch = ActExplanation.Outage(
+            Onset = ExplanationPart.Outage("With no pod there is no quorum, and no node to rejoin.", "The shop fails with 500."),
+            Course = ExplanationPart.Outage(
                 "No new pod becomes ready, because it has no cluster to join. Waiting does not help.",
                 "The shop keeps failing with 500."),
-            Federate = ActExplanation.FailOver,
-            Repair = new("The database cannot be repaired before a cluster recovery. A reset does both."),
+            Failover = ExplanationPart.FailOver,
+            Remedy = new("The database cannot be repaired before a cluster recovery. A reset does both."),
         },
     ];
 

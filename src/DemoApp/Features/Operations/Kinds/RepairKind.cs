@@ -3,9 +3,10 @@ using System.ComponentModel;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.RepairKind>(Order = 2)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -23,9 +24,9 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
 
     public override OperationSubject Subject => OperationSubject.Database;
 
-    public override string Act => StoryActs.Repair;
+    public override Intent Intent => Intent.Repair;
 
-    public override bool Heals => true;
+    public override string TimelineMark => StepNames.Repair;
 
     protected override string NoChange => "Nothing to repair: the database was not in recovery.";
 

@@ -3,8 +3,9 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.ResetKind>(Order = 8)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -20,9 +21,9 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     public override OperationSubject Subject => OperationSubject.Everything;
 
-    public override string Act => StoryActs.Reset;
+    public override Intent Intent => Intent.Reset;
 
-    public override bool Heals => true;
+    public override string TimelineMark => StepNames.Reset;
 
     protected override string NoChange => "Nothing to reset: no cluster had to change.";
 
@@ -31,7 +32,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
     public override OperationVerbs Verbs(string clusters) => new("Reset everything", $"Resetting {clusters}", $"Reset {clusters}");
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) =>
-        Inventory.ReadAsync(states, withExperiments: true, ct);
+        InventoryReader.ReadAsync(states, withExperiments: true, ct);
 
     public override OperationRequest Example(IReadOnlyList<string> clusters) => new ResetRequest();
 

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.RouteKind>(Order = 5)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -18,7 +20,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
 
     public override OperationSubject Subject => OperationSubject.Route;
 
-    public override string Act => StoryActs.Federate;
+    public override Intent Intent => Intent.Reroute;
 
     public override bool CanUndo => true;
 

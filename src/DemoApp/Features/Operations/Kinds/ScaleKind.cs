@@ -3,8 +3,9 @@ using System.ComponentModel;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.ScaleKind>(Order = 7)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -27,7 +28,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 
     public override OperationSubject Subject => OperationSubject.Database;
 
-    public override string Act => StoryActs.Healthy;
+    public override Intent Intent => Intent.Other;
 
     public override bool CanUndo => true;
 

@@ -6,7 +6,7 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Kinds;
 
-/// <summary>Lists how the observed state differs from the state at the start of the story.</summary>
+/// <summary>Lists how the observed state differs from the state at the start.</summary>
 internal static class StateDrift
 {
     public static ImmutableArray<string> Of(ObservedState world) =>
@@ -14,7 +14,7 @@ internal static class StateDrift
             ? [.. Obstacles(world), "testdb is still federated."] : Obstacles(world);
 
     /// <summary>
-    /// Returns the differences that keep a story from starting. A federation that no shop uses is none, because a GitOps controller may
+    /// Returns the differences that keep a scenario from starting. A federation that no shop uses is none, because a GitOps controller may
     /// recreate it after every reset.
     /// </summary>
     public static ImmutableArray<string> Obstacles(ObservedState world) =>

@@ -1,8 +1,10 @@
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.UnfederateKind>(Order = 4)]
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -13,7 +15,7 @@ internal sealed record UnfederateKind() : OperationKind<UnfederateRequest>("unfe
 
     public override OperationSubject Subject => OperationSubject.Route;
 
-    public override string Act => StoryActs.Federate;
+    public override Intent Intent => Intent.Reroute;
 
     public override bool Reverts => true;
 
@@ -23,7 +25,7 @@ internal sealed record UnfederateKind() : OperationKind<UnfederateRequest>("unfe
         new("Remove the federation", $"Removing the federation from {clusters}", $"Removed the federation from {clusters}");
 
     public override Task<Inventory> InspectAsync(ObservedStates states, CancellationToken ct) =>
-        Inventory.ReadAsync(states, withExperiments: false, ct);
+        InventoryReader.ReadAsync(states, withExperiments: false, ct);
 
     public override OperationRequest Example(IReadOnlyList<string> clusters) => new UnfederateRequest([clusters[0]]);
 

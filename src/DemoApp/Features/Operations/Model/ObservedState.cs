@@ -6,12 +6,13 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Operations.Model;
 
-/// <summary>A snapshot of the clusters, databases and routes. Plans, guards and steps decide from this alone.</summary>
+/// <summary>A snapshot of the clusters, databases, routes and operations. Plans, guards and steps decide from this alone.</summary>
 internal sealed record ObservedState(
     ImmutableArray<ClusterSnapshot> Clusters, ImmutableArray<TestdbHealth> Testdb, ImmutableArray<SiteRoute> Routes)
 {
     /// <summary>The clusters that an accepted operation is breaking. Their observed state may not show it yet.</summary>
-    public ImmutableArray<string> Breaking { get; init; } = [];
+    public IEnumerable<string> Breaking =>
+        AllOperations.Where(operation => operation is { IsActive: true, StopsTestdb: true }).SelectMany(operation => operation.Clusters);
 
     /// <summary>The operations of all replicas, the newest first.</summary>
     public ImmutableArray<OperationView> AllOperations { get; init; } = [];
@@ -41,7 +42,7 @@ internal sealed record ObservedState(
     /// <summary>The latest diagnosis of each cluster, by its name. It may be a moment older than the snapshot.</summary>
     public ImmutableDictionary<string, ClusterDiagnosis> Diagnoses { get; init; } = ImmutableDictionary<string, ClusterDiagnosis>.Empty;
 
-    /// <summary>Whether <c>Story:Hidden</c> is set, so that the room has to find the cause of each outage.</summary>
+    /// <summary>Whether the room has to find the cause of each outage.</summary>
     public bool IsCauseHidden { get; init; }
 
     public DateTimeOffset Now { get; init; }
@@ -64,6 +65,8 @@ internal sealed record ObservedState(
     }
 
     public ClusterDiagnosis[] DiagnoseAll() => [.. Names.Select(Diagnose)];
+
+    public OutageState FindOutage() => OutageState.Find(DiagnoseAll(), Interventions, Now);
 
     /// <summary>Returns the last probe result of the cluster's local database.</summary>
     public TestdbHealth? Health(string cluster) => Testdb.FirstOrDefault(health => health.Site == cluster);

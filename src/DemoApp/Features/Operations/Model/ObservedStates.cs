@@ -12,23 +12,24 @@ namespace DemoApp.Features.Operations.Model;
 internal sealed class ObservedStates(
     ClusterWatchers clusters, ClusterApis apis, TestdbMonitor testdb, TestdbSites sites, ReplicationWatch replication,
     DiagnosisService diagnosis, OperationOptions options, TestdbOptions probes, TimeProvider time, IServiceProvider services,
-    Target target, double labPace = 1, StoryOptions? story = null)
+    Target target, OperationLog log, double labPace = 1, CauseOptions? cause = null)
 {
     /// <inheritdoc cref="ObservedState.IsLab"/>
     public bool IsLab => target.IsLab;
 
-    public ObservedState Current => Read(diagnosis.Diagnoses);
+    public ObservedState Current => Read(log.Current, diagnosis.Diagnoses);
 
-    /// <summary>The diagnoses are read first, because facts that are older than they are would look like a new incident.</summary>
-    private ObservedState Read(ImmutableDictionary<string, ClusterDiagnosis> diagnoses) => new(
+    /// <summary>The facts are read last, because ones that are older than a diagnosis or an operation would look like a new incident.</summary>
+    private ObservedState Read(ImmutableArray<OperationView> operations, ImmutableDictionary<string, ClusterDiagnosis> diagnoses) => new(
         clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
     {
+        AllOperations = operations,
         IsLab = target.IsLab,
         Pace = target.IsLab ? labPace : 1,
         MaxProbeInterval = probes.QuietProbeInterval > probes.ProbeInterval ? probes.QuietProbeInterval : probes.ProbeInterval,
         Now = time.GetUtcNow(),
         Diagnoses = diagnoses,
-        IsCauseHidden = story is { Hidden: true },
+        IsCauseHidden = cause is { Hidden: true },
         CanRemoveNodes = options.RemoveNodes,
         Unsent = [.. replication.Current.Where(status => status.HasUnsent).Select(status => status.Site)],
     };

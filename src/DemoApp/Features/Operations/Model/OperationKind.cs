@@ -23,31 +23,31 @@ internal abstract record OperationKind(string Name)
 
     public abstract OperationSubject Subject { get; }
 
-    /// <summary>The console's tab that shows this kind's results.</summary>
-    public abstract string Act { get; }
+    /// <summary>What the kind means for the phase of an outage.</summary>
+    public abstract Intent Intent { get; }
 
     /// <summary>Whether the kind only heals, and may therefore start during an emergency stop.</summary>
-    public virtual bool Heals => false;
+    public bool Heals => Intent is Intent.Repair or Intent.Heal or Intent.Reset;
 
     /// <summary>Whether the kind brings the clusters closer to their initial state.</summary>
     public virtual bool Reverts => Heals;
 
-    /// <summary>What the kind means for the phase of an outage.</summary>
-    public Intent Intent => this switch
-    {
-        { Cause: not null } => Intent.Fail,
-        { Subject: OperationSubject.Route } => Intent.Reroute,
-        { Subject: OperationSubject.Story } => Intent.Present,
-        { Subject: OperationSubject.Everything } => Intent.Reset,
-        { Heals: true } => Subject == OperationSubject.Database ? Intent.Repair : Intent.Heal,
-        _ => Intent.Other,
-    };
+    /// <summary>Whether it plays a failure and its healing over some time. Only one scenario runs at once, and it has no deadline.</summary>
+    public virtual bool IsScenario => false;
+
+    /// <summary>Whether it only starts other operations, perhaps for hours. It supersedes none of them, and is listed before them.</summary>
+    public virtual bool IsBackground => false;
+
+    /// <summary>Whether only operations that heal may start beside it.</summary>
+    public virtual bool IsExclusive => false;
+
+    public bool CausesFailure => Intent == Intent.Fail || IsScenario;
+
+    /// <summary>Marks its start on a timeline. It is null if the timeline marks its effect instead, which kubectl can have too.</summary>
+    public virtual string? TimelineMark => null;
 
     /// <summary>Whether <see cref="Undo"/> can succeed.</summary>
     public virtual bool CanUndo => false;
-
-    /// <summary>Whether it fails after <see cref="OperationOptions.Deadline"/>. One that waits for a person does not.</summary>
-    public virtual bool HasDeadline => true;
 
     /// <summary>Replaces the engine's run of the steps, for a kind that sets their status and ends the operation itself.</summary>
     public virtual OperationDriver? Driver => null;
@@ -87,10 +87,20 @@ internal abstract record OperationKind(string Name)
     public virtual OperationRequest Redact(OperationRequest request) => request;
 
     /// <summary>Checks the kind's own part of a stored operation, which anyone with kubectl can edit.</summary>
-    public virtual bool IsValid(OperationView view) => view is { Story: null, Lesson: null };
+    public virtual bool IsValid(OperationView view) => view.OwnState is null;
+
+    /// <summary>Notes that DemoApp was stopped or cut off from real clusters while the operation ran.</summary>
+    public virtual OperationView MarkInterrupted(OperationView view) => view;
+
+    /// <summary>Adds to a finished operation what the kind observes now.</summary>
+    /// <param name="isLatest">Whether no later operation has superseded it.</param>
+    public virtual OperationView Observe(OperationView view, bool isLatest, ObservedState world) => view;
 
     /// <summary>Returns whether the operation may take a database down, so that a report and a comparison of routes begin.</summary>
     public virtual bool Disrupts(OperationView view) => Cause is not null;
+
+    /// <inheritdoc cref="Diagnosis.FindUnhealedBreak"/>
+    public virtual DateTimeOffset? FindUnhealedBreak(ImmutableArray<OperationView> operations, string cluster) => null;
 
     /// <summary>Returns whether the clusters are still as the operation left them.</summary>
     public virtual bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => true;
@@ -155,31 +165,3 @@ internal delegate Task OperationDriver(string id, IServiceProvider services, Can
 /// <param name="Doing">Such as "Repairing a".</param>
 /// <param name="Done">Such as "Repaired a".</param>
 internal sealed record OperationVerbs(string Title, string Doing, string Done);
-
-/// <summary>
-/// What an operation changes. Two operations on the same subject of a cluster do not run at once, and the later one supersedes the earlier.
-/// </summary>
-[JsonConverter(typeof(JsonStringEnumConverter<OperationSubject>))]
-internal enum OperationSubject
-{
-    /// <summary>The operation changes a cluster's pods or database.</summary>
-    Database,
-
-    /// <summary>The operation changes how a shop reaches a database.</summary>
-    Route,
-
-    /// <summary>Network faults can start and end while the database is being broken or repaired.</summary>
-    Network,
-
-    /// <summary>The operation cancels all others first.</summary>
-    Everything,
-
-    /// <summary>The operation changes nothing itself, but starts others. Only one runs at a time.</summary>
-    Story,
-
-    /// <summary>Other operations may run beside a drill, because any fix counts. A story or a second drill may not.</summary>
-    Drill,
-
-    /// <summary>The operation starts others, and measures their effect. Beside it, only operations that heal may start.</summary>
-    Lesson,
-}

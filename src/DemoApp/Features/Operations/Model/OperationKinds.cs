@@ -1,30 +1,16 @@
 using System.Collections.Immutable;
 using System.Reflection;
-using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Talk.Lessons;
-using DemoApp.Features.Talk.Stories;
+using DemoApp.Features.Diagnosis;
 
 namespace DemoApp.Features.Operations.Model;
 
-/// <summary>The registry of kinds. Another feature adds its own with <see cref="RegisterKindAttribute{T}"/>.</summary>
+/// <summary>The registry of kinds. Each adds itself with <see cref="RegisterKindAttribute{T}"/>.</summary>
 internal static class OperationKinds
 {
     public static ImmutableArray<OperationKind> All { get; } =
     [
-        new BreakKind(),
-        new RepairKind(),
-        new FederateKind(),
-        new UnfederateKind(),
-        new RouteKind(),
-        new KillPodsKind(),
-        new ScaleKind(),
-        new ResetKind(),
-        new StoryKind(),
-        new FaultKind(),
-        new EndFaultKind(),
-        new LessonKind(),
-        .. typeof(OperationKind).Assembly.GetCustomAttributes<RegisterKindAttribute>().Select(registration => registration.Kind),
+        .. typeof(OperationKind).Assembly.GetCustomAttributes<RegisterKindAttribute>()
+            .OrderBy(registration => registration.Order).Select(registration => registration.Kind),
     ];
 
     /// <summary>The kinds that can cause an outage.</summary>
@@ -59,7 +45,7 @@ internal static class OperationKinds
         /// <summary>It might change anything, so nothing else may run beside it.</summary>
         public override OperationSubject Subject => OperationSubject.Everything;
 
-        public override string Act => "";
+        public override Intent Intent => Intent.Other;
 
         public override OperationVerbs Verbs(string clusters) =>
             new($"{Name} {clusters}", $"Running {Name} in {clusters}", $"Finished {Name} in {clusters}");

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace DemoApp.Features.Operations.Model;
 
 /// <summary>
-/// Holds the operations of all replicas (a running story, then the newest first) and the emergency stop. Reading never waits. Events
+/// Holds the operations of all replicas (a running background operation, then the newest first) and the emergency stop. Reading never waits. Events
 /// are raised in order and under a lock, so handlers must be quick and must not throw.
 /// </summary>
 internal sealed class OperationLog
@@ -56,8 +56,7 @@ internal sealed class OperationLog
                 return Find(id);
             }
             var next = change(view);
-            if (next.Status != view.Status || next.Story != view.Story || next.Lesson != view.Lesson
-                || !next.Steps.SequenceEqual(view.Steps))
+            if (next.Status != view.Status || !Equals(next.OwnState, view.OwnState) || !next.Steps.SequenceEqual(view.Steps))
             {
                 Put(next);
                 ChangedHere?.Invoke(next);
@@ -77,9 +76,6 @@ internal sealed class OperationLog
             }
         }
     }
-
-    public void CloseLesson(string id) =>
-        Note(id, view => view.Lesson is { } lesson ? view with { Lesson = lesson with { IsClosed = true } } : view);
 
     /// <summary>Takes over what another replica, or this program before its restart, told of an operation.</summary>
     public void Learn(OperationView view)
@@ -107,15 +103,15 @@ internal sealed class OperationLog
         }
     }
 
-    /// <summary>A story that runs all day stays in front of the many operations it starts.</summary>
-    private static bool IsStory(OperationView view) => view is { IsRunning: true, Story: not null };
+    /// <summary>An operation that runs all day stays in front of the many operations it starts.</summary>
+    private static bool IsPinned(OperationView view) => view is { IsRunning: true, Kind.IsBackground: true };
 
     private void Put(OperationView view)
     {
         var index = Array.FindIndex(current, known => known.Id == view.Id);
         current = index >= 0
             ? [.. current[..index], view, .. current[(index + 1)..]]
-            : [.. current.Append(view).OrderByDescending(IsStory).ThenByDescending(known => known.Order)
+            : [.. current.Append(view).OrderByDescending(IsPinned).ThenByDescending(known => known.Order)
                 .Where((known, place) => place < MaxOperations || known.IsActive || known.TimeLimit is { IsOpen: true })];
         Changed?.Invoke(view);
     }

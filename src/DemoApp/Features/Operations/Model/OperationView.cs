@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
-using DemoApp.Features.Operations.Kinds.Faults;
 
 namespace DemoApp.Features.Operations.Model;
 
@@ -85,7 +85,7 @@ internal sealed record OperationView(
     public OperationVerbs Verbs => Kind.Verbs(Clusters.IsEmpty ? "all clusters" : Wording.List(Clusters));
 
     /// <summary>The act of the story that it belongs to.</summary>
-    public string Act => Kind.Act;
+    public string Act => Kind.IsScenario ? Kind.Name : Projections.ActOf(Kind.Intent).Name();
 
     public OperationSubject Subject => Kind.Subject;
 
@@ -95,13 +95,19 @@ internal sealed record OperationView(
 
     /// <summary>Only for the fault dead-connections. It is false if TCP-level timeouts could not take effect.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public bool? PacketsDropped => FaultKind.PacketsDropped.In(this).Select(dropped => (bool?)dropped).Min();
+    public bool? PacketsDropped => StepFacts.PacketsDropped.In(this).Select(dropped => (bool?)dropped).Min();
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StoryView? Story { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LessonView? Lesson { get => field?.Within(this); init; }
+
+    /// <summary>The state that only its kind understands. The released JSON has a field for each type of it.</summary>
+    internal object? OwnState => (object?)Story ?? Lesson;
+
+    /// <summary>Whether the presenter has dismissed its result.</summary>
+    internal bool IsClosed => Lesson is { IsClosed: true };
 
     [JsonIgnore]
     public bool IsRunning => Status is OperationStatus.Running or OperationStatus.Playing or OperationStatus.Paused;
@@ -124,6 +130,8 @@ internal sealed record OperationView(
 
     [JsonIgnore]
     public string FailureReason => (FailedStep?.Detail ?? "no reason was given").TrimEnd('.', ' ');
+
+    public OperationView Close() => Lesson is null ? this : this with { Lesson = Lesson with { IsClosed = true } };
 
     /// <summary>Copies the properties that each replica derives from its own observations. Null clears them, as in a record.</summary>
     public OperationView WithObservationsOf(OperationView? other) => this with

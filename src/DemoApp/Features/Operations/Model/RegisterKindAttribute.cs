@@ -1,7 +1,7 @@
 namespace DemoApp.Features.Operations.Model;
 
 /// <summary>
-/// Registers a kind of another feature, which this one must not reference. It is an attribute and not a service, because the JSON
+/// Registers a kind, so that the engine needs no list of them. It is an attribute and not a service, because the JSON
 /// converter of <see cref="OperationKind"/> needs the kinds too.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly, AllowMultiple = true)]
@@ -10,4 +10,7 @@ internal sealed class RegisterKindAttribute<T>() : RegisterKindAttribute(new T()
 internal abstract class RegisterKindAttribute(OperationKind kind) : Attribute
 {
     public OperationKind Kind => kind;
+
+    /// <summary>The kind's place in messages and in the OpenAPI document.</summary>
+    public int Order { get; init; }
 }

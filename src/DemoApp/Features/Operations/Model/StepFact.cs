@@ -36,4 +36,7 @@ internal static class StepFacts
 
     /// <summary>Marks a step that timed out for a known reason. Its detail has the remedy, and trying again would not help.</summary>
     public static StepFact<bool> Blocked { get; } = new("blocked");
+
+    /// <inheritdoc cref="OperationView.PacketsDropped"/>
+    public static StepFact<bool> PacketsDropped { get; } = new("packetsDropped");
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using DemoApp.Features.Talk.Stories;
+using DemoApp.Features.Diagnosis;
 
 namespace DemoApp.Features.Operations.Model;
 
@@ -11,10 +11,10 @@ namespace DemoApp.Features.Operations.Model;
 /// <param name="Pause">The seconds between acts; null if each act waits for the presenter.</param>
 /// <param name="Repeat">Whether it starts again after its reset.</param>
 /// <param name="Rehearsal">Whether it plays once without pauses, and gives a verdict.</param>
-internal sealed record StoryView(string Act, string? Next, int Round, double? Pause, bool Repeat, bool Rehearsal)
+internal sealed record StoryView(Act Act, Act? Next, int Round, double? Pause, bool Repeat, bool Rehearsal)
 {
     /// <summary>The act that the room sees. Screens take their heading and lines from it. Null until the first observation.</summary>
-    public string? Position { get; init; }
+    public Act? Position { get; init; }
 
     /// <summary>The cluster whose outage the story follows. Null until the first observation.</summary>
     public string? Cluster { get; init; }
@@ -66,9 +66,7 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
 
     /// <summary>Whether the view is valid. It is read from a ConfigMap that others can edit.</summary>
     [JsonIgnore]
-    public bool IsSound => StoryActs.All.Contains(Act) && (Next is null || StoryActs.All.Contains(Next))
-        && (Position is null || StoryActs.All.Contains(Position))
-        && !Took.IsDefault && Took.All(time => time is { Act: not null })
+    public bool IsSound => !Took.IsDefault && Took.All(time => time is not null)
         && !Verdict.IsDefault && Verdict.All(check => check is { Name: not null, Detail: not null })
         && !Left.IsDefault && Left.All(line => line is not null);
 
@@ -78,7 +76,7 @@ internal sealed record StoryView(string Act, string? Next, int Round, double? Pa
 
 /// <param name="Act">The act's name in the API.</param>
 /// <param name="Seconds">The time from the act's start until its outcome was observed.</param>
-internal sealed record StoryTime(string Act, double Seconds);
+internal sealed record StoryTime(Act Act, double Seconds);
 
 /// <param name="Name">What was checked.</param>
 /// <param name="Ok">Null if the check could not be made.</param>

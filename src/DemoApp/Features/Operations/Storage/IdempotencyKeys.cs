@@ -12,7 +12,7 @@ internal static class IdempotencyKeys
 {
     private const int Longest = 200;
     private const int Digits = 12;
-    private const string StoryPrefix = "story-";
+    private const string BackgroundPrefix = "story-";
 
     /// <param name="key">Null or empty: none was sent.</param>
     /// <exception cref="OperationRefusedException">The key is too long.</exception>
@@ -27,13 +27,13 @@ internal static class IdempotencyKeys
             : throw new OperationRefusedException(OperationRefusal.Malformed($"Idempotency-Key is longer than {Longest} characters."));
     }
 
-    /// <summary>Stories have ids of their own: versions that do not know them leave their records alone.</summary>
-    public static string IdOf(string? key, bool isStory) => isStory ? StoryPrefix + IdOf(key) : IdOf(key);
+    /// <summary>Background operations have ids of their own: versions that do not know them leave their records alone.</summary>
+    public static string IdOf(string? key, bool isBackground) => isBackground ? BackgroundPrefix + IdOf(key) : IdOf(key);
 
-    public static bool IsStory(string id) => id.StartsWith(StoryPrefix, StringComparison.Ordinal);
+    public static bool IsBackground(string id) => id.StartsWith(BackgroundPrefix, StringComparison.Ordinal);
 
     /// <summary>The id that the same key gives an operation of the other sort.</summary>
-    public static string Other(string id) => IsStory(id) ? id[StoryPrefix.Length..] : StoryPrefix + id;
+    public static string Other(string id) => IsBackground(id) ? id[BackgroundPrefix.Length..] : BackgroundPrefix + id;
 
     public static OperationRefusal OtherRequest(string operation) => OperationRefusal.NotPossible(
         $"This Idempotency-Key was used with another request, for operation {operation}. Use a new key for a new operation.");

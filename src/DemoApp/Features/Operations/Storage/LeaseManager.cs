@@ -29,14 +29,14 @@ internal sealed partial class LeaseManager(
     private readonly ConcurrentDictionary<string, (string Version, DateTimeOffset At, DateTimeOffset? WrittenAfter)> reads = [];
 
     /// <summary>Replicas of earlier releases use the same names, so they must not change.</summary>
-    public static ImmutableArray<string> NamesFor(IEnumerable<string> clusters, OperationSubject subject)
+    public static ImmutableArray<string> NamesFor(IEnumerable<string> clusters, OperationKind kind)
     {
-        if (subject is OperationSubject.Story or OperationSubject.Drill or OperationSubject.Lesson)
+        if (kind.IsScenario)
         {
             return ["demoapp-story"];
         }
 
-        string[] subjects = subject switch
+        string[] subjects = kind.Subject switch
         {
             OperationSubject.Database => ["database"],
             OperationSubject.Route => ["route"],

@@ -1,44 +1,44 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Operations.Storage;
 
 /// <summary>
-/// Recovers the roles and facts of steps that releases up to dee469c9 stored only as text. The sentences here are theirs, and must never
+/// Recovers the roles and facts of steps that releases up to dee469c9 stored only as text. The names and sentences here are theirs, and must never
 /// change.
 /// </summary>
 internal static partial class LegacyOperation
 {
     private const string LeftUnchanged = "left unchanged: ";
+    private static readonly StepFact<object> Killed = new("killed");
+    private static readonly StepFact<string[]> ResyncedFrom = new("resyncedFrom");
 
     public static OperationView Upgrade(OperationView view) => view.Steps.All(step => step.Role is not null) ? view : view with
     {
-        StopsTestdb = view.StopsTestdb || view.Kind is BreakKind,
+        StopsTestdb = view.StopsTestdb || view.Kind.Name == "break",
         Steps = [.. view.Steps.Select((step, index) => step with { Role = RoleOf(step, view), Facts = FactsOf(step, index, view) })],
     };
 
     private static StepRole RoleOf(OperationStepView step, OperationView view) =>
         step.Command is null && !step.Name.EndsWith("free memory if the database is full", StringComparison.Ordinal) ? StepRole.Wait
-        : view.Kind is ResetKind ? StepRole.Conditional : StepRole.Write;
+        : view.Kind.Name == "reset" ? StepRole.Conditional : StepRole.Write;
 
     private static ImmutableDictionary<string, JsonElement>? FactsOf(OperationStepView step, int index, OperationView view) =>
         step.Detail switch
         {
-            _ when view.Kind is KillPodsKind && index == 0 =>
-                KillPodsKind.Killed.Of(new(step.Name.Split(',').Length, NeedsRecovery: view.Steps.Length == 2)),
+            _ when view.Kind.Name == "killPods" && index == 0 =>
+                Killed.Of(new { Count = step.Name.Split(',').Length, NeedsRecovery = view.Steps.Length == 2 }),
             null => null,
-            "packets are dropped" => FaultKind.PacketsDropped.Of(true),
-            "no more answers, but packets are still acknowledged" => FaultKind.PacketsDropped.Of(false),
+            "packets are dropped" => StepFacts.PacketsDropped.Of(true),
+            "no more answers, but packets are still acknowledged" => StepFacts.PacketsDropped.Of(false),
             var text when text.StartsWith(LeftUnchanged, StringComparison.Ordinal) =>
                 StepFacts.LeftUnchanged.Of(text[LeftUnchanged.Length..]),
             var text when text.StartsWith("The rec of ", StringComparison.Ordinal) => StepFacts.LeftUnchanged.Of(text),
-            var text when text.StartsWith("restored from disk", StringComparison.Ordinal) => DatabaseRecovery.ResyncedFrom.Of([]),
+            var text when text.StartsWith("restored from disk", StringComparison.Ordinal) => ResyncedFrom.Of([]),
             var text when Resynced().Match(text) is { Success: true } match =>
-                DatabaseRecovery.ResyncedFrom.Of(match.Groups[1].Value.Split([", ", " and "], StringSplitOptions.None)),
+                ResyncedFrom.Of(match.Groups[1].Value.Split([", ", " and "], StringSplitOptions.None)),
             _ => null,
         };
 

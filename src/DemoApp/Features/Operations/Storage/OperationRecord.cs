@@ -15,7 +15,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 {
     public const string Kind = "operation";
     private const string Prefix = "demoapp-operation-";
-    private const string StoryPrefix = "demoapp-";
+    private const string BackgroundPrefix = "demoapp-";
     private const string ViewKey = "operation";
     private const string OriginKey = "origin";
     private const string LimitKey = "timeLimit";
@@ -33,10 +33,10 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static string NameOf(string id) => (IdempotencyKeys.IsStory(id) ? StoryPrefix : Prefix) + id;
+    public static string NameOf(string id) => (IdempotencyKeys.IsBackground(id) ? BackgroundPrefix : Prefix) + id;
 
     public static bool Is(string name) => name.StartsWith(Prefix, StringComparison.Ordinal)
-        || (name.StartsWith(StoryPrefix, StringComparison.Ordinal) && IdempotencyKeys.IsStory(name[StoryPrefix.Length..]));
+        || (name.StartsWith(BackgroundPrefix, StringComparison.Ordinal) && IdempotencyKeys.IsBackground(name[BackgroundPrefix.Length..]));
 
     public static ImmutableDictionary<string, string> Of(OperationView view) => Text(ViewKey, view.WithObservationsOf(null));
 
@@ -46,7 +46,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 
     public static ImmutableDictionary<string, string> OfCancel(string by) => ImmutableDictionary<string, string>.Empty.Add(CancelKey, by);
 
-    public static ImmutableDictionary<string, string> OfClosedLesson() => ImmutableDictionary<string, string>.Empty.Add(ClosedKey, "true");
+    public static ImmutableDictionary<string, string> OfClosedResult() => ImmutableDictionary<string, string>.Empty.Add(ClosedKey, "true");
 
     /// <param name="error">Why the record is unreadable; null if it was read.</param>
     /// <returns>Null if a person or another version wrote something that this one cannot use.</returns>
@@ -91,9 +91,9 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
             throw new JsonException($"The key {OriginKey} is missing, incomplete or of another kind.");
         }
 
-        if (view.Lesson is { } lesson && record.Data.ContainsKey(ClosedKey))
+        if (record.Data.ContainsKey(ClosedKey))
         {
-            view = view with { Lesson = lesson with { IsClosed = true } };
+            view = view.Close();
         }
 
         return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey));

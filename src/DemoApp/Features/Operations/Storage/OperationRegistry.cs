@@ -190,9 +190,9 @@ internal sealed partial class OperationRegistry(
         }
 
         // Another replica can close a result before the reply to its last write has arrived here.
-        if (record.View.Lesson is { IsClosed: true })
+        if (record.View.IsClosed)
         {
-            log.CloseLesson(id);
+            log.Note(id, known => known.Close());
         }
 
         log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)

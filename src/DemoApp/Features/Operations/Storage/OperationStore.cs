@@ -72,13 +72,13 @@ internal sealed partial class OperationStore(
     public Task RequestCancellationAsync(string id, string by, CancellationToken ct) =>
         records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
 
-    /// <summary>Closes the result of a lesson that has ended, here and then for every replica.</summary>
-    public async Task CloseLessonAsync(string id)
+    /// <summary>Closes the result of an operation that has ended, here and then for every replica.</summary>
+    public async Task CloseResultAsync(string id)
     {
-        log.CloseLesson(id);
+        log.Note(id, known => known.Close());
         try
         {
-            await PatchAsync(id, OperationRecord.OfClosedLesson());
+            await PatchAsync(id, OperationRecord.OfClosedResult());
         }
         catch (ApiAnswerException e)
         {

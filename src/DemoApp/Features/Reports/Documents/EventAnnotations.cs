@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Talk.Guidance;
@@ -30,7 +29,7 @@ internal static class EventAnnotations
 
         return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable(), Bands = SiteBands.Of(report) };
 
-        OutageStatus OutageAt(DateTimeOffset at) => FindOutage(report, clusters, at) with { Ending = null };
+        OutageStatus OutageAt(DateTimeOffset at) => FindOutage(report, clusters, at);
     }
 
     /// <summary>Returns where the outage stood at a time, up to which the events have been applied to the clusters.</summary>
@@ -74,11 +73,7 @@ internal static class EventAnnotations
     {
         { Kind: EventKind.Recovery, Value: "true" } => StepNames.Break,
         { Kind: EventKind.Route } => change.Value == TestdbRoute.Own ? StepNames.FailBack : StepNames.FailOver,
-        { Status: not OperationStatus.Running } => null,
-        { Operation: KillPodsKind or FaultKind } => StepNames.Break,
-        { Operation: EndFaultKind } => StepNames.EndFault,
-        { Operation: RepairKind } => StepNames.Repair,
-        { Operation: ResetKind } => StepNames.Reset,
+        { Status: OperationStatus.Running } => change.Operation?.TimelineMark,
         _ => null,
     };
 }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
-using DemoApp.Features.Talk.Guidance;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;

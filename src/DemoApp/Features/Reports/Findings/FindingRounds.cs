@@ -9,7 +9,7 @@ namespace DemoApp.Features.Reports.Findings;
 
 /// <summary>Finds the incident that findings are about: a drill, a hidden outage, or a hidden fault without downtime.</summary>
 internal sealed class FindingRounds(
-    StoryOptions options, HiddenStory story, DrillStore drills, RunBook runs, ReportBuilder reports, ClusterViews clusters)
+    CauseOptions options, HiddenStory story, DrillStore drills, RunBook runs, ReportBuilder reports, ClusterViews clusters)
 {
     private readonly Lock gate = new();
 

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
+using System.Security.Claims;
 using System.Text.Json.Serialization;
 using DemoApp.Auth;
-using DemoApp.Composition;
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
@@ -13,12 +12,13 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Features.Talk.Api;
 
+/// <summary>The feed decides this, and the talk must not reference the feed.</summary>
+internal delegate bool IsCauseHiddenFrom(ClaimsPrincipal caller);
+
 /// <summary>The calls below <c>/api/v1/lessons</c>, which are views of the operations of the kind <see cref="LessonKind"/>.</summary>
 internal static class LessonEndpoints
 {
     private const string Address = "/api/v1/lessons";
-
-    public static void AddLessons(this IServiceCollection services) => services.AddSingleton<ILessonMeter, LessonMeter>();
 
     public static void MapLessons(this IEndpointRouteBuilder app)
     {
@@ -38,7 +38,7 @@ internal static class LessonEndpoints
     private static LessonsView Read(HttpContext http)
     {
         var (world, log) = (WorldOf(http), http.RequestServices.GetRequiredService<OperationLog>());
-        if (http.RequestServices.GetRequiredService<HiddenStory>().IsFrom(http.User))
+        if (http.RequestServices.GetRequiredService<IsCauseHiddenFrom>()(http.User))
         {
             world = world with { AllOperations = [], IsCauseHidden = true };
         }
@@ -73,16 +73,13 @@ internal static class LessonEndpoints
         {
             await (lesson.IsRunning
                 ? engine.CancelAsync(lesson.Id, OperationEndpoints.Caller(http).Name, http.RequestAborted)
-                : store.CloseLessonAsync(lesson.Id));
+                : store.CloseResultAsync(lesson.Id));
         }
 
         return TypedResults.Ok(Read(http));
     }
 
-    private static ObservedState WorldOf(HttpContext http) => http.RequestServices.GetRequiredService<ObservedStates>().Current with
-    {
-        AllOperations = http.RequestServices.GetRequiredService<OperationLog>().Current,
-    };
+    private static ObservedState WorldOf(HttpContext http) => http.RequestServices.GetRequiredService<ObservedStates>().Current;
 }
 
 /// <param name="Offers">The three lessons, in their order.</param>

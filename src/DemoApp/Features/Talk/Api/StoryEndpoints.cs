@@ -5,15 +5,12 @@ using DemoApp.Platform.Edge;
 
 namespace DemoApp.Features.Talk.Api;
 
-/// <summary>The services of stories, and their routes below <c>/api/v1/operations</c>.</summary>
+/// <summary>The routes of stories below <c>/api/v1/operations</c>.</summary>
 internal static class StoryEndpoints
 {
-    public static IServiceCollection AddStories(this IServiceCollection services) => services
-        .AddSingleton<StoryRunner>()
-        .AddSingleton<StoryMailbox>();
-
-    public static void MapStories(RouteGroupBuilder everyone, RouteGroupBuilder presenter)
+    public static void MapStories(this IEndpointRouteBuilder app)
     {
+        var (everyone, presenter) = (OperationEndpoints.MapOpenGroup(app), OperationEndpoints.MapPresenterGroup(app));
         everyone.MapPost("/{id}/stage", ReportStageAsync).RequireSameOrigin().Accepts<StageReport>("application/json")
             .Produces<OperationView>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
             .WithSummary("Notifies a rehearsal that the stage page is open. The page calls this itself.");

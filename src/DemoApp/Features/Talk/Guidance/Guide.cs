@@ -3,7 +3,6 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -54,14 +53,14 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             _ when cluster.Chaos.Faults.Any(chaos => chaos.IsShown) => DuringFault(),
             ClusterPhase.Recovering => DuringRecovery(),
             ClusterPhase.Down => WhileDown(),
-            _ => WhileServing(hasEnded: outage.Ended && outage.Cluster == name),
+            _ => WhileServing(outage),
         };
     }
 
     /// <summary>A break runs until the pods are back, and the shop can fail over meanwhile.</summary>
     private NextStep WhileRunning(OperationView running)
     {
-        var failOver = running.Act == StoryActs.Break ? FailOver() : null;
+        var failOver = running.Kind.Intent == Intent.Fail ? FailOver() : null;
         var step = running.Kind is BreakKind ? DuringRecovery() : Wait("", "", failOver);
         return step with
         {
@@ -90,7 +89,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
         return Offer($"{advice} {FaultTypes.Classify(fault)?.EndNote}".TrimEnd(), endFault, FailOver());
     }
 
-    private NextStep WhileServing(bool hasEnded)
+    private NextStep WhileServing(OutageStatus outage)
     {
         if (diagnosis.Facts.IsShopDown && FailBack is { } failBack)
         {
@@ -102,9 +101,15 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return Wait("Kubernetes starts the missing pods without a person.", ForThePods, Break, FailBack);
         }
 
-        if (hasEnded)
+        if (outage.Cluster == name && outage.Screen != Screen.Live)
         {
             return Offer("Starting over resets everything for the next outage.", StartOver, FailBack, Break);
+        }
+
+        // A story has its ending only after its reset.
+        if (outage.Cluster == name && outage.Phase == OutagePhase.Repaired)
+        {
+            return Offer("The database is back. A reset returns every shop to its own database.", Reset, FailBack);
         }
 
         return Offer($"Delete all database pods of {name}, and watch what happens to its shop.", Break, FailBack);

@@ -1,6 +1,6 @@
 namespace DemoApp.Features.Talk.Lessons;
 
-/// <summary>What a lesson measures with: the shop and the reports, which the operations must not reference.</summary>
+/// <summary>What a lesson measures with: the shop and the reports, which the talk must not reference.</summary>
 internal interface ILessonMeter
 {
     /// <summary>Whether no run is being recorded, so that the last report is final and the next failure gets one of its own.</summary>

@@ -1,6 +1,6 @@
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Talk.Lessons;
 
@@ -12,19 +12,19 @@ internal static class LessonHistory
 
     /// <summary>Returns the lesson that plays, or that has ended with nothing but its healing since; otherwise null.</summary>
     public static OperationView? FindCurrent(ObservedState world) =>
-        OutageStatus.Requested(world).FirstOrDefault() is { Lesson: not null } latest
+        OperationOrder.Requested(world.AllOperations).FirstOrDefault() is { Lesson: not null } latest
         && (latest.FinishedAt is not { } end || (Ending.Holds(end, [], [], world.Now) && FindOtherFailure(latest, world) is null))
             ? latest : null;
 
     /// <summary>Also returns a lesson that another failure has stopped, for as long as that failure lasts.</summary>
     public static OperationView? FindLatest(ObservedState world) =>
-        OutageStatus.Requested(world).FirstOrDefault() is { Lesson: not null, Status: OperationStatus.Failed } stopped
+        OperationOrder.Requested(world.AllOperations).FirstOrDefault() is { Lesson: not null, Status: OperationStatus.Failed } stopped
         && FindOtherFailure(stopped, world) is { } cluster && world.Diagnose(cluster).OpenIncident?.BeganAt <= stopped.FinishedAt
             ? stopped : FindCurrent(world);
 
     /// <summary>Returns the ids of the lessons that were played to their end since the current ending began.</summary>
     public static IEnumerable<string> Played(ObservedState world) => FindCurrent(world) is { Lesson: { } current }
-        ? from operation in OutageStatus.Requested(world).TakeWhile(operation => operation.Lesson is not null)
+        ? from operation in OperationOrder.Requested(world.AllOperations).TakeWhile(operation => operation.Lesson is not null)
           where operation.Status == OperationStatus.Succeeded && operation.Lesson!.Ending?.BeganAt == current.Ending?.BeganAt
           select operation.Lesson!.Id
         : [];

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Guidance;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+
+[assembly: RegisterKind<DemoApp.Features.Talk.Lessons.LessonKind>(Order = 12)]
 
 namespace DemoApp.Features.Talk.Lessons;
 
@@ -19,10 +22,11 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
 
     public override OperationSubject Subject => OperationSubject.Lesson;
 
-    public override string Act => Name;
+    public override Intent Intent => Intent.Other;
 
-    /// <summary>Each operation that it starts has the deadline, and each of its waits has a timeout.</summary>
-    public override bool HasDeadline => false;
+    public override bool IsScenario => true;
+
+    public override bool IsExclusive => true;
 
     public override OperationVerbs Verbs(string clusters) =>
         new($"Play a lesson in {clusters}", $"Playing a lesson in {clusters}", $"Played a lesson in {clusters}");
@@ -48,7 +52,8 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
     {
         var script = LessonScript.Find(request.Lesson)
             ?? throw OperationRefusedException.NotPossible($"There is no lesson '{request.Lesson}'. Use one of {LessonScript.Ids}.");
-        var ending = LessonHistory.FindCurrent(world) is { Lesson: { } previous } ? previous.Ending : OutageStatus.Find(world).Ending;
+        var ending = LessonHistory.FindCurrent(world) is { Lesson: { } previous }
+            ? previous.Ending : StoryEnding.Find(world) ?? world.FindOutage().Ending;
         var cluster = world.Cluster(
             request.Marks?.GetValueOrDefault(ClusterMark) ?? request.Cluster ?? ending?.Cluster ?? world.Clusters[0].Name);
         var steps = script.Steps.Select(step => ToStep(step, cluster.Name, world));

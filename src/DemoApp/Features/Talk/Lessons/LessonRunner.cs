@@ -50,7 +50,7 @@ internal sealed class LessonRunner(
         var began = time.GetTimestamp();
         while (true)
         {
-            if (LessonHistory.FindInterference(log.Find(id)!, states.Current with { AllOperations = log.Current }) is { } interference)
+            if (LessonHistory.FindInterference(log.Find(id)!, states.Current) is { } interference)
             {
                 return StepProgress.Failed(interference);
             }

@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 
@@ -67,8 +67,8 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
         var hasRec = api.Status != CheckStatus.Fail && cluster.Rec is not null;
         if (hasRec)
         {
-            yield return await ReviewAsync(name, StoryActs.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);
-            yield return await ReviewAsync(name, StoryActs.Repair, "repair the database", new RepairRequest(name).Draft(world), ct);
+            yield return await ReviewAsync(name, Act.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);
+            yield return await ReviewAsync(name, Act.Repair, "repair the database", new RepairRequest(name).Draft(world), ct);
         }
 
         yield return SetupRules.Database(cluster, world);
@@ -102,16 +102,16 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
             yield break;
         }
 
-        var failover = StorySettings.From(new(), world).Away(world);
+        var failover = FederateKind.Failovers(world.Clusters[0].Name, world).FirstOrDefault();
         yield return SetupRules.Failover(failover, world);
         if (failover is not null)
         {
-            yield return await ReviewAsync(null, StoryActs.Federate, "fail the shop over", failover.Draft(world), ct);
+            yield return await ReviewAsync(null, Act.Federate, "fail the shop over", failover.Draft(world), ct);
         }
 
-        yield return await ReviewAsync(null, StoryActs.Reset, "reset everything", ResetKind.Request.Draft(world), ct);
+        yield return await ReviewAsync(null, Act.Reset, "reset everything", ResetKind.Request.Draft(world), ct);
     }
 
-    private async Task<SetupCheck> ReviewAsync(string? cluster, string act, string purpose, OperationDraft draft, CancellationToken ct) =>
-        SetupRules.Permissions(cluster, act, purpose, await access.ReviewAsync(draft, Caller, fresh: true, ct));
+    private async Task<SetupCheck> ReviewAsync(string? cluster, Act act, string purpose, OperationDraft draft, CancellationToken ct) =>
+        SetupRules.Permissions(cluster, act.Name(), purpose, await access.ReviewAsync(draft, Caller, fresh: true, ct));
 }

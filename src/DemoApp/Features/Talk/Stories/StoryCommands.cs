@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Model;
+using static DemoApp.Features.Talk.Stories.StoryState;
 
 namespace DemoApp.Features.Talk.Stories;
 
@@ -16,15 +17,25 @@ internal enum StoryCommand
 /// <summary>Applies presenters' commands to a story. A stored command carries a GUID, so that a repeated one counts as new.</summary>
 internal static class StoryCommands
 {
-    public static OperationView Obey(OperationView view, StoryCommand word, DateTimeOffset now)
+    /// <summary>A second press within this time is ignored, because the buttons of presentation remotes bounce.</summary>
+    private static readonly TimeSpan Bounce = TimeSpan.FromSeconds(1);
+
+    public static OperationView Obey(OperationView view, StoryCommand command, DateTimeOffset now)
     {
-        var attended = view with { Story = view.Story! with { WasInterrupted = false } };
-        return word switch
+        var story = Story.From(view);
+        var playing = story with { IsPaused = false, WasInterrupted = false };
+        var due = playing with { State = new Scheduled(now), WaitsFor = null };
+        var next = (command, story.State) switch
         {
-            StoryCommand.Pause => StoryMachine.Pause(view),
-            StoryCommand.Resume => StoryMachine.Resume(attended, now),
-            _ => StoryMachine.Next(attended, now),
+            (StoryCommand.Pause, _) => story with { IsPaused = true },
+            // Only a talk goes on waiting for a press.
+            (StoryCommand.Resume, AwaitingPress) when !story.IsTalk => due,
+            (StoryCommand.Resume, _) => playing,
+            (StoryCommand.Next, Begun begun) when story.IsPaused || now - begun.At < Bounce => playing,
+            (StoryCommand.Next, Begun) => playing with { Hurry = true },
+            _ => due,
         };
+        return next.ToView();
     }
 
     /// <summary>
@@ -34,18 +45,19 @@ internal static class StoryCommands
         && (story.Stage is not { } last || (stage.At - last.At is var age && age >= TimeSpan.FromSeconds(1)
             && (age > StageSight.Fresh || stage.Width * (long)stage.Height >= last.Width * (long)last.Height)));
 
-    public static OperationView Note(OperationView view, StageSight stage) => view with { Story = view.Story! with { Stage = stage } };
+    public static OperationView Note(OperationView view, StageSight stage) =>
+        view with { Story = Story.From(view).Stored with { Stage = stage } };
 
     public static string Text(StoryCommand word) => string.Create(CultureInfo.InvariantCulture, $"{word} {Guid.NewGuid():N}");
 
     /// <param name="ask">A command from <see cref="Text"/>, or null. A command that was already applied is ignored.</param>
     public static OperationView Hear(OperationView view, string? ask, StageSight? stage, DateTimeOffset now)
     {
-        if (stage is not null && stage.At > (view.Story!.Stage?.At ?? DateTimeOffset.MinValue))
+        if (stage is not null && stage.At > (view.Story?.Stage?.At ?? DateTimeOffset.MinValue))
         {
             view = Note(view, stage);
         }
-        if (ask is null || ask == view.Story!.Asked)
+        if (ask is null || view.Story is null || ask == view.Story.Asked)
         {
             return view;
         }

@@ -1,5 +1,9 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
+
+[assembly: RegisterKind<DemoApp.Features.Talk.Stories.StoryKind>(Order = 9)]
 
 namespace DemoApp.Features.Talk.Stories;
 
@@ -10,11 +14,13 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
 
     public override OperationSubject Subject => OperationSubject.Story;
 
-    public override string Act => Name;
+    public override Intent Intent => Intent.Present;
+
+    public override bool IsScenario => true;
+
+    public override bool IsBackground => true;
 
     public override bool CanUndo => true;
-
-    public override bool HasDeadline => false;
 
     public override OperationDriver Driver => (id, services, ct) => services.GetRequiredService<StoryRunner>().RunAsync(id, ct);
 
@@ -32,7 +38,7 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
         var first = story.Break.Draft(world);
         OperationRequest?[] later = [story.Away(world), new RepairRequest(story.Cluster), ResetKind.Request];
         return new(
-            [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act, StoryActs.Title(act)))],
+            [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act.Name(), StoryActs.Title(act)))],
             StoryPlan.Of(story, cluster, world),
             StartRefusal(world) ?? first.Refusal)
         {
@@ -46,6 +52,21 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
     }
 
     public override bool IsValid(OperationView view) => view.Story is { IsSound: true } && view.Steps.Length == StoryActs.All.Length;
+
+    public override OperationView MarkInterrupted(OperationView view) => (Story.From(view) with { WasInterrupted = true }).ToView();
+
+    /// <summary>A running story also remembers a break with kubectl.</summary>
+    public override DateTimeOffset? FindUnhealedBreak(ImmutableArray<OperationView> operations, string cluster) => operations
+        .Where(operation => operation.IsRunning).Select(operation => operation.Story)
+        .FirstOrDefault(story => story is { IsTentative: false, Next: Act.Federate or Act.Repair } && story.Cluster == cluster)?.BrokenAt;
+
+    /// <summary>Lists what a story that ended early has left behind.</summary>
+    public override OperationView Observe(OperationView view, bool isLatest, ObservedState world)
+    {
+        var left = isLatest ? StateDrift.Of(world) : [];
+        // Records compare arrays by reference, so an equal copy would be published as a change.
+        return view.Story is { } story && !story.Left.SequenceEqual(left) ? view with { Story = story with { Left = left } } : view;
+    }
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => !StateDrift.Of(world).IsEmpty;
 

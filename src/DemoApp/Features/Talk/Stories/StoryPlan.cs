@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
@@ -12,8 +13,8 @@ internal static class StoryPlan
     /// <summary>These times were measured in the lab with <c>Lab:Pace</c> 1.</summary>
     private static readonly ImmutableArray<StoryTime> DefaultTimes =
     [
-        new(StoryActs.Healthy, 0), new(StoryActs.Break, 2), new(StoryActs.Watch, 33), new(StoryActs.Federate, 1), new(StoryActs.Repair, 2),
-        new(StoryActs.Reset, 1),
+        new(Act.Healthy, 0), new(Act.Break, 2), new(Act.Watch, 33), new(Act.Federate, 1), new(Act.Repair, 2),
+        new(Act.Reset, 1),
     ];
 
     public static ImmutableArray<PlanLine> Of(StorySettings request, ClusterSnapshot cluster, ObservedState world)
@@ -24,18 +25,18 @@ internal static class StoryPlan
         {
             null => "no failover is available, so this act is skipped.",
             RouteRequest => $"the shop in {name} fails over in its Redis client (route group), because "
-                + $"{FederateKind.WhyNot(name, world)}.{Time(StoryActs.Federate, world)}",
-            _ => $"the shop in {name} fails over to another cluster via {ClusterConfig.Federated}.{Time(StoryActs.Federate, world)}",
+                + $"{FederateKind.WhyNot(name, world)}.{Time(Act.Federate, world)}",
+            _ => $"the shop in {name} fails over to another cluster via {ClusterConfig.Federated}.{Time(Act.Federate, world)}",
         };
         return
         [
             "Healthy: every shop uses its local database.",
             $"Break: the pods in {name} are deleted, and its shop returns 500. {ImpactSummary.Of([name], world)}"
-                + Time(StoryActs.Break, world),
-            $"Watch: the pods return, but the database {watched}.{Time(StoryActs.Watch, world)}",
+                + Time(Act.Break, world),
+            $"Watch: the pods return, but the database {watched}.{Time(Act.Watch, world)}",
             $"Fail over: {away}",
-            $"Repair: the database in {name} is recovered.{Time(StoryActs.Repair, world)}",
-            $"Reset: every shop returns to its local database.{Time(StoryActs.Reset, world)}",
+            $"Repair: the database in {name} is recovered.{Time(Act.Repair, world)}",
+            $"Reset: every shop returns to its local database.{Time(Act.Reset, world)}",
             .. DataSource.Warnings([cluster], world),
             .. LimitGuard.Plan(request.Break.Limit, [cluster], world),
             .. Length(request, world),
@@ -45,7 +46,7 @@ internal static class StoryPlan
     }
 
     /// <summary>Rounds up to whole seconds, which is precise enough for planning a talk.</summary>
-    private static string Time(string act, ObservedState world) => string.Create(
+    private static string Time(Act act, ObservedState world) => string.Create(
         CultureInfo.InvariantCulture,
         $" {(IsMeasured(act, world) ? "Last time it took" : "It takes about")} {Math.Max(1, Math.Ceiling(Seconds(act, world))):0} s.");
 
@@ -66,11 +67,11 @@ internal static class StoryPlan
     }
 
     private static ImmutableArray<StoryTime> LastTimes(ObservedState world) =>
-        world.AllOperations.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story!.Took ?? [];
+        world.AllOperations.FirstOrDefault(view => view.Story is { Took.Length: > 1 })?.Story?.Took ?? [];
 
-    private static bool IsMeasured(string act, ObservedState world) => LastTimes(world).Any(time => time.Act == act);
+    private static bool IsMeasured(Act act, ObservedState world) => LastTimes(world).Any(time => time.Act == act);
 
-    private static double Seconds(string act, ObservedState world) =>
+    private static double Seconds(Act act, ObservedState world) =>
         LastTimes(world).FirstOrDefault(time => time.Act == act)?.Seconds
         ?? DefaultTimes.First(time => time.Act == act).Seconds * world.Pace;
 }

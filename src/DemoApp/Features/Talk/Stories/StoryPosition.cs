@@ -2,6 +2,7 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
+using static DemoApp.Features.Talk.Stories.StoryState;
 
 namespace DemoApp.Features.Talk.Stories;
 
@@ -17,90 +18,99 @@ internal static class StoryPosition
         OperationView view, StoryRequest request, ObservedState world, Func<OperationRequest, string?> refusal, TimeSpan timeout,
         DateTimeOffset now)
     {
-        var settings = StorySettings.From(request with { Cluster = ChooseCluster(view, world) }, world);
-        view = Follow(view with { Story = view.Story! with { Cluster = settings.Cluster } }, settings, world, now);
+        var story = Story.From(view);
+        var settings = StorySettings.From(request with { Cluster = ChooseCluster(story, world) }, world);
+        story = PauseIfUnattended(Follow(story with { Cluster = settings.Cluster }, settings, world, now));
 
-        view = Unattended.PauseBeforeBreak(view);
-        var started = world.AllOperations.FirstOrDefault(operation => operation.Id == view.Story!.Operation);
-        var context = StoryScript.Look(view.Story!.Next!, settings, world, started, now);
-        (view, var start) = StoryMachine.Step(view, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);
+        var started = world.AllOperations.FirstOrDefault(operation => operation.Id == story.StartedOperation);
+        var context = StoryScript.Look(story.Next, settings, world, started, now);
+        (story, var start) = StoryMachine.Step(story, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);
 
-        view = Follow(view, settings, world, now);
-        return (view with { Story = view.Story! with { Position = StoryActs.Of(Locate(view.Story, settings.Cluster, world)) } }, start);
+        story = Follow(story, settings, world, now);
+        return ((story with { Position = Locate(story.Reached, settings.Cluster, world).Act }).ToView(), start);
     }
 
     /// <summary>The room is where the cluster's outage is. A story adds only that it is yet to begin, or is over.</summary>
-    public static OutageState Locate(StoryView story, string cluster, ObservedState world)
+    public static OutageState Locate(Act reached, string cluster, ObservedState world)
     {
         var diagnosis = world.Diagnose(cluster);
         var observed = OutageState.Find([diagnosis], world.Interventions, world.Now);
-        return story.Act switch
+        return reached switch
         {
             _ when observed.Phase == OutagePhase.Resetting => observed,
-            StoryActs.Healthy => new(OutagePhase.Healthy, cluster, HasFailover: false),
-            StoryActs.Repair when diagnosis.OpenIncident is null => observed with { Phase = OutagePhase.Repaired },
-            StoryActs.Reset => observed with { Phase = OutagePhase.Closed },
+            Act.Healthy => new(OutagePhase.Healthy, cluster, HasFailover: false),
+            Act.Repair when diagnosis.OpenIncident is null => observed with { Phase = OutagePhase.Repaired },
+            Act.Reset => observed with { Phase = OutagePhase.Closed },
             _ => observed,
         };
     }
 
     /// <summary>If the presenter of a talk breaks another cluster than the planned one, the talk is about that cluster.</summary>
-    private static string ChooseCluster(OperationView view, ObservedState world)
+    private static string ChooseCluster(Story story, ObservedState world)
     {
-        var planned = view.Clusters[0];
-        if (view.Story is { Pause: null, Next: StoryActs.Break, BegunAt: null })
+        var planned = story.Operation.Clusters[0];
+        if (story is { IsTalk: true, Next: Act.Break, State: not Begun })
         {
             return world.Names.Prepend(planned).FirstOrDefault(name => world.Diagnose(name).InRecovery) ?? planned;
         }
-        return world.Names.FirstOrDefault(name => name == view.Story!.Cluster) ?? planned;
+        return world.Names.FirstOrDefault(name => name == story.Cluster) ?? planned;
     }
 
-    private static OperationView Follow(OperationView view, StorySettings settings, ObservedState world, DateTimeOffset now)
+    /// <summary>Applies <see cref="Unattended"/>. A story on a loop first finishes the round that it is in.</summary>
+    private static Story PauseIfUnattended(Story story)
     {
-        if (view.Story!.Operation is not null || world.Diagnose(settings.Cluster).InRecovery)
+        const string Why = "DemoApp was interrupted, and breaks a real cluster only when you say so.";
+        return story is { WasInterrupted: true, Next: Act.Healthy or Act.Break, StartedOperation: null }
+            ? story with { IsPaused = true, State = new AwaitingPress(), Hurry = false, WaitsFor = Why } : story;
+    }
+
+    private static Story Follow(Story story, StorySettings settings, ObservedState world, DateTimeOffset now)
+    {
+        var isRecovering = world.Diagnose(settings.Cluster).InRecovery;
+        if (story.StartedOperation is not null || isRecovering)
         {
-            view = view with { Story = view.Story with { IsTentative = false } };
+            story = story with { IsTentative = false };
         }
-        if (FindUndoneAct(view.Story, settings, world, now) is { } undone)
+        if (FindUndoneAct(story, settings, world, now) is { } undone)
         {
-            view = StoryMachine.Rewind(view, undone, now);
+            story = StoryMachine.Rewind(story, undone, now);
         }
-        while (view.Story is { BegunAt: null, Next: { } act and not (StoryActs.Healthy or StoryActs.Reset) }
-            && StoryScript.Look(act, settings, world, null, now) is { IsOver: true } context)
+        while (story is { State: AwaitingPress or Scheduled, Next: not (Act.Healthy or Act.Reset) }
+            && StoryScript.Look(story.Next, settings, world, null, now) is { IsOver: true } context)
         {
-            if (act == StoryActs.Break)
+            if (story.Next == Act.Break)
             {
-                view = view with { Story = view.Story with { IsTentative = !world.Diagnose(settings.Cluster).InRecovery } };
+                story = story with { IsTentative = !isRecovering };
             }
-            view = StoryMachine.CompleteAct(view, context, now);
+            story = StoryMachine.CompleteAct(story, context, now);
         }
-        return view;
+        return story;
     }
 
     /// <summary>Returns the act to go back to because an earlier outcome no longer holds, or null.</summary>
-    private static string? FindUndoneAct(StoryView story, StorySettings settings, ObservedState world, DateTimeOffset now)
+    private static Act? FindUndoneAct(Story story, StorySettings settings, ObservedState world, DateTimeOffset now)
     {
-        if (story.Operation is not null || story.Next is null)
+        if (story.State is Begun { Operation: not null } or Ended)
         {
             return null;
         }
         if (story.IsTentative && world.Serves(settings.Cluster))
         {
-            return StoryActs.Break;
+            return Act.Break;
         }
 
-        var isRecoveringAgain = world.Diagnose(settings.Cluster).InRecovery && !IsOver(StoryActs.Watch);
+        var isRecoveringAgain = world.Diagnose(settings.Cluster).InRecovery && !IsOver(Act.Watch);
         var isUndone = story.Next switch
         {
-            StoryActs.Federate => isRecoveringAgain,
-            StoryActs.Repair =>
-                isRecoveringAgain || (world.Route(settings.Cluster).Service == ClusterConfig.Own && !IsOver(StoryActs.Federate)),
-            StoryActs.Reset => story is { Act: StoryActs.Repair, BegunAt: null } && IsOver(StoryActs.Break),
+            Act.Federate => isRecoveringAgain,
+            Act.Repair =>
+                isRecoveringAgain || (world.Route(settings.Cluster).Service == ClusterConfig.Own && !IsOver(Act.Federate)),
+            Act.Reset => story is { Reached: Act.Repair, State: not Begun } && IsOver(Act.Break),
             _ => false,
         };
         // From Watch, the story skips forward over whatever still holds.
-        return isUndone ? StoryActs.Watch : null;
+        return isUndone ? Act.Watch : null;
 
-        bool IsOver(string act) => StoryScript.Look(act, settings, world, null, now).IsOver;
+        bool IsOver(Act act) => StoryScript.Look(act, settings, world, null, now).IsOver;
     }
 }

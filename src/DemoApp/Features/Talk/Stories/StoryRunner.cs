@@ -1,4 +1,5 @@
 using DemoApp.Auth;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
@@ -24,12 +25,12 @@ internal sealed partial class StoryRunner(
     /// <exception cref="OperationCanceledException">The story was cancelled, or the program is stopping.</exception>
     public async Task RunAsync(string id, CancellationToken ct)
     {
-        if (log.Find(id)?.Story is { Rehearsal: true, Next: StoryActs.Healthy })
+        if (log.Find(id)?.Story is { Rehearsal: true, Next: Act.Healthy })
         {
             Wait(id, "Checking the setup.");
             if (await setup.RunAsync(ct) is { Ok: false } report)
             {
-                log.Change(id, view => StoryMachine.FailSetup(view, report, time.GetUtcNow()));
+                log.Change(id, Story.Edit(story => StoryMachine.FailSetup(story, report, time.GetUtcNow())));
             }
         }
 
@@ -48,7 +49,7 @@ internal sealed partial class StoryRunner(
             {
                 if (!target.IsLab && time.GetUtcNow() - lastStep > Unattended.MaxGap)
                 {
-                    log.Change(id, Unattended.Mark);
+                    log.Change(id, view => view.Kind.MarkInterrupted(view));
                 }
 
                 lastStep = time.GetUtcNow();
@@ -69,8 +70,7 @@ internal sealed partial class StoryRunner(
         log.Change(id, view =>
         {
             var (request, now) = ((StoryRequest)registry.OriginOf(id)!.Request, time.GetUtcNow());
-            (var next, start) = StoryPosition.Step(
-                view, request, world with { AllOperations = log.Current }, wanted => Refusal(wanted, world), options.Deadline, now);
+            (var next, start) = StoryPosition.Step(view, request, world, wanted => Refusal(wanted, world), options.Deadline, now);
             return next is { IsRunning: false, Story.Rehearsal: true }
                 ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now, target.CanFailOver) } }
                 : next;
@@ -84,12 +84,14 @@ internal sealed partial class StoryRunner(
 
     private async Task<bool> TryStartAsync(string id, OperationRequest request, CancellationToken ct)
     {
-        var (view, story) = (log.Find(id)!, log.Find(id)!.Story!);
-        var key = StoryMachine.IdempotencyKey(view);
+        var view = log.Find(id)!;
+        var story = Story.From(view);
+        var caller = new OperationCaller($"{view.By} (story)") { Parent = id, IsAutomatic = true };
         try
         {
-            var begun = await engine.StartAsync(request, new($"{view.By} (story)") { Parent = id, IsAutomatic = true }, key, ct);
-            if (log.Change(id, known => known with { Story = known.Story! with { Operation = begun.Id } }) is not { IsRunning: true })
+            var begun = await engine.StartAsync(request, caller, story.IdempotencyKey, ct);
+            var running = (StoryState.Begun)story.State with { Operation = begun.Id };
+            if (log.Change(id, Story.Edit(known => known with { State = running })) is not { IsRunning: true })
             {
                 // The story was stopped meanwhile, so its new operation is cancelled too.
                 await engine.CancelAsync(begun.Id, view.By, CancellationToken.None);
@@ -98,17 +100,17 @@ internal sealed partial class StoryRunner(
         }
         catch (OperationRefusedException e)
         {
-            Log.Waits(logger, id, story.Next!, e.Message);
+            Log.Waits(logger, id, story.Next, e.Message);
             Wait(id, e.Message);
             return false;
         }
     }
 
-    private void Wait(string id, string why) => log.Change(id, view => StoryMachine.Wait(view, why));
+    private void Wait(string id, string why) => log.Change(id, Story.Edit(story => story.IsPaused ? story : story with { WaitsFor = why }));
 
     private static partial class Log
     {
         [LoggerMessage(Level = LogLevel.Information, Message = "Story {Id} cannot start act {Act} yet: {Why}")]
-        public static partial void Waits(ILogger logger, string id, string act, string why);
+        public static partial void Waits(ILogger logger, string id, Act act, string why);
     }
 }

@@ -14,13 +14,13 @@ internal static class StoryScript
 {
     /// <param name="started">The operation that the act has started, or null.</param>
     public static StoryContext Look(
-        string act, StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
+        Act act, StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now) => act switch
         {
-            StoryActs.Healthy => Healthy(world),
-            StoryActs.Break => Break(story, world, started, now),
-            StoryActs.Watch => Watch(story.Cluster, world),
-            StoryActs.Federate => WaitForOperation(Federate(story, world), started),
-            StoryActs.Repair => WaitForOperation(Repair(story.Cluster, world), started),
+            Act.Healthy => Healthy(world),
+            Act.Break => Break(story, world, started, now),
+            Act.Watch => Watch(story.Cluster, world),
+            Act.Federate => WaitForOperation(Federate(story, world), started),
+            Act.Repair => WaitForOperation(Repair(story.Cluster, world), started),
             // The reset runs even if everything looks healthy, because faults may have been injected.
             _ => started is { Status: OperationStatus.Succeeded } ? StoryContext.Seen(started.Result ?? "Everything is reset.")
                 : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
@@ -76,11 +76,18 @@ internal static class StoryScript
         _ => StoryContext.Needless("The clusters have no federation product."),
     };
 
-    private static StoryContext Repair(string cluster, ObservedState world) =>
-        world.Serves(cluster) ? StoryContext.Seen($"The database in {cluster} is back.")
-        : NodeLoss.IsLost(world.Cluster(cluster), world)
-            ? StoryContext.Needless($"{cluster} has lost its quorum. The reset will recover it.")
-        : StoryContext.Wants(new RepairRequest(cluster), $"Waiting for the database in {cluster} to respond.");
+    private static StoryContext Repair(string cluster, ObservedState world)
+    {
+        if (world.Serves(cluster))
+        {
+            return StoryContext.Seen($"The database in {cluster} is back.");
+        }
+        if (NodeLoss.IsLost(world.Cluster(cluster), world))
+        {
+            return StoryContext.Needless($"{cluster} has lost its quorum. The reset will recover it.");
+        }
+        return StoryContext.Wants(new RepairRequest(cluster), $"Waiting for the database in {cluster} to respond.");
+    }
 }
 
 /// <param name="IsOver">Whether the outcome was observed or the act is no longer needed.</param>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 
 namespace DemoApp.Features.Talk.Stories;
@@ -10,7 +11,7 @@ internal static class StoryVerdict
     /// <param name="hasPasscode">Whether a presenter passcode is configured.</param>
     public static ImmutableArray<StoryCheck> Of(OperationView view, bool hasPasscode, DateTimeOffset now, bool canFailOver = true)
     {
-        var stage = view.Story!.Stage is { } status && now - status.At <= StageSight.Fresh ? status : null;
+        var stage = view.Story?.Stage is { } status && now - status.At <= StageSight.Fresh ? status : null;
         return [Phones(stage), Stage(stage), Passcode(hasPasscode), Restart(view.Kept), Acts(view, canFailOver)];
     }
 
@@ -37,10 +38,10 @@ internal static class StoryVerdict
     private static StoryCheck Acts(OperationView view, bool canFailOver)
     {
         var missing = StoryActs.All.Zip(view.Steps)
-            .Where(act => act.Second.Status != StepStatus.Succeeded && (canFailOver || act.First != StoryActs.Federate)).ToArray();
+            .Where(act => act.Second.Status != StepStatus.Succeeded && (canFailOver || act.First != Act.Federate)).ToArray();
         var planned = canFailOver ? "All six acts" : "One cluster cannot fail over. The other five acts";
         return new("acts", missing.Length == 0, missing.Length == 0
-            ? $"{planned} worked: {string.Join(", ", view.Story!.Took.Where(time => time.Act != StoryActs.Healthy).Select(Format))}."
+            ? $"{planned} worked: {string.Join(", ", Story.From(view).Took.Where(time => time.Act != Act.Healthy).Select(Format))}."
             : string.Join(" ", missing.Select(act => Describe(StoryActs.Title(act.First), act.Second))));
 
         static string Describe(string title, OperationStepView step) =>

@@ -10,7 +10,7 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Storage;
-using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform;
@@ -63,11 +63,11 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(clock).AddSingleton(_ => new RunningClock(TimeProvider.System));
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
-        services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddSingleton<ILessonMeter, ModelMeter>();
+        services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddTalk<ModelMeter>();
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton(new StoryOptions()).AddSingleton<HiddenStory>().AddSingleton<ClusterViews>().AddAudience(settings);
+            services.AddSingleton(new CauseOptions()).AddSingleton<HiddenStory>().AddSingleton<ClusterViews>().AddAudience(settings);
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports);
         }

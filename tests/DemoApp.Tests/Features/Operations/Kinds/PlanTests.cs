@@ -20,7 +20,7 @@ public sealed class PlanTests
     {
         Assert.Contains("a keeps serving.", Plan(BreakB, Well));
         Assert.Contains("Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, SilentA));
-        Assert.Contains("Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, Well with { Breaking = ["a"] }));
+        Assert.Contains("Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, Well with { AllOperations = [BreakOf(["a"])] }));
         Assert.Contains("Warning: no cluster will be left.", Draft(BreakB, SilentA).Refusal!.Detail, StringComparison.Ordinal);
     }
 
@@ -50,7 +50,7 @@ public sealed class PlanTests
     [InlineData("b:1", false, "local only")]
     public void Federate_WaitsForAPeer_UnlessNoneServes(string addresses, bool peerServes, string expected)
     {
-        var world = Behind(addresses.Split(' ')) with { Breaking = peerServes ? [] : ["a"] };
+        var world = Behind(addresses.Split(' ')) with { AllOperations = peerServes ? [] : [BreakOf(["a"])] };
         var step = new FederateRequest(["b"]).Draft(world).Steps.Single(step => step is { Lane: "b", Id: "endpoint-ready" });
 
         var progress = step.Check!(world, false);
@@ -95,7 +95,7 @@ public sealed class PlanTests
         var lame = Of(Node("a", ready: 2), Node("b"));
         Assert.Contains("1 ready pod remains, so the cluster loses its quorum.", Text(Plan(Kill(1), lame)), StringComparison.Ordinal);
         Assert.Contains("lost for good", Text(Plan(Kill(2), lame)), StringComparison.Ordinal);
-        Assert.Equal("a", Draft(Kill(1), lame with { Breaking = ["b"] }).Refusal?.Confirm);
+        Assert.Equal("a", Draft(Kill(1), lame with { AllOperations = [BreakOf(["b"])] }).Refusal?.Confirm);
         Assert.Contains("testdb in a is already down, and stays down.", Plan(Kill(1), SilentA));
     }
 

@@ -81,9 +81,9 @@ internal sealed class Agreement
         var story = world.Running.Select(operation => operation.Story).FirstOrDefault(story => story?.Cluster is not null);
         var act = OutageStatus.Find(world).Act;
         var cluster = story is null ? null : world.Diagnose(story.Cluster!);
-        var alone = cluster is null ? act : StoryActs.Of(OutageState.Find([cluster], world.Interventions, world.Now));
-        var isInOutage = cluster?.OpenIncident is not null && story!.Act is not (StoryActs.Healthy or StoryActs.Reset);
-        var waitsNeedlessly = cluster?.Phase == ClusterPhase.AwaitingRepair && story!.Next == StoryActs.Watch;
+        var alone = cluster is null ? act : OutageState.Find([cluster], world.Interventions, world.Now).Act;
+        var isInOutage = cluster?.OpenIncident is not null && story!.Act is not (Act.Healthy or Act.Reset);
+        var waitsNeedlessly = cluster?.Phase == ClusterPhase.AwaitingRepair && story!.Next == Act.Watch;
         if (story is null || (story.Position == act && (!isInOutage || act == alone) && !waitsNeedlessly) || !world.Names.All(world.IsSeen))
         {
             storyDiffersSince = null;

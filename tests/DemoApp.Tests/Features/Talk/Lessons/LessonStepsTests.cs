@@ -163,7 +163,7 @@ public sealed class LessonStepsTests : IAsyncDisposable
         Assert.Equal("One lost pod cost no downtime.", (await EndAsync(id)).Lesson!.Headline);
         Assert.Equal(id, OutageStatus.Find(World).Lesson);
 
-        await other.Get<OperationStore>().CloseLessonAsync(id);
+        await other.Get<OperationStore>().CloseResultAsync(id);
         await lab.UntilAsync("the closed result", () => player.Log.Find(id)!.Lesson!.IsClosed);
     }
 
@@ -185,7 +185,7 @@ public sealed class LessonStepsTests : IAsyncDisposable
         var id = (await lab.WaitAsync(player.Engine.StartAsync(new LessonRequest(LoseOnePod), TestLab.Presenter, null, Ct))).Id;
         await EndAsync(id);
 
-        await other.Get<OperationStore>().CloseLessonAsync(id);
+        await other.Get<OperationStore>().CloseResultAsync(id);
 
         await Until.SeenAsync("the closed result", () => player.Log.Find(id)!.Lesson!, lesson => lesson.IsClosed);
         Assert.True(player.Get<OperationRegistry>().IsMine(id));

@@ -113,6 +113,33 @@ public sealed class WayThroughTests
         Assert.StartsWith("The next lesson first undoes the failover.", Outage.Lessons!.Advice, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void ClosingScreen_AfterATalkWithAButtonPress_ShowsInAnyOrderOfTheOperations()
+    {
+        Add(new StoryRequest(Pause: "next"), view => view with { FinishedAt = world.Now.AddSeconds(5), Story = view.Story! with { Act = Act.Reset } });
+        Add(new BreakRequest(["a"]));
+        Pass(seconds: 10);
+
+        var before = Outage.Screen;
+        world = world with { AllOperations = [.. world.AllOperations.Reverse()] };
+
+        Assert.Equal((Screen.Closing, Screen.Closing), (before, Outage.Screen));
+        Assert.Equal("Start over", new Guide(world.Cluster("a"), world, null).Next(Outage).Action?.Label);
+    }
+
+    [Fact]
+    public void NextAction_AfterTheRepairOfATalk_IsTheReset()
+    {
+        Add(new StoryRequest(Pause: "next"), view => view with
+        {
+            Status = OperationStatus.Playing,
+            FinishedAt = null,
+            Story = view.Story! with { Act = Act.Repair },
+        });
+
+        Assert.Equal((Screen.Live, "Reset everything"), (Outage.Screen, new Guide(world.Cluster("a"), world, null).Next(Outage).Action?.Label));
+    }
+
     private static ClusterSnapshot Cluster(string name, bool isRecovering = false) => Worlds.Seen(name) with
     {
         Rec = new(name, "Running", "Valid", isRecovering) { Nodes = 3 },
@@ -133,7 +160,7 @@ public sealed class WayThroughTests
     }
 
     private string Talk(StoryRequest? request = null, OperationStatus status = OperationStatus.Succeeded) =>
-        Add(request ?? new(Pause: "next"), view => view with { Status = status, Story = view.Story! with { Act = StoryActs.Reset } });
+        Add(request ?? new(Pause: "next"), view => view with { Status = status, Story = view.Story! with { Act = Act.Reset } });
 
     /// <summary>Each lesson here also has a reset of its own, which must not end the ending.</summary>
     private string Play(string lesson, OperationStatus status = OperationStatus.Succeeded)

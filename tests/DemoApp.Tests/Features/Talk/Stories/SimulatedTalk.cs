@@ -88,7 +88,7 @@ internal sealed class SimulatedTalk(string cluster = "a")
 
     private void Start(OperationRequest request)
     {
-        var key = StoryMachine.IdempotencyKey(View);
+        var key = new DemoApp.Features.Talk.Stories.Story(View, Story).IdempotencyKey;
         View = View with { Story = Story with { Operation = key } };
         if (!operations.TryAdd(key, new(key, request.Kind, OperationStatus.Succeeded, [cluster], Now, Now, "story", [], "")))
         {

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
@@ -17,7 +18,7 @@ public sealed class StoryKindTests
     public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
     {
         var last = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
-        last = last with { Story = last.Story! with { Took = [new("healthy", 0), new("watch", 3.4)] } };
+        last = last with { Story = last.Story! with { Took = [new(Act.Healthy, 0), new(Act.Watch, 3.4)] } };
         var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true), Well with { AllOperations = [last] }).WillHappen;
         Assert.Equal(["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
         Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
@@ -62,13 +63,13 @@ public sealed class StoryKindTests
     {
         var view = Draft(new StoryRequest(Pause: "next"), Well)
             .Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
-        view = view with { Story = view.Story! with { Took = [new("break", 0.7)], Left = ["not stored"] } };
+        view = view with { Story = view.Story! with { Took = [new(Act.Break, 0.7)], Left = ["not stored"] } };
         var origin = new OperationOrigin(new StoryRequest(), [], []);
         Assert.Equal(("demoapp-story-1", "demoapp-operation-1"), (OperationRecord.NameOf("story-1"), OperationRecord.NameOf("1")));
         var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(origin));
         var read = OperationRecord.Read(new("demoapp-story-1", "1", data), out _)!.View;
-        Assert.Equal((OperationStatus.Playing, null, "healthy"), (read.Status, read.Story!.Pause, read.Story.Next));
-        Assert.Equal([new StoryTime("break", 0.7)], read.Story.Took);
+        Assert.Equal((OperationStatus.Playing, null, Act.Healthy), (read.Status, read.Story!.Pause, read.Story.Next));
+        Assert.Equal([new StoryTime(Act.Break, 0.7)], read.Story.Took);
         Assert.Empty(read.Story.Left);
     }
 
@@ -105,7 +106,7 @@ public sealed class StoryKindTests
             .Begin("story-1", new StoryKind(), "presenter", null, now) with
         { Kept = true };
         view = view with { Steps = [.. view.Steps.Select(step => step with { Status = StepStatus.Succeeded })] };
-        var open = view with { Story = view.Story! with { Stage = new(now, true, 1920, 1080), Took = [new("healthy", 0), new("break", 0.7), new("watch", 15)] } };
+        var open = view with { Story = view.Story! with { Stage = new(now, true, 1920, 1080), Took = [new(Act.Healthy, 0), new(Act.Break, 0.7), new(Act.Watch, 15)] } };
 
         Assert.All(StoryVerdict.Of(open, hasPasscode: true, now), check => Assert.True(check.Ok, check.Detail));
         Assert.Equal("All six acts worked: Break 0.7 s, Watch 15 s.", StoryVerdict.Of(open, hasPasscode: true, now)[^1].Detail);
@@ -128,7 +129,7 @@ public sealed class StoryKindTests
         {
             Status = OperationStatus.Cancelled,
             FinishedAt = now.AddSeconds(34),
-            Story = view.Story! with { Act = "watch", Left = ["testdb of a does not answer."] },
+            Story = view.Story! with { Act = Act.Watch, Left = ["testdb of a does not answer."] },
         };
         Assert.Equal("Stopped after 34 s, in Watch, act 3 of 6. testdb of a does not answer. Reset to bring everything back.", view.Result);
     }

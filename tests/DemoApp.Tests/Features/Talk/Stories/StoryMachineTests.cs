@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
@@ -20,7 +21,7 @@ public sealed class StoryMachineTests
     {
         var view = Begin(new StoryRequest(Pause: "10"));
         (view, _) = Step(view, StoryContext.Seen("all well"));
-        Assert.Equal(("healthy", "break", Start.AddSeconds(10)), (view.Story!.Act, view.Story.Next, view.Story.NextAt));
+        Assert.Equal((Act.Healthy, Act.Break, Start.AddSeconds(10)), (view.Story!.Act, view.Story.Next, view.Story.NextAt));
 
         now = Start.AddSeconds(9);
         Assert.Null(Step(view, Wants).Start);
@@ -34,60 +35,60 @@ public sealed class StoryMachineTests
     [Fact]
     public void Break_IsFollowedByWatchAtOnce_AndWatchByAPause()
     {
-        var view = At("break", new StoryRequest(Pause: "10"));
+        var view = At(Act.Break, new StoryRequest(Pause: "10"));
         (view, _) = Step(view, StoryContext.Seen("down"));
-        Assert.Equal(("watch", now), (view.Story!.Next, view.Story.NextAt));
+        Assert.Equal((Act.Watch, now), (view.Story!.Next, view.Story.NextAt));
         now += TimeSpan.FromSeconds(4);
         (view, _) = Step(view with { Story = view.Story! with { BegunAt = now.AddSeconds(-4) } }, StoryContext.Seen("silent"));
-        Assert.Equal(("federate", now.AddSeconds(10)), (view.Story!.Next, view.Story.NextAt));
-        Assert.Equal(new StoryTime("watch", 4), view.Story.Took[^1]);
+        Assert.Equal((Act.Federate, now.AddSeconds(10)), (view.Story!.Next, view.Story.NextAt));
+        Assert.Equal(new StoryTime(Act.Watch, 4), view.Story.Took[^1]);
     }
 
     [Fact]
     public void Story_ThatIsPaused_StartsNothingUntilNext_ButSeesWhatHasBegun()
     {
-        var view = StoryMachine.Pause(At("break", new StoryRequest()));
+        var view = Send(StoryCommand.Pause, At(Act.Break, new StoryRequest()));
         Assert.Null(Step(view, Wants).Start);
-        Assert.Equal("watch", Step(view, StoryContext.Seen("down")).View.Story!.Next);
+        Assert.Equal(Act.Watch, Step(view, StoryContext.Seen("down")).View.Story!.Next);
         now += TimeSpan.FromHours(2);
-        Assert.False(StoryMachine.Next(view, now).Story!.Hurry);
-        view = StoryMachine.Pause(Step(At("federate", new StoryRequest()), StoryContext.Seen("served")).View);
+        Assert.False(Send(StoryCommand.Next, view).Story!.Hurry);
+        view = Send(StoryCommand.Pause, Step(At(Act.Federate, new StoryRequest()), StoryContext.Seen("served")).View);
         Assert.Null(Step(view, Wants).View.Story!.BegunAt);
-        Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
+        Assert.Equal(Wanted, Step(Send(StoryCommand.Next, view), Wants).Start);
     }
 
     [Fact]
     public void Next_WhileAnActIsOnItsWay_LeavesThePauseAfterItOut_AndABouncingButtonDoesNot()
     {
-        var view = At("federate", new StoryRequest(Pause: "next"));
-        Assert.Null(Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
+        var view = At(Act.Federate, new StoryRequest(Pause: "next"));
+        Assert.Null(Step(Send(StoryCommand.Next, view), StoryContext.Seen("served")).View.Story!.NextAt);
         now += TimeSpan.FromSeconds(2);
-        Assert.Equal(now, Step(StoryMachine.Next(view, now), StoryContext.Seen("served")).View.Story!.NextAt);
+        Assert.Equal(now, Step(Send(StoryCommand.Next, view), StoryContext.Seen("served")).View.Story!.NextAt);
     }
 
     [Fact]
     public void Operation_ThatHasFailed_HoldsTheStoryForItsPresenter_WhoCanTryAgain()
     {
-        var (view, _) = Step(At("federate", new StoryRequest()), Wants, Ended(OperationStatus.Failed));
-        Assert.Equal((OperationStatus.Paused, "federate", 1), (view.Status, view.Story!.Next, view.Story.Attempt));
+        var (view, _) = Step(At(Act.Federate, new StoryRequest()), Wants, Ended(OperationStatus.Failed));
+        Assert.Equal((OperationStatus.Paused, Act.Federate, 1), (view.Status, view.Story!.Next, view.Story.Attempt));
         Assert.StartsWith("Fail over: Failed", view.Story.WaitsFor, StringComparison.Ordinal);
-        Assert.Equal(Wanted, Step(StoryMachine.Next(view, now), Wants).Start);
+        Assert.Equal(Wanted, Step(Send(StoryCommand.Next, view), Wants).Start);
     }
 
     [Fact]
     public void Operation_ThatHasFailedWhereNobodyIsThere_LeadsToTheReset_WhichIsTriedAgain()
     {
         var (view, _) =
-            Step(At("federate", new StoryRequest(Repeat: true)), Wants, Ended(OperationStatus.Failed));
-        Assert.Equal((OperationStatus.Playing, "reset", now), (view.Status, view.Story!.Next, view.Story.NextAt));
+            Step(At(Act.Federate, new StoryRequest(Repeat: true)), Wants, Ended(OperationStatus.Failed));
+        Assert.Equal((OperationStatus.Playing, Act.Reset, now), (view.Status, view.Story!.Next, view.Story.NextAt));
         (view, _) = Step(view, Wants, Ended(OperationStatus.Failed));
-        Assert.Equal((OperationStatus.Playing, "reset", now.AddSeconds(30)), (view.Status, view.Story!.Next, view.Story.NextAt));
+        Assert.Equal((OperationStatus.Playing, Act.Reset, now.AddSeconds(30)), (view.Status, view.Story!.Next, view.Story.NextAt));
     }
 
     [Fact]
     public void Act_WithoutAnOutcome_FailsAfterItsPatience()
     {
-        var view = At("watch", new StoryRequest());
+        var view = At(Act.Watch, new StoryRequest());
         now += Timeout + TimeSpan.FromSeconds(1);
         Assert.Equal(OperationStatus.Paused, Step(view, StoryContext.Waits("no pod yet")).View.Status);
     }
@@ -95,11 +96,11 @@ public sealed class StoryMachineTests
     [Fact]
     public void LastAct_EndsTheStory_OrBeginsTheNextRound()
     {
-        var (told, _) = Step(At("reset", new StoryRequest()), StoryContext.Seen("reset"));
+        var (told, _) = Step(At(Act.Reset, new StoryRequest()), StoryContext.Seen("reset"));
         Assert.Equal((OperationStatus.Succeeded, null, now), (told.Status, told.Story!.Next, told.FinishedAt));
         var (again, _) = Step(
-            At("reset", new StoryRequest(Pause: "5", Repeat: true)), StoryContext.Seen("reset"));
-        Assert.Equal((OperationStatus.Playing, "healthy", 2, now.AddSeconds(5)),
+            At(Act.Reset, new StoryRequest(Pause: "5", Repeat: true)), StoryContext.Seen("reset"));
+        Assert.Equal((OperationStatus.Playing, Act.Healthy, 2, now.AddSeconds(5)),
             (again.Status, again.Story!.Next, again.Story.Round, again.Story.NextAt));
         Assert.Equal(["running", "pending", "pending", "pending", "pending", "pending"], again.Steps.Select(step => step.Status.Name()));
     }
@@ -111,7 +112,7 @@ public sealed class StoryMachineTests
     {
         var (view, _) = Step(Begin(new StoryRequest(Pause: pause)), StoryContext.Seen("all well"));
 
-        view = StoryMachine.Resume(StoryMachine.Pause(view), now);
+        view = Send(StoryCommand.Resume, Send(StoryCommand.Pause, view));
 
         Assert.Equal((OperationStatus.Playing, nextAt), (view.Status, (int?)(view.Story!.NextAt - Start)?.TotalSeconds));
     }
@@ -123,7 +124,7 @@ public sealed class StoryMachineTests
         var ask = StoryCommands.Text(StoryCommand.Pause);
         view = StoryCommands.Hear(view, ask, null, now);
         Assert.Equal(OperationStatus.Paused, view.Status);
-        Assert.Equal(OperationStatus.Playing, StoryCommands.Hear(StoryMachine.Next(view, now), ask, null, now).Status);
+        Assert.Equal(OperationStatus.Playing, StoryCommands.Hear(Send(StoryCommand.Next, view), ask, null, now).Status);
     }
 
     private static StoryContext Wants => StoryContext.Wants(Wanted, "not yet");
@@ -135,7 +136,7 @@ public sealed class StoryMachineTests
     }
 
     /// <summary>The story while an act is on its way.</summary>
-    private OperationView At(string act, OperationRequest request)
+    private OperationView At(Act act, OperationRequest request)
     {
         var view = Begin(request);
         return view with { Story = view.Story! with { Next = act, NextAt = null, BegunAt = now } };
@@ -145,6 +146,11 @@ public sealed class StoryMachineTests
         new("1", new FederateKind(), status, ["a"], Start, Start, "presenter (story)", ImmutableArray<OperationStepView>.Empty, "");
 
     private (OperationView View, OperationRequest? Start) Step(
-        OperationView view, StoryContext look, OperationView? started = null, string? refusal = null) =>
-        StoryMachine.Step(view, look, started, refusal, Timeout, now);
+        OperationView view, StoryContext look, OperationView? started = null, string? refusal = null)
+    {
+        var (story, start) = StoryMachine.Step(new(view, view.Story!), look, started, refusal, Timeout, now);
+        return (story.ToView(), start);
+    }
+
+    private OperationView Send(StoryCommand command, OperationView view) => StoryCommands.Obey(view, command, now);
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
@@ -61,13 +62,13 @@ public sealed class StoryPositionTests
     {
         var talk = InActOne(cluster);
         talk.Enter(OperatorStep.Patched);
-        var seen = new List<(string?, string?)>();
+        var seen = new List<(Act?, Act?)>();
         for (var second = 0; second < 20; second++)
         {
             talk.Tick();
             seen.Add((talk.Story.Position, talk.Story.Next));
         }
-        Assert.Equal([("break", "watch"), ("watch", "watch"), ("watch", "federate")], seen.Distinct());
+        Assert.Equal([(Act.Break, Act.Watch), (Act.Watch, Act.Watch), (Act.Watch, Act.Federate)], seen.Distinct());
 
         talk.Send(StoryCommand.Next);
         talk.Tick();
@@ -83,14 +84,14 @@ public sealed class StoryPositionTests
         talk.Enter(OperatorStep.Serving);
         talk.Tick(3);
 
-        Assert.Equal(("healthy", "break", null), (talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt));
+        Assert.Equal((Act.Healthy, Act.Break, null), (talk.Story.Position, talk.Story.Next, talk.Story.BrokenAt));
     }
 
     [Fact]
     public void Talk_WithAPressEverySecond_ShowsEachOutcomeForThreeSeconds()
     {
         var talk = InActOne();
-        var seen = new List<string>();
+        var seen = new List<Act>();
         for (var second = 0; second < 60 && talk.View.IsRunning; second++)
         {
             talk.Send(StoryCommand.Next);
@@ -98,7 +99,7 @@ public sealed class StoryPositionTests
             seen.Add(talk.Story.Act);
         }
 
-        Assert.All(["watch", "federate", "repair"], lesson => Assert.Equal(3, seen.Count(act => act == lesson)));
+        Assert.All([Act.Watch, Act.Federate, Act.Repair], lesson => Assert.Equal(3, seen.Count(act => act == lesson)));
     }
 
     private static SimulatedTalk InActOne(string cluster = "a")
@@ -129,19 +130,19 @@ public sealed class StoryPositionTests
 
     private static bool NextIsStillToCome(SimulatedTalk talk) => talk.Story.Next switch
     {
-        "break" => talk.Phase == OperatorStep.Serving || (talk.Phase == OperatorStep.Patched && talk.Story.Operation is not null),
-        "watch" => talk.Phase is not (OperatorStep.Serving or OperatorStep.PodsBack),
-        "federate" => talk is { Phase: OperatorStep.PodsBack, IsFailedOver: false },
-        "repair" => talk is { Phase: >= OperatorStep.NoPods, IsFailedOver: true },
+        Act.Break => talk.Phase == OperatorStep.Serving || (talk.Phase == OperatorStep.Patched && talk.Story.Operation is not null),
+        Act.Watch => talk.Phase is not (OperatorStep.Serving or OperatorStep.PodsBack),
+        Act.Federate => talk is { Phase: OperatorStep.PodsBack, IsFailedOver: false },
+        Act.Repair => talk is { Phase: >= OperatorStep.NoPods, IsFailedOver: true },
         _ => talk.Phase == OperatorStep.Serving,
     };
 
     private static bool PositionFits(SimulatedTalk talk) => talk.Phase switch
     {
-        OperatorStep.Serving => talk.Story.Position is "healthy" or "repair" or "reset",
-        OperatorStep.Patched => talk.Story.Position is "healthy" or "break",
-        _ when talk.IsFailedOver && talk.Incident!.FailedOver => talk.Story.Position == "federate",
-        OperatorStep.NoPods => talk.Story.Position == "break",
-        _ => talk.Story.Position == "watch",
+        OperatorStep.Serving => talk.Story.Position is Act.Healthy or Act.Repair or Act.Reset,
+        OperatorStep.Patched => talk.Story.Position is Act.Healthy or Act.Break,
+        _ when talk.IsFailedOver && talk.Incident!.FailedOver => talk.Story.Position == Act.Federate,
+        OperatorStep.NoPods => talk.Story.Position == Act.Break,
+        _ => talk.Story.Position == Act.Watch,
     };
 }

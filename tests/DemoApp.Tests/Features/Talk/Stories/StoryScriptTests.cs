@@ -1,3 +1,4 @@
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
@@ -16,58 +17,58 @@ public sealed class StoryScriptTests
     private static readonly StorySettings Order = StorySettings.From(new StoryRequest(), Well);
 
     [Theory]
-    [InlineData("healthy", "over")]
-    [InlineData("break", "break")]
-    [InlineData("watch", "needless")]
-    [InlineData("federate", "needless")]
-    [InlineData("repair", "over")]
-    [InlineData("reset", "reset")]
-    public void Act_WhileAllIsWell(string act, string expected) => Assert.Equal(expected, Word(act, Well));
+    [InlineData(Act.Healthy, "over")]
+    [InlineData(Act.Break, "break")]
+    [InlineData(Act.Watch, "needless")]
+    [InlineData(Act.Federate, "needless")]
+    [InlineData(Act.Repair, "over")]
+    [InlineData(Act.Reset, "reset")]
+    internal void Act_WhileAllIsWell(Act act, string expected) => Assert.Equal(expected, Word(act, Well));
 
     [Theory]
-    [InlineData("healthy", "reset")]
-    [InlineData("break", "over")]
-    [InlineData("watch", "over")]
-    [InlineData("federate", "federate")]
-    [InlineData("repair", "repair")]
-    public void Act_WhileTestdbIsSilent(string act, string expected) => Assert.Equal(expected, Word(act, Down(TestdbStatus.Silent)));
+    [InlineData(Act.Healthy, "reset")]
+    [InlineData(Act.Break, "over")]
+    [InlineData(Act.Watch, "over")]
+    [InlineData(Act.Federate, "federate")]
+    [InlineData(Act.Repair, "repair")]
+    internal void Act_WhileTestdbIsSilent(Act act, string expected) => Assert.Equal(expected, Word(act, Down(TestdbStatus.Silent)));
 
     [Fact]
-    public void Watch_OfADatabaseThatRefuses_WaitsForItsFirstPod() => Assert.Equal("waits", Word("watch", Down(TestdbStatus.Refused)));
+    public void Watch_OfADatabaseThatRefuses_WaitsForItsFirstPod() => Assert.Equal("waits", Word(Act.Watch, Down(TestdbStatus.Refused)));
 
     [Fact]
     public void Watch_OfASilentDatabase_WaitsUntilThePodsAreBack()
     {
         var silent = Down(TestdbStatus.Silent);
         var rebuilding = silent.Clusters[0] with { Rec = silent.Clusters[0].Rec! with { State = "Initializing", ClusterRecovery = true } };
-        Assert.Equal("waits", Word("watch", silent with { Clusters = silent.Clusters.SetItem(0, rebuilding) }));
+        Assert.Equal("waits", Word(Act.Watch, silent with { Clusters = silent.Clusters.SetItem(0, rebuilding) }));
     }
 
     [Fact]
     public void Break_OfADatabaseThatWasLateOnce_IsNoOutage()
     {
         var late = Down(TestdbStatus.Silent) with { Testdb = [Health("a", TestdbStatus.Silent) with { Since = Now.AddSeconds(-1) }, Health("b", TestdbStatus.Serving)] };
-        Assert.Equal("break", Word("break", late));
+        Assert.Equal("break", Word(Act.Break, late));
     }
 
     [Fact]
     public void Federate_OfAPageThatIsServedElsewhere_IsOver_AndWithoutAnotherDatabaseNeedless()
     {
         var away = Down(TestdbStatus.Silent) with { Routes = [new("a", "group", ["testdb", "group"]), new("b", "testdb", ["testdb"])] };
-        Assert.Equal("over", Word("federate", away));
+        Assert.Equal("over", Word(Act.Federate, away));
         var nobody = Down(TestdbStatus.Silent) with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Refused)] };
-        Assert.Equal("needless", Word("federate", nobody));
+        Assert.Equal("needless", Word(Act.Federate, nobody));
     }
 
     [Theory]
-    [InlineData("repair", "running", false)]
-    [InlineData("repair", "succeeded", true)]
-    [InlineData("federate", "running", false)]
-    [InlineData("federate", "succeeded", true)]
-    public void Act_WhoseOutcomeIsSeen_EndsOnlyWithItsOperation(string act, string status, bool isOver)
+    [InlineData(Act.Repair, "running", false)]
+    [InlineData(Act.Repair, "succeeded", true)]
+    [InlineData(Act.Federate, "running", false)]
+    [InlineData(Act.Federate, "succeeded", true)]
+    internal void Act_WhoseOutcomeIsSeen_EndsOnlyWithItsOperation(Act act, string status, bool isOver)
     {
         var world = Well with { Routes = [new("a", "testdb-federated", []), new("b", "testdb", [])] };
-        var started = new OperationView("1", OperationKinds.Named(act), Status(status), ["a"], Now, null, "presenter (story)", [], "");
+        var started = new OperationView("1", OperationKinds.Named(act.Name()), Status(status), ["a"], Now, null, "presenter (story)", [], "");
 
         var context = StoryScript.Look(act, Order, world, started, Now);
 
@@ -80,7 +81,7 @@ public sealed class StoryScriptTests
         Assert.Empty(StateDrift.Of(Well));
         var away = Down(TestdbStatus.Silent) with { Routes = [new("a", "testdb-federated", []), new("b", "testdb", [])] };
         Assert.Equal(["The database in a is down.", "The shop in a uses testdb-federated."], StateDrift.Of(away));
-        Assert.Equal(["a is about to go down."], StateDrift.Of(Well with { Breaking = ["a"] }));
+        Assert.Equal(["a is about to go down."], StateDrift.Of(Well with { AllOperations = [BreakOf(["a"])] }));
     }
 
     private static ObservedState Down(TestdbStatus status) => Well with
@@ -89,7 +90,7 @@ public sealed class StoryScriptTests
         Routes = [new("a", "testdb", ["testdb", "testdb-federated"], Answers: false), new("b", "testdb", ["testdb", "testdb-federated"])],
     };
 
-    private static string Word(string act, ObservedState world) => StoryScript.Look(act, Order, world, null, Now) switch
+    private static string Word(Act act, ObservedState world) => StoryScript.Look(act, Order, world, null, Now) switch
     {
         { IsOver: true, HasOutcome: true } => "over",
         { IsOver: true } => "needless",

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.Faults.EndFaultKind>(Order = 11)]
 
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
@@ -16,9 +18,9 @@ internal sealed record EndFaultKind() : OperationKind<EndFaultRequest>(Id)
 
     public override OperationSubject Subject => OperationSubject.Network;
 
-    public override string Act => StoryActs.Repair;
+    public override Intent Intent => Intent.Heal;
 
-    public override bool Heals => true;
+    public override string TimelineMark => StepNames.EndFault;
 
     public override string Remedy => "end the fault";
 

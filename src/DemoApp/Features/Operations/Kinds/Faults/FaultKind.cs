@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Chaos;
+
+[assembly: RegisterKind<DemoApp.Features.Operations.Kinds.Faults.FaultKind>(Order = 10)]
 
 namespace DemoApp.Features.Operations.Kinds.Faults;
 
@@ -13,16 +15,13 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
     /// <summary>Chaos Mesh reacts within seconds, so a longer wait means that it is not running or has rejected the object.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>
-    /// For a fault that kills connections: whether their packets are dropped. If not, TCP-level timeouts cannot take effect.
-    /// </summary>
-    public static readonly StepFact<bool> PacketsDropped = new("packetsDropped");
-
     public override string Description => "starts a network fault. It needs Chaos Mesh, and lasts until endFault or its timeLimit.";
 
     public override OperationSubject Subject => OperationSubject.Network;
 
-    public override string Act => StoryActs.Break;
+    public override Intent Intent => Intent.Fail;
+
+    public override string TimelineMark => StepNames.Break;
 
     public override string Cause => "A network fault between shop and database";
 
@@ -137,7 +136,7 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
                 { IsInjected: true, PacketsDropped: { } dropped } =>
                     StepProgress.Done(dropped ? "packets are dropped" : "no more answers, but packets are still acknowledged") with
                     {
-                        Facts = PacketsDropped.Of(dropped),
+                        Facts = StepFacts.PacketsDropped.Of(dropped),
                     },
                 { IsInjected: true } => StepProgress.Seen,
                 { HasEnded: true } => StepProgress.Skipped("it has already ended"),

@@ -21,12 +21,12 @@ internal static class FaultTypes
             StopsTestdb = true,
             Explanation = new("fault.silent", "silent database")
             {
-                Break = ActExplanation.Outage("The network drops every packet, so no error arrives.", "The shop times out with 504."),
-                Watch = ActExplanation.Outage(
+                Onset = ExplanationPart.Outage("The network drops every packet, so no error arrives.", "The shop times out with 504."),
+                Course = ExplanationPart.Outage(
                     "Every pod is ready and the database is healthy. Only a client's own timeout detects this failure.",
                     "The shop times out with 504."),
-                Federate = ActExplanation.FailOver,
-                Repair = new("End the fault. The database has lost nothing, so rladmin has nothing to recover."),
+                Failover = ExplanationPart.FailOver,
+                Remedy = new("End the fault. The database has lost nothing, so rladmin has nothing to recover."),
             },
         },
         new("slow", "testdb-slow", "Slow database", "Adds 100 ms to every response from the database.")
@@ -39,10 +39,10 @@ internal static class FaultTypes
             Label = delay => delay is null ? "delay" : $"+{delay}",
             Explanation = new("fault.slow", "slow database")
             {
-                Break = new("Every response of this database comes later, but within the timeout. No request fails."),
-                Watch = new("No health check notices, but the latency under Charts does. Each round trip pays the delay again."),
-                Federate = new("A slow database still answers its probes, so it causes no failover."),
-                Repair = new("End the fault, and the latency is back to normal. The database needs no repair."),
+                Onset = new("Every response of this database comes later, but within the timeout. No request fails."),
+                Course = new("No health check notices, but the latency under Charts does. Each round trip pays the delay again."),
+                Failover = new("A slow database still answers its probes, so it causes no failover."),
+                Remedy = new("End the fault, and the latency is back to normal. The database needs no repair."),
             },
             Verify = FaultEffects.Delay,
         },
@@ -57,10 +57,10 @@ internal static class FaultTypes
             TargetsPeers = true,
             Explanation = new("fault.linkCut", "replication link cut")
             {
-                Break = new("Each copy accepts writes on its own, so no request fails."),
-                Watch = new("While replication is down, the shops work and their data diverges. Only the lag under Charts shows it."),
-                Federate = new("A failover does not help: the other copy lacks the writes that were made here since the cut."),
-                Repair = new("End the fault. The copies exchange what they missed, and merge it by fixed rules."),
+                Onset = new("Each copy accepts writes on its own, so no request fails."),
+                Course = new("While replication is down, the shops work and their data diverges. Only the lag under Charts shows it."),
+                Failover = new("A failover does not help: the other copy lacks the writes that were made here since the cut."),
+                Remedy = new("End the fault. The copies exchange what they missed, and merge it by fixed rules."),
             },
         },
         new("dead-connections", "testdb-dead-connections", "Dead connections", "Open connections hang and never close. New ones work.")
@@ -75,10 +75,10 @@ internal static class FaultTypes
             EndNote = "Dead connections stay dead until their clients replace them.",
             Explanation = new("fault.dead-connections", "dead connections")
             {
-                Break = new("Open connections hang without an error, as after a node has vanished. New connections work."),
-                Watch = new("The shop's probes time out, and it reconnects. A client without a timeout would hang; Apps shows yours."),
-                Federate = new("No failover is needed: the database is healthy, and a new connection reaches it."),
-                Repair = new("Ending the fault revives no connection. Each client has to replace its own."),
+                Onset = new("Open connections hang without an error, as after a node has vanished. New connections work."),
+                Course = new("The shop's probes time out, and it reconnects. A client without a timeout would hang; Apps shows yours."),
+                Failover = new("No failover is needed: the database is healthy, and a new connection reaches it."),
+                Remedy = new("Ending the fault revives no connection. Each client has to replace its own."),
             },
         },
     ];

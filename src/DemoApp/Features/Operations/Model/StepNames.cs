@@ -1,0 +1,14 @@
+namespace DemoApp.Features.Operations.Model;
+
+/// <summary>The one name of each step, for buttons and for the marks on a timeline.</summary>
+internal static class StepNames
+{
+    public const string Break = "Break";
+    public const string FailOver = "Fail over";
+    public const string FailBack = "Fail back";
+    public const string Repair = "Repair";
+    public const string EndFault = "End fault";
+    public const string Reset = "Reset";
+    public const string Again = "Again";
+    public const string Play = "Play";
+}

@@ -1,0 +1,38 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Operations.Model;
+
+namespace DemoApp.Features.Talk.Stories;
+
+/// <summary>A story ends with a reset, which would otherwise dismiss the ending of its outage.</summary>
+internal static class StoryEnding
+{
+    /// <summary>A story that has played by itself has nobody to dismiss its closing screen.</summary>
+    private static readonly TimeSpan TimedClosing = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the ending of a story that has reached its last act, with nothing happening since; otherwise null.</summary>
+    public static Ending? Find(ObservedState world)
+    {
+        var latest = OperationOrder.Requested(world.AllOperations).FirstOrDefault();
+        if (latest is not { Story: { Act: Act.Reset, Rehearsal: false } story } || !Holds(latest, world))
+        {
+            return null;
+        }
+
+        var (cluster, beganAt) = (story.Cluster ?? latest.Clusters[0], story.BrokenAt ?? latest.StartedAt);
+        return new(cluster, beganAt, latest.FinishedAt ?? beganAt, Downtime: true, Recovery: true)
+        {
+            Story = latest.Id,
+            Takeaways = Takeaways.Of(world.Diagnoses.GetValueOrDefault(cluster)?.Incident),
+        };
+    }
+
+    private static bool Holds(OperationView story, ObservedState world) => story switch
+    {
+        // A story on a loop pauses before its next round, and has no end.
+        { FinishedAt: null } => true,
+        { Status: not OperationStatus.Succeeded } => false,
+        { Story.Pause: not null, FinishedAt: { } end } when world.Now - end > TimedClosing => false,
+        { FinishedAt: { } end } => Ending.Holds(end, world.DiagnoseAll(), [], world.Now),
+    };
+}

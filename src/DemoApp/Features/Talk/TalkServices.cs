@@ -1,0 +1,30 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Talk.Api;
+using DemoApp.Features.Talk.Lessons;
+using DemoApp.Features.Talk.Setup;
+using DemoApp.Features.Talk.Stories;
+using Microsoft.OpenApi;
+
+namespace DemoApp.Features.Talk;
+
+/// <summary>Adds the stories, the lessons and the setup check, which all run on Operations.</summary>
+internal static class TalkServices
+{
+    public static void AddTalk<TMeter>(this IServiceCollection services) where TMeter : class, ILessonMeter
+    {
+        services.AddSingleton<SetupChecker>();
+        services.AddSingleton<StoryRunner>();
+        services.AddSingleton<StoryMailbox>();
+        services.AddSingleton<LessonRunner>();
+        services.AddSingleton<ILessonMeter, TMeter>();
+        // Acts were released as strings, so code that uses a generated client compares them with strings.
+        services.ConfigureSwaggerGen(options => options.MapType<Act>(() => new OpenApiSchema { Type = JsonSchemaType.String }));
+    }
+
+    public static void MapTalk(this IEndpointRouteBuilder app)
+    {
+        app.MapStories();
+        app.MapSetupCheck();
+        app.MapLessons();
+    }
+}
