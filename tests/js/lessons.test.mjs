@@ -11,7 +11,8 @@ function feedOf(screen, { next = "cut-the-link", story = "story-1", mode = "lab"
   const status = { playing: "running", result: "succeeded", cancelled: "cancelled" }[screen];
   const lesson = { operation: "1", finishedAt: screen === "playing" ? null : iso(5) };
   const lessons = screen === "playing" ? undefined : { next, offers: [{ id: "cut-the-link" }] };
-  return { mode, operations: [{ id: "1", status, lesson }], outage: { ending: { story }, lessons, lesson: status && "1" } };
+  const shown = { playing: "Lesson", result: "LessonResult" }[screen] ?? "Closing";
+  return { mode, operations: [{ id: "1", status, lesson }], outage: { screen: shown, ending: { story }, lessons, lesson: status && "1" } };
 }
 
 function press(key, feed, { scrolls = false, after = LATE } = {}) {

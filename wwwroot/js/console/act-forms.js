@@ -32,7 +32,7 @@ function createScaleForm(onChange) {
     show(feed) {
       showClusters(cluster, feed);
       const [name] = cluster.selected();
-      current = feed.clusters.find((one) => one.name === name)?.rec?.nodes;
+      current = feed.clusters.find((one) => one.name === name)?.rec?.nodes ?? undefined;
       // The form starts at the current size, so that no stray click scales a cluster.
       const selected = shown === `${name} ${current}` ? nodes.selected() : [String(current)];
       nodes.show([...new Set([3, 5, current ?? 3])].sort((a, b) => a - b).map(String), selected);

@@ -94,16 +94,14 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
       room = nextRoom;
       const { story, closing, now } = room, cluster = feed.clusters.find(({ name }) => name === feed.outage.cluster);
       if (cluster === undefined) return;
-      const hasEnded = feed.outage.ending !== undefined || room.lesson !== null;
+      const hasEnded = feed.outage.screen !== "Live";
       const isCalm = cluster.diagnosis.incident?.endedAt !== null && cluster.next.waiting === null;
 
       next.hidden = isTold(story);
       showNext(cluster, feed);
       lessons.show(feed, room.lesson);
       showOperation(cluster, feed);
-      // A story has its ending only after the reset. Between the repair and that, the cluster's next command would be another break.
-      const isOver = hasEnded || feed.outage.phase === "Repaired";
-      showCopyLines(kubectl, isOver ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
+      showCopyLines(kubectl, hasEnded ? [] : cluster.next.kubectl, "the kubectl equivalent", 1);
       void talk.checkPhones(feed.epoch);
       talk.show(story, { closing, clusters: feed.clusters, now });
       storyBar.show(story, feed.operations);

@@ -26,13 +26,13 @@ import { clickerStep, isBlankKey } from "./keys.js";
 const HOLD_MS = 2000;
 
 /**
- * Returns the lesson that is playing, or whose result the screens show. One that has stopped early has no result.
+ * Returns the lesson that is playing, or whose result the screens show.
  * @param {Pick<Feed, "outage" | "operations">} feed
  * @returns {Lesson | null}
  */
 export function lessonOf({ outage, operations }) {
-  const operation = operations.find(({ id }) => id === outage.lesson);
-  return operation?.status === "running" || operation?.status === "succeeded" ? operation.lesson ?? null : null;
+  const isShown = outage.screen === "Lesson" || outage.screen === "LessonResult";
+  return isShown ? operations.find(({ id }) => id === outage.lesson)?.lesson ?? null : null;
 }
 
 /** @param {Pick<Feed, "outage">} feed @returns {Offer | null} */

@@ -8,7 +8,7 @@ export function followCaption() {
   const latestStory = followStory();
   /** @param {any} feed */
   return (feed) => {
-    const caption = captionOf(feed), lesson = lessonOf(feed), closing = lesson === null && feed.outage.phase === "Closed";
+    const caption = captionOf(feed), lesson = lessonOf(feed), closing = feed.outage.screen === "Closing";
     return { story: latestStory(feed), act: caption.act ?? feed.outage.act, caption, closing, lesson };
   };
 }
