@@ -5,7 +5,8 @@ import { FEDERATED, OWN } from "../shared/words.js";
 import { createBreakForm } from "./break-form.js";
 import { createChoices, createSelect } from "./form-fields.js";
 
-/** @import { ActForm, Feed } from "./types.js" */
+/** @import { Feed, OperationRequest } from "../../../tests/checks/types/api.js" */
+/** @import { ActForm } from "./types.js" */
 
 /** @type {Record<string, (onChange: () => void) => ActForm>} */
 export const FORMS = {
@@ -24,7 +25,7 @@ function showClusters(choices, feed) {
 function createScaleForm(onChange) {
   const cluster = createChoices("Cluster", "radio", onChange), nodes = createChoices("Nodes", "radio", onChange);
   const isChange = () => current !== undefined && Number(nodes.selected()[0]) !== current;
-  /** @type {number | undefined} */
+  /** @type {number | null | undefined} */
   let current;
   let shown = "";
   return {
@@ -48,7 +49,9 @@ function createScaleForm(onChange) {
 
 /** @param {() => void} onChange @returns {ActForm} */
 function createFederateForm(onChange) {
+  /** @type {Record<string, string>} */
   const ACTIONS = { federate: `Create ${FEDERATED}`, route: "Switch a shop", unfederate: `Remove ${FEDERATED}` };
+  /** @type {Record<string, string>} */
   const SERVICES = { [OWN]: OWN, [FEDERATED]: FEDERATED, group: "group (client failover)" };
   const ALL = "every cluster";
   const action = createChoices("Action", "radio", onChange);
@@ -66,7 +69,7 @@ function createFederateForm(onChange) {
       shop.element.hidden = service.element.hidden = action.selected()[0] !== "route";
     },
     request() {
-      const [kind] = action.selected();
+      const [kind] = /** @type {OperationRequest["kind"][]} */ (action.selected());
       if (kind !== "route") return kind ? { kind } : null;
       return { kind, ...(shop.value() === ALL ? {} : { cluster: shop.value() }), service: service.value() };
     },
@@ -81,6 +84,7 @@ function createFederateForm(onChange) {
 
 /** @param {() => void} onChange @returns {ActForm} */
 function createRepairForm(onChange) {
+  /** @type {Record<string, string>} */
   const ACTIONS = { endFault: "End the network fault", repair: "Repair the database" };
   const cluster = createChoices("Cluster", "radio", onChange), action = createChoices("Action", "radio", onChange);
   const endsFault = () => !action.element.hidden && action.selected()[0] === "endFault";

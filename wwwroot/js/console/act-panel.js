@@ -9,7 +9,7 @@ import { createPlanner } from "./planner.js";
 import { createResultLine } from "./result-line.js";
 import { isAbout, isInClusters, latestOf } from "./results.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed, Operation } from "../../../tests/checks/types/api.js" */
 
 /** @param {string} act @param {{ onSignedOut: () => void }} options */
 export function createActPanel(act, { onSignedOut }) {
@@ -82,7 +82,7 @@ function planTitle(isOutdated, refused) {
   return refused ? "Not possible now" : "What will happen";
 }
 
-/** @param {import("./types.js").Operation} operation */
+/** @param {Operation} operation */
 function stepsTitle({ status, steps }) {
   const over = steps.filter((step) => step.status === "succeeded" || step.status === "skipped").length;
   return status === "succeeded" ? "What happened" : `Steps: ${over} of ${steps.length} done`;

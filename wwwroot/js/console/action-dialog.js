@@ -6,7 +6,7 @@ import { el, setNotice, setText } from "../shared/dom.js";
 import { controls } from "./connection.js";
 import { createPlanner } from "./planner.js";
 
-/** @import { Action, Feed, OperationRequest } from "./types.js" */
+/** @import { Action, Feed, OperationRequest } from "../../../tests/checks/types/api.js" */
 
 /** @param {{ onSignedOut: () => void }} options */
 export function createActionDialog({ onSignedOut }) {
@@ -67,8 +67,8 @@ export function createActionDialog({ onSignedOut }) {
 /** Returns the first of the action's requests that is allowed, with its plan. @param {Action} action */
 async function choose({ request, fallback }) {
   for (const candidate of fallback ? [request, fallback] : [request]) {
-    const { body: plan } = await planOperation(candidate);
-    if (plan?.allowed) return { request: candidate, plan };
+    const { ok, body: plan } = await planOperation(candidate);
+    if (ok && plan?.allowed) return { request: candidate, plan };
   }
   return { request, plan: null };
 }

@@ -4,10 +4,11 @@ import { el } from "../shared/dom.js";
 import { breakLabel } from "../shared/words.js";
 import { createChoices, createSelect } from "./form-fields.js";
 
-/** @import { ActForm, Cluster, OperationRequest } from "./types.js" */
+/** @import { Cluster, OperationRequest } from "../../../tests/checks/types/api.js" */
+/** @import { ActForm } from "./types.js" */
 
 const OUTAGE = "recovery", NO_LIMIT = "never", MAX_PODS = 3, LIMIT_MINUTES = [1, 2, 5];
-/** What can happen when the time limit is reached, by kind of operation. */
+/** What can happen when the time limit is reached, by kind of operation. @type {Record<string, Record<string, string>>} */
 const REMEDIES = { break: { federate: "fail over", repair: "repair" }, fault: { endFault: "end the fault" }, killPods: {} };
 
 /**
@@ -36,7 +37,7 @@ export function breakRequest(clusters, failure, limit) {
   if (clusters.length === 0) return null;
   if (kind === "killPods") return clusters.length === 1 ? { kind, cluster: clusters[0], pods: Number(argument) } : null;
   if (kind === "fault") return { kind, clusters, fault: argument, ...(timeLimit ? { timeLimit } : {}) };
-  return { kind, clusters, ...(timeLimit ? { timeLimit, then } : {}) };
+  return { kind: "break", clusters, ...(timeLimit ? { timeLimit, then } : {}) };
 }
 
 /** @param {() => void} onChange @returns {ActForm} */
@@ -69,7 +70,7 @@ export function createBreakForm(onChange) {
     hint: () => (clusters.selected().length === 0 ? "Choose at least one cluster." : "Pods can be killed in only one cluster at a time."),
     label() {
       const [kind, argument] = parse(failure()), names = clusters.selected();
-      const where = names.length === 1 ? names[0] : names.length === 0 ? "a cluster" : `${names.length} clusters`;
+      const where = clustersText(names);
       if (kind === "killPods") return `Kill ${podsText(Number(argument))} in ${where}`;
       return kind === "fault" ? `Inject the fault into ${where}` : breakLabel(names);
     },
@@ -79,6 +80,12 @@ export function createBreakForm(onChange) {
 /** Returns the kind of operation and its argument. @param {string} failure */
 function parse(failure) {
   return failure === OUTAGE ? ["break"] : failure.split(" ");
+}
+
+/** @param {string[]} names */
+function clustersText(names) {
+  if (names.length === 0) return "a cluster";
+  return names.length === 1 ? names[0] : `${names.length} clusters`;
 }
 
 /** @param {number} count */

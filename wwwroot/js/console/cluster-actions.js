@@ -5,12 +5,12 @@ import { shopPath } from "../shared/shop-frame.js";
 import { isTold } from "../shared/story.js";
 import { controls } from "./connection.js";
 
-/** @import { Action } from "./types.js" */
+/** @import { Action, Feed } from "../../../tests/checks/types/api.js" */
 
 /** @param {HTMLElement} host @param {(action: Action) => void} onAction */
 export function createClusterActions(host, onAction) {
   return {
-    /** @param {import("./types.js").Feed} feed @param {boolean} isPresenter */
+    /** @param {Feed} feed @param {boolean} isPresenter */
     show(feed, isPresenter) {
       const rows = keyed(host, feed.clusters.map(({ name }) => name), createRow);
       feed.clusters.forEach(({ name, next }, i) => {

@@ -19,7 +19,10 @@ import { forgetOn, sessionEnded } from "./session.js";
 import { createShopPanel } from "./shop-panel.js";
 import { createStop } from "./stop.js";
 
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
+
 const RETRY_MS = 2000;
+/** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const onSignedOut = () => void setSignedIn(false);
 
@@ -55,9 +58,9 @@ live = subscribe({
   },
 });
 
-/** @returns {import("./types.js").Feed | null} null until the first snapshot arrives */
+/** @returns {Feed | null} null until the first snapshot arrives */
 function currentFeed() {
-  return live === null || live.feed.sequence === null ? null : /** @type {any} */ (live.feed);
+  return live === null || live.feed.sequence === null ? null : live.feed;
 }
 
 function show() {
@@ -86,7 +89,7 @@ function tick() {
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, live.since, lost);
   details.show(feed, live.since, lost);
-  presenter?.show(feed, { story, closing, lesson, now: live.now() });
+  presenter?.show(feed, { story, closing, lesson, now: /** @type {number} */ (live.now()) });
 }
 
 async function checkSession() {

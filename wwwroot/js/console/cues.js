@@ -1,7 +1,7 @@
 // @ts-check
 // Selects the rows of the speaker notes that belong to a state of the talk. Pure.
 
-/** @import { Story } from "../shared/story.js" */
+/** @import { Story } from "../../../tests/checks/types/api.js" */
 /** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
 /** @typedef {{ id: string, playing: string, result: string }} LessonCue */
 /** @typedef {{ cues: Cue[], lessons: LessonCue[], questions: { question: string, answer: string }[] }} Notes */

@@ -9,8 +9,9 @@ import { createEvents } from "./events.js";
 import { createKubectlView } from "./kubectl-view.js";
 import { createStrategies } from "./strategies.js";
 
-/** @import { Feed, Since } from "./types.js" */
+/** @import { Feed, Since } from "../../../tests/checks/types/api.js" */
 
+/** @param {string} name */
 const panel = (name) => /** @type {HTMLElement} */ (document.getElementById(`detail-${name}`));
 
 export function createDetailViews() {

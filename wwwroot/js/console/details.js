@@ -2,7 +2,7 @@
 // The buttons behind Details. Each opens one view, on a laptop in the diagram's place, and the URL's fragment remembers which.
 import { orReload } from "./lazy.js";
 
-/** @import { Feed, Since } from "./types.js" */
+/** @import { Feed, Since } from "../../../tests/checks/types/api.js" */
 
 /**
  * @param {HTMLElement} bar holds the buttons; the `aria-controls` of each names its panel

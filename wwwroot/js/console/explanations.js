@@ -2,12 +2,13 @@
 // Selects what an act teaches, for the failure that is chosen or observed and for the shop's route. The server declares the texts. Pure.
 import { OWN, serves } from "../shared/words.js";
 
-/** @import { Cluster, Feed, OperationRequest } from "./types.js" */
+/** @import { Cluster, Feed, OperationRequest } from "../../../tests/checks/types/api.js" */
 /**
  * `local` follows `text` if the shop depends on the failing database, and `failover` if its route reaches another one.
  * @typedef {{ text: string, local: string, failover: string }} ActExplanation
  */
-/** @typedef {{ failure: string, title: string } & Record<"break" | "watch" | "federate" | "repair", ActExplanation>} Explanation */
+/** @typedef {"break" | "watch" | "federate" | "repair"} ExplainedAct */
+/** @typedef {{ failure: string, title: string } & Record<ExplainedAct, ActExplanation>} Explanation */
 /** @typedef {{ id: string, clusters: string[] }} Failure `id` is the `failure` of an explanation. */
 
 const RESET = "Every shop returns to its own database. For a second round, fail over first, and then break the "
@@ -23,11 +24,12 @@ const RESET = "Every shop returns to its own database. For a second round, fail 
 export function explain(act, failure, clusters, explanations) {
   if (act === "reset") return RESET;
   const explanation = explanations.find((candidate) => candidate.failure === failure?.id);
-  if (!failure || !explanation?.[act]) return "";
+  const ofAct = explanation?.[/** @type {ExplainedAct} */ (act)];
+  if (!failure || !ofAct) return "";
   const affected = clusters.filter(({ name }) => failure.clusters.includes(name));
   const canFailOver = affected.every(isRouted) && clusters.some((cluster) => !affected.includes(cluster) && serves(cluster));
   // Watch has no form, so Break also tells what follows it.
-  const parts = act === "break" ? [explanation.break, explanation.watch] : [explanation[act]];
+  const parts = act === "break" ? [explanation.break, explanation.watch] : [ofAct];
   return parts.map(({ text, local, failover }) => `${text} ${canFailOver ? failover : local}`.trim()).join(" ");
 }
 

@@ -6,11 +6,11 @@ import { timeOfDay } from "../shared/format.js";
 import { controls } from "./connection.js";
 import { createSelect } from "./form-fields.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed, FindingReceipt } from "../../../tests/checks/types/api.js" */
 
 const MAX_CAUSE = 250, MAX_TEAM = 40;
 
-/** @param {(receipt: { by: string, at: string }) => void} [onSubmitted] */
+/** @param {(receipt: FindingReceipt) => void} [onSubmitted] */
 export function createFindingForm(onSubmitted) {
   const cluster = createSelect("Cluster"), kind = createSelect("Kind");
   const cause = el("input", { type: "text", maxlength: MAX_CAUSE, required: true, autocomplete: "off", dir: "auto" });

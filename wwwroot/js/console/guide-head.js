@@ -5,7 +5,7 @@ import { el, setSentence, setText } from "../shared/dom.js";
 import { createEnding } from "../shared/ending.js";
 import { rooted } from "../shared/root.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Ending, Feed, Lesson } from "../../../tests/checks/types/api.js" */
 
 const ACTS = ["break", "watch", "federate", "repair"];
 
@@ -18,7 +18,7 @@ export function createGuideHead(host) {
   const steps = el("ol.guide-acts", { "aria-label": "Steps" }, ...acts);
   host.append(steps, title, text, end, links);
 
-  /** @param {Feed} feed @param {import("../shared/ending.js").Ending} ending @param {string} caption */
+  /** @param {Feed} feed @param {Ending} ending @param {string} caption */
   function showEnding({ clusters }, ending, caption) {
     setText(title, ending.downtime ? "The outage is over." : "The failure is over.");
     // After a story, a lesson or a restart, the caption is about something later than this outage.
@@ -32,7 +32,7 @@ export function createGuideHead(host) {
      * Returns the report of the outage whose ending it shows, or null.
      * @param {Feed} feed
      * @param {import("../shared/caption.js").Caption} caption
-     * @param {import("../shared/lessons.js").Lesson | null} lesson
+     * @param {Lesson | null} lesson
      */
     show(feed, caption, lesson) {
       const { act, ending = null } = feed.outage, report = summary.show(ending);

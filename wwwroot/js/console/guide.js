@@ -15,12 +15,12 @@ import { createStartPanel } from "./start-panel.js";
 import { createStoryBar } from "./story-bar.js";
 import { createTalkView } from "./talk-view.js";
 
-/** @import { Action, Cluster, Feed } from "./types.js" */
+/** @import { Action, Cluster, Feed, Lesson, Story } from "../../../tests/checks/types/api.js" */
 /**
  * @typedef {object} Room
- * @property {import("../shared/story.js").Story | null} story the running story, or else the last one
+ * @property {Story | null} story the running story, or else the last one
  * @property {boolean} closing whether the stage shows the closing screen
- * @property {import("../shared/lessons.js").Lesson | null} lesson
+ * @property {Lesson | null} lesson
  * @property {number} now the server's time in milliseconds
  */
 

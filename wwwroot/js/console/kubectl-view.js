@@ -5,7 +5,7 @@ import { kubectlAge, latency } from "../shared/format.js";
 import { clusterStaleness, isForbidden } from "../shared/words.js";
 import { createTable } from "./table.js";
 
-/** @import { Cluster, Feed, Since } from "./types.js" */
+/** @import { Cluster, Feed, Since } from "../../../tests/checks/types/api.js" */
 
 const POD_COLUMNS = ["NAME", "READY", "STATUS", "RESTARTS", "AGE"];
 /** The licence columns take half of the table's width and never change during an outage. */
@@ -59,6 +59,7 @@ function createColumn(name) {
 function showRec(block, cluster, since) {
   const { columns = [], rows = [] } = cluster.recTable ?? {};
   const kept = columns.filter((column) => !LICENSE_COLUMN.test(column)), age = since(cluster.rec?.createdAt);
+  /** @param {string[]} row @param {string} column */
   const cell = (row, column) => (column === "AGE" && age !== null ? kubectlAge(age) : row[columns.indexOf(column)]);
   const reason = isForbidden(cluster, "redisenterpriseclusters") ? FORBIDDEN : "No rec in this namespace.";
   block.show(kept, rows.map((row, i) => ({ key: row[0] ?? String(i), cells: kept.map((column) => cell(row, column)) })),
@@ -76,20 +77,25 @@ function showPods(block, cluster, since) {
 }
 
 /** Lists the endpoints of testdb-federated. Kubernetes keeps sending connections to one that is ready but silent. */
-function showFederated(list, /** @type {Cluster} */ cluster) {
+function showFederated(/** @type {HTMLElement} */ list, /** @type {Cluster} */ cluster) {
   const all = cluster.federated ?? [];
   list.hidden = !cluster.federated;
   const [head, ...rows] = keyed(list, ["", ...all.map(({ address }) => address)], (key) => (key === ""
     ? el("li.soft", {}, el("code", {}, "testdb-federated"), el("span"))
     : el("li", {}, el("code", { title: key }), el("span.state"), el("span.soft"))));
-  const hasDead = all.some(({ status }) => status !== "Serving");
-  setText(head.node.lastChild, all.length === 0 ? "has no endpoints yet" : hasDead ? "includes an endpoint that does not respond" : "");
+  setText(head.node.lastChild, federatedNote(all));
   rows.forEach(({ node }, i) => {
     const endpoint = all[i], [name, state, detail] = node.children;
     setText(name, endpoint.target ?? endpoint.address);
     if (setState(state, endpoint.status)) mark(state);
     setText(detail, endpoint.status === "Serving" ? latency(endpoint.latencyMs) : endpoint.detail);
   });
+}
+
+/** @param {NonNullable<Cluster["federated"]>} endpoints */
+function federatedNote(endpoints) {
+  if (endpoints.length === 0) return "has no endpoints yet";
+  return endpoints.some(({ status }) => status !== "Serving") ? "includes an endpoint that does not respond" : "";
 }
 
 /** @param {string} title @param {string} label the table's accessible name */

@@ -7,8 +7,7 @@ import { onSingleClick } from "./cluster-actions.js";
 import { controls } from "./connection.js";
 import { showLines } from "./talk-view.js";
 
-/** @import { Action, Feed } from "./types.js" */
-/** @import { Lesson } from "../shared/lessons.js" */
+/** @import { Action, Call, Feed, Lesson } from "../../../tests/checks/types/api.js" */
 
 /** @param {{ notes: import("./cues.js").Notes, onAction: (action: Action) => void, onSignedOut: () => void }} options */
 export function createLessonGuide({ notes, onAction, onSignedOut }) {
@@ -16,7 +15,7 @@ export function createLessonGuide({ notes, onAction, onSignedOut }) {
   const clicker = createLessonClicker();
   let isTalk = false, shown = "";
 
-  /** @param {Promise<any>} request */
+  /** @param {Call<unknown>} request */
   async function report(request) {
     const response = await request;
     if (response.status === 401) return onSignedOut();

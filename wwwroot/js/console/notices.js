@@ -3,7 +3,7 @@
 import { el, keyed, setSentence } from "../shared/dom.js";
 import { clusterStaleness, refusedRoute } from "../shared/words.js";
 
-/** @import { Feed, Since } from "./types.js" */
+/** @import { Feed, Since } from "../../../tests/checks/types/api.js" */
 
 const NO_CLUSTERS = "No clusters are configured. List them in the setting Clusters, or leave it out to run the lab.";
 

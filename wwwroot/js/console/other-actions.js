@@ -5,7 +5,7 @@ import { el, setSentence, setText } from "../shared/dom.js";
 import { createActPanel } from "./act-panel.js";
 import { explain, observedFailure, requestedFailure } from "./explanations.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
 
 const TABS = { break: TITLES.break, federate: TITLES.federate, repair: TITLES.repair, reset: TITLES.reset, healthy: "Scale" };
 const CLOSED = "Other failures, routes and scaling", OPEN = "Back to the guide";

@@ -4,29 +4,19 @@ import { planOperation, startOperation } from "../shared/api.js";
 import { el, sentence, setNotice } from "../shared/dom.js";
 import { createGuard } from "./act-guard.js";
 
-/** @import { Feed, OperationRequest } from "./types.js" */
-/**
- * @typedef {object} Plan
- * @property {boolean} allowed
- * @property {string[]} [reasons]
- * @property {string[]} [willHappen]
- * @property {string[]} [warnings] those lines of willHappen that are warnings
- * @property {string[]} [unknownRights] why rights could not be checked
- * @property {string[]} [kubectl]
- * @property {string | null} [risk] why a name must be typed
- * @property {string | null} [confirm] the name to type, if only that is missing
- */
+/** @import { Feed, OperationRequest, Plan } from "../../../tests/checks/types/api.js" */
 
 const DEBOUNCE_MS = 150;
 
 /**
  * @param {string} name Tells the panel's fields from those of other panels.
- * @param {{ request: () => OperationRequest | null, onPlan: (plan: Plan) => void, render: () => void, onSignedOut: () => void }} panel
+ * @param {{ request: () => OperationRequest | null, onPlan: (plan: Partial<Plan>) => void, render: () => void,
+ *   onSignedOut: () => void }} panel
  */
 export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
   const guard = createGuard(name, replan), error = el("p.act-error", { role: "alert", hidden: true });
   const reasons = el("ul.plan-reasons"), effects = el("ol.plan-list");
-  /** @type {Plan | null} */
+  /** @type {Partial<Plan> | null} */
   let plan = null;
   /** @type {AbortController | null} */
   let planning = null;
@@ -72,7 +62,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
   }
 
-  /** @param {Plan} next */
+  /** @param {Partial<Plan>} next */
   function showPlan(next) {
     plan = next;
     plannedChoice = JSON.stringify(request());
@@ -107,7 +97,7 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     return !starting && plan?.allowed === true;
   }
 
-  /** @param {OperationRequest | null} body */
+  /** @template {OperationRequest | null} T @param {T} body */
   function confirmed(body) {
     return body !== null && guard.typed() ? { ...body, confirm: guard.typed() } : body;
   }

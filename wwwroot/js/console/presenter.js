@@ -6,7 +6,7 @@ import { createGuide } from "./guide.js";
 import { createRefreshRate } from "./refresh-rate.js";
 import { createSetupCheck } from "./setup-check.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
 
 /**
  * @param {{ more: HTMLElement, panel: HTMLElement, room: HTMLElement, setup: HTMLElement }} hosts

@@ -2,10 +2,11 @@
 // The panel for visitors who are not signed in. The server renders the story and the passcode form.
 import { createFindingForm } from "./finding-form.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
 
 /** @param {HTMLElement} panel */
 export function createReader(panel) {
+  /** @param {string} name */
   const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`[data-part="${name}"]`));
   const finding = createFindingForm();
   part("hidden-cause").append(finding.element);

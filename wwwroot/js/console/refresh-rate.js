@@ -4,6 +4,8 @@ import { setRefreshRate } from "../shared/api.js";
 import { el, keyed, setText } from "../shared/dom.js";
 import { controls } from "./connection.js";
 
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
+
 const RATES = [0, 1, 2, 5, 10, 30];
 /** A heartbeat that was sent before the change still has the old rate. */
 const IGNORE_FEED_MS = 2500;
@@ -46,7 +48,7 @@ export function createRefreshRate({ onSignedOut }) {
 
   return {
     element,
-    /** Follows changes that a story or another presenter makes. @param {import("./types.js").Feed} feed */
+    /** Follows changes that a story or another presenter makes. @param {Feed} feed */
     show({ refreshSeconds = current }) {
       if (refreshSeconds !== current && performance.now() - changedAt > IGNORE_FEED_MS) select(refreshSeconds);
     },

@@ -1,6 +1,8 @@
 // Selects the operation results that the console shows. The server supplies their text, and says whether it still holds. Pure.
 import { duration } from "../shared/format.js";
 
+/** @import { Operation } from "../../../tests/checks/types/api.js" */
+
 /** Returns the server's result, such as "Repaired in 3 s.", or the state of the operation's undo. */
 export function resultSentence(operation, operations) {
   const undo = undoOf(operation, operations);
@@ -8,12 +10,15 @@ export function resultSentence(operation, operations) {
   return { running: "Undoing …", succeeded: `Undone in ${duration(undo.seconds * 1000)}.` }[undo.status] ?? `Not undone. ${undo.result}`;
 }
 
-/** Returns the operation that undoes or undid this one, or null. */
+/** Returns the operation that undoes or undid this one, or null. @returns {Operation | null} */
 export function undoOf(operation, operations) {
   return operations.find((other) => other.undoes === operation.id) ?? null;
 }
 
-/** Returns the newest operation of an act, or null if a later operation or the observed clusters contradict its result. */
+/**
+ * Returns the newest operation of an act, or null if a later operation or the observed clusters contradict its result.
+ * @returns {Operation | null}
+ */
 export function latestOf(act, operations) {
   const newest = operations.find((operation) => operation.act === act && !operation.undoes);
   return newest && !newest.outdated ? newest : null;

@@ -4,7 +4,7 @@ import { checkSetup } from "../shared/api.js";
 import { el, sentence, setText } from "../shared/dom.js";
 import { controls } from "./connection.js";
 
-/** @typedef {{ cluster: string | null, status: "Pass" | "Warn" | "Fail", summary: string, remedy: string | null }} Check */
+/** @import { Check } from "../../../tests/checks/types/api.js" */
 
 const MARKS = { Pass: ["✓", "passed"], Warn: ["!", "warning"], Fail: ["✗", "failed"] };
 

@@ -4,7 +4,7 @@ import { el, keyed, setText } from "../shared/dom.js";
 import { getPreference, setPreference } from "../shared/preferences.js";
 import { createShopFrame } from "../shared/shop-frame.js";
 
-/** @import { Cluster } from "./types.js" */
+/** @import { Cluster } from "../../../tests/checks/types/api.js" */
 
 const PREFERENCE = "console-shop";
 

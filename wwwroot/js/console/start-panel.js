@@ -10,17 +10,20 @@ import { createResultLine } from "./result-line.js";
 import { latestOf } from "./results.js";
 import { createVerdict } from "./story-verdict.js";
 
-/** @import { Feed } from "./types.js" */
+/** @import { Feed, OperationRequest, Plan } from "../../../tests/checks/types/api.js" */
 
 const ACTS = 6;
+/** @type {Record<string, string>} */
 const MODES = { once: "Once", repeat: "On a loop" };
+/** @type {Record<string, string>} */
 const PAUSES = { PT5S: "5 s", PT10S: "10 s", PT20S: "20 s", PT30S: "30 s", PT1M: "1 min" };
 
 /** @param {{ onSignedOut: () => void }} options */
 export function createStartPanel({ onSignedOut }) {
   const cluster = createSelect("Break", () => planner.onChoice());
   const pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
-  const story = (/** @type {object} */ fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
+  /** @param {Partial<OperationRequest>} fields @returns {OperationRequest} */
+  const story = (fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
   const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render, onSignedOut });
   const talk = createButton("Start the talk", () => planner.start(story({ pause: "next" })));
   const play = createButton("Play by itself", () =>
@@ -53,7 +56,7 @@ export function createStartPanel({ onSignedOut }) {
     if (invitation.startWith.length > 0) stage.search = "shop";
   });
 
-  /** @param {import("./planner.js").Plan} plan */
+  /** @param {Partial<Plan>} plan */
   function onPlan(plan) {
     // The plan is folded away, but its warnings must be seen.
     warnings.replaceChildren(...(plan.warnings ?? []).map((text) => el("li", {}, ...sentence(text))));

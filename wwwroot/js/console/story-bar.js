@@ -5,7 +5,7 @@ import { isTold } from "../shared/story.js";
 import { createUndo } from "./result-line.js";
 import { undoOf } from "./results.js";
 
-/** @import { Operation } from "./types.js" */
+/** @import { Operation, Story } from "../../../tests/checks/types/api.js" */
 
 /** @param {{ onSignedOut: () => void }} options */
 export function createStoryBar({ onSignedOut }) {
@@ -14,7 +14,7 @@ export function createStoryBar({ onSignedOut }) {
     el("div.story-said", {}, el("strong", {}, "The story ended early"), text), undo.element);
   return {
     element,
-    /** @param {import("../shared/story.js").Story | null} story @param {Operation[]} operations */
+    /** @param {Story | null} story @param {Operation[]} operations */
     show(story, operations) {
       element.hidden = true;
       if (story === null || isTold(story)) return;

@@ -5,6 +5,8 @@ import { el, keyed, setText } from "../shared/dom.js";
 import { duration, latency, timeOfDay } from "../shared/format.js";
 import { pollWhileVisible } from "../shared/visible-poll.js";
 
+/** @import { Strategies, Strategy } from "../../../tests/checks/types/api.js" */
+
 const POLL_MS = 1000;
 const COLUMNS = ["Served within 1\u00a0s", "Served late", "Failed", "Latency (p50)", "Time to fail (p50)", "Downtime", "Now"];
 const EMPTY = "No comparison yet. The next break starts one: the same requests via each route, and via a client with default settings.";
@@ -38,14 +40,14 @@ function createRow(name) {
   return el("tr", {}, el("th", { scope: "row" }, el("code", {}, name), el("small")), ...COLUMNS.map(() => el("td.number")));
 }
 
+/** @param {Strategies} comparison */
 function describe({ site, startedAt, endedAt, running }) {
   const period = running ? `since ${timeOfDay(startedAt)}` : `from ${timeOfDay(startedAt)} to ${timeOfDay(endedAt)}`;
   return `Test requests from ${site} ${period}, at the same rate on each route.`;
 }
 
 /**
- * @param {{ requests: number, failed: number, late: number, servedP50Ms: number | null, failedP50Ms: number | null,
- *   outageMs: number | null, down: boolean }} strategy
+ * @param {Strategy} strategy
  * @returns {string[]} one text for each column
  */
 export function cellsOf({ requests, failed, late, servedP50Ms, failedP50Ms, outageMs, down }) {

@@ -4,6 +4,8 @@ import { el, setText } from "../shared/dom.js";
 import { clockOf } from "../shared/format.js";
 import { getPreference, setPreference } from "../shared/preferences.js";
 
+/** @import { Story } from "../../../tests/checks/types/api.js" */
+
 const STARTED_AT = "talk-clock";
 
 export function createTalkClock() {
@@ -12,7 +14,7 @@ export function createTalkClock() {
   let lastNow = 0;
   return {
     element: el("div.talk-clock", {}, time, button),
-    /** @param {import("../shared/story.js").Story} operation @param {number} now The server's time in milliseconds. */
+    /** @param {Story} operation @param {number} now The server's time in milliseconds. */
     show({ story, startedAt }, now) {
       lastNow = now;
       const byHand = Number(getPreference(STARTED_AT));

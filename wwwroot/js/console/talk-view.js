@@ -10,7 +10,7 @@ import { controls } from "./connection.js";
 import { cueOf, linesOf, upcomingCue } from "./cues.js";
 import { createTalkClock } from "./talk-clock.js";
 
-/** @import { Story } from "../shared/story.js" */
+/** @import { Cluster, Story } from "../../../tests/checks/types/api.js" */
 
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
 const ERROR_MS = 5000;
@@ -72,7 +72,7 @@ export function createTalkView({ notes, onSignedOut }) {
     },
     /**
      * @param {Story | null} operation The running story, or else the last one.
-     * @param {{ closing: boolean, clusters: any[], now: number }} state
+     * @param {{ closing: boolean, clusters: Cluster[], now: number }} state
      */
     show(operation, { closing, clusters, now }) {
       lines.hidden = next.hidden = allLines.hidden = !isTold(operation);

@@ -2,7 +2,7 @@
 // The checks that solve a drill, each with its mark.
 import { el } from "../shared/dom.js";
 
-/** @import { Condition } from "./drill-words.js" */
+/** @import { Condition } from "../../../tests/checks/types/api.js" */
 
 /** @param {Condition[]} conditions @returns {HTMLElement[]} a list for each cluster */
 export function conditionLists(conditions) {

@@ -5,7 +5,7 @@ import { el, sentence } from "../shared/dom.js";
 import { clockOf } from "../shared/format.js";
 import { outcomeOf } from "./drill-words.js";
 
-/** @import { Debrief } from "./drill-words.js" */
+/** @import { Debrief } from "../../../tests/checks/types/api.js" */
 
 /** @param {string[]} commands */
 export function commandList(commands) {

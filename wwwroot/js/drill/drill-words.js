@@ -2,19 +2,7 @@
 // The sentences about a drill, for its page and the stage. Pure.
 import { duration } from "../shared/format.js";
 
-/**
- * @typedef {{ text: string, commands: string[] }} Hint
- * @typedef {{ team: string, at: string, cluster: string, text: string, verdict: string }} TeamFinding
- * @typedef {{ id: string | null, open: boolean, teams: number, answer: string | null, findings: TeamFinding[] }} Round
- * @typedef {{ cluster: string, name: string, met: boolean | null, text: string }} Condition
- * @typedef {{ seconds: number, kind: string, cluster: string | null, text: string }} DrillEvent
- * @typedef {{ incident: number, title: string, cause: string, hintsUsed: number, events: DrillEvent[], fix: string[], lesson: string,
- *   writes: number, lostWrites: number | null, findings: TeamFinding[], outcome: string | null, damage: string[] | null,
- *   remaining: string[], listsChanges: boolean }} Debrief
- * @typedef {{ id: string | null, status: string, available: boolean, symptom: string | null, seconds: number, hints: Hint[],
- *   hintsLeft: number, restoring: boolean, needsReset: boolean, error: string | null, debrief: Debrief | null,
- *   conditions: Condition[], incidents: { number: number, title: string, bestSeconds: number | null }[] }} Drill
- */
+/** @import { Debrief, Drill, TeamFinding } from "../../../tests/checks/types/api.js" */
 
 /** @type {Record<string, string>} */
 const VERBS = {

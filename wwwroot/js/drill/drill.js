@@ -14,17 +14,20 @@ import { commandList, debriefParts } from "./debrief.js";
 import { leadOf } from "./drill-words.js";
 import { findOwn, rememberFinding, verdictParts } from "./verdict.js";
 
+/** @import { Call, Drill, Round } from "../../../tests/checks/types/api.js" */
+
 const POLL_MS = 500;
 
+/** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const diagram = createDiagram(part("diagram")), finding = createFindingForm(rememberFinding), incident = createSelect("Incident");
 const startButton = el("button.button", { type: "submit" });
 const resetButton = el("button.button", { type: "button", onclick: () => void act(startOperation({ kind: "reset" })) }, "Reset the lab");
-/** @type {import("./drill-words.js").Drill | null} */
+/** @type {Drill | null} */
 let drill = null;
 /** @type {ReturnType<typeof subscribe> | null} */
 let live = null;
-/** @type {import("./drill-words.js").Round | null} */
+/** @type {Round | null} */
 let round = null;
 let isLost = false, isStale = false;
 /** What each part was last drawn from. */
@@ -54,7 +57,7 @@ live = subscribe({
 pollWhileVisible(document.body, poll, POLL_MS);
 
 async function poll() {
-  const isHidden = /** @type {any} */ (live?.feed)?.hiddenMode;
+  const isHidden = live?.feed.hiddenMode;
   const [response, findings] = await Promise.all([getDrill(), isHidden ? getFindings() : null]);
   isLost = !response.ok;
   if (response.ok) drill = response.body;
@@ -63,7 +66,7 @@ async function poll() {
   show();
 }
 
-/** @param {Promise<any>} request */
+/** @param {Call<unknown>} request */
 async function act(request) {
   const response = await request;
   setNotice(part("error"), response.ok ? "" : response.sentence);
@@ -72,7 +75,7 @@ async function act(request) {
 
 function show() {
   if (drill === null || live === null) return;
-  const feed = /** @type {any} */ (live.feed), isRunning = drill.status === "running", isPreparing = drill.status === "preparing";
+  const feed = live.feed, isRunning = drill.status === "running", isPreparing = drill.status === "preparing";
   const isOpen = isRunning || (feed.hiddenMode && !isPreparing && !drill.restoring);
   const [headline, lead] = leadOf(drill, feed.hiddenMode, document.body.dataset.role === "team");
   setSentence(part("headline"), headline);
@@ -107,14 +110,17 @@ function show() {
   showNext(drill, isRunning || isPreparing);
 }
 
-/** Rebuilds a part only if its data has changed, so that a selection survives. @param {string} id @param {() => HTMLElement[]} build */
+/**
+ * Rebuilds a part only if its data has changed, so that a selection survives.
+ * @param {string} id @param {unknown} data @param {() => HTMLElement[]} build
+ */
 function draw(id, data, build) {
   const json = JSON.stringify(data);
   if (drawn.get(id) !== json) part(id).replaceChildren(...build());
   drawn.set(id, json);
 }
 
-/** A debrief has the cause itself, so only a revealed round adds the answer. @param {import("./drill-words.js").Drill} current */
+/** A debrief has the cause itself, so only a revealed round adds the answer. @param {Drill} current */
 function showVerdict({ id, status, debrief }) {
   const isRevealed = Boolean(round?.answer) && status !== "preparing" && !(debrief && round?.id === id);
   const own = round?.open ? undefined : findOwn((isRevealed ? round : debrief)?.findings ?? []);
@@ -126,7 +132,7 @@ function showVerdict({ id, status, debrief }) {
   if (wasHidden && own) window.scrollTo(0, 0);
 }
 
-/** @param {import("./drill-words.js").Drill} current @param {boolean} isBusy */
+/** @param {Drill} current @param {boolean} isBusy */
 function showNext({ available, incidents, restoring, needsReset, debrief }, isBusy) {
   part("next").hidden = isBusy || !available;
   startButton.disabled = restoring;

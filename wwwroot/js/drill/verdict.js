@@ -4,11 +4,11 @@ import { el, sentence } from "../shared/dom.js";
 import { getPreference, setPreference } from "../shared/preferences.js";
 import { VERDICT_MARKS } from "./drill-words.js";
 
-/** @import { TeamFinding } from "./drill-words.js" */
+/** @import { FindingReceipt, TeamFinding } from "../../../tests/checks/types/api.js" */
 
 const KEY = "lastFinding";
 
-/** Notes which finding is this phone's, also for after a reload. @param {{ by: string, at: string }} receipt */
+/** Notes which finding is this phone's, also for after a reload. @param {FindingReceipt} receipt */
 export function rememberFinding({ by, at }) {
   setPreference(KEY, `${at} ${by}`);
 }

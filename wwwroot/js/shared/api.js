@@ -1,96 +1,117 @@
 // What the console asks of the application by HTTP. Failures come back as a sentence, never as an exception.
 import { rooted } from "./root.js";
 
-/** Returns the body, or null if the request failed. The page's header already reports a lost connection. */
+/** @import { Call, Drill, Finding, FindingReceipt, GetJson, Lessons, Me, Operation } from "../../../tests/checks/types/api.js" */
+/** @import { OperationRequest, Plan, Refresh, Report, Round, SetupReport, StopAnswer } from "../../../tests/checks/types/api.js" */
+
+/** Returns the body, or null if the request failed. The page's header already reports a lost connection. @type {GetJson} */
 export async function getJson(path, signal) {
   const answer = await call(path, { signal });
   return answer.ok ? answer.body : null;
 }
 
-/** { presenter: boolean }, or null when the application did not answer. */
+/** { presenter: boolean }, or null when the application did not answer. @returns {Promise<Me | null>} */
 export function whoAmI() {
   return getJson("/api/v1/me");
 }
 
-/** Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings. */
+/**
+ * Returns the shop's address and the settings that phones still need, or null. `toForm` asks for the form for findings.
+ * @returns {Promise<{ startWith: string[] } | null>} The OpenAPI document does not describe this endpoint.
+ */
 export function getInvitation(toForm = false) {
   return getJson(`/stage/invitation${toForm ? "?form" : ""}`);
 }
 
-/** The plan of an operation: { ok, body: plan } or { ok: false, status, sentence }. */
+/**
+ * The plan of an operation: { ok, body: plan } or { ok: false, status, sentence }.
+ * @param {OperationRequest} request @param {AbortSignal} [signal] @returns {Call<Plan>}
+ */
 export function planOperation(request, signal) {
   return call("/api/v1/operations?validateOnly=true", { ...json(request), signal });
 }
 
+/** @param {OperationRequest} request @returns {Call<Operation>} */
 export function startOperation(request) {
   return call("/api/v1/operations", json(request));
 }
 
+/** @returns {Call<Operation>} */
 export function cancelOperation(id) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/cancel`, { method: "POST" });
 }
 
-/** word: "pause" or "next". */
+/** word: "pause" or "next". @returns {Call<Operation>} */
 export function tellStory(id, word) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/${word}`, { method: "POST" });
 }
 
-/** The plan of what takes an operation back. */
+/** The plan of what takes an operation back. @returns {Call<Plan>} */
 export function planUndo(id) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/undo?validateOnly=true`, { method: "POST" });
 }
 
+/** @returns {Call<Operation>} */
 export function undoOperation(id) {
   return call(`/api/v1/operations/${encodeURIComponent(id)}/undo`, { method: "POST" });
 }
 
+/** @returns {Call<SetupReport>} */
 export function checkSetup() {
   return call("/api/v1/check", { method: "POST" });
 }
 
+/** @returns {Call<StopAnswer>} */
 export function stopEverything(reason) {
   return call("/api/v1/operations/stop", json({ reason: reason || null }));
 }
 
+/** @returns {Call<StopAnswer>} */
 export function liftStop() {
   return call("/api/v1/operations/stop", { method: "DELETE" });
 }
 
+/** @param {Finding} finding @returns {Call<FindingReceipt>} */
 export function submitFinding(finding) {
   return call("/api/v1/findings", json(finding));
 }
 
+/** @returns {Call<Round>} */
 export function getFindings() {
   return call("/api/v1/findings", {});
 }
 
+/** @returns {Call<Round>} */
 export function revealAnswer() {
   return call("/api/v1/findings/reveal", { method: "POST" });
 }
 
-/** Without an id, it returns the report of the current run, or else of the last one. */
+/** Without an id, it returns the report of the current run, or else of the last one. @returns {Call<Report>} */
 export function getReport(id = "") {
   return call(id ? `/api/v1/reports/${id}` : "/api/v1/report", {});
 }
 
-/** Ends the lesson that is playing, or closes its result. */
+/** Ends the lesson that is playing, or closes its result. @returns {Call<Lessons>} */
 export function closeLesson() {
   return call("/api/v1/lessons", { method: "DELETE" });
 }
 
+/** @returns {Call<Drill>} */
 export function getDrill() {
   return call("/api/v1/drill", {});
 }
 
+/** @returns {Call<Drill>} */
 export function takeHint() {
   return call("/api/v1/drill/hints", { method: "POST" });
 }
 
+/** @returns {Call<Drill>} */
 export function giveUp() {
   return call("/api/v1/drill/give-up", { method: "POST" });
 }
 
-/** seconds: the auto-refresh interval of the attendees' phones; 0 turns it off. */
+/** seconds: the auto-refresh interval of the attendees' phones; 0 turns it off. @returns {Call<Refresh>} */
 export function setRefreshRate(seconds) {
   return call("/api/v1/audience/refresh", { ...json({ seconds }), method: "PUT" });
 }

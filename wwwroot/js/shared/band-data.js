@@ -3,6 +3,7 @@
 import { clockOf } from "./format.js";
 import { historyOf } from "./history.js";
 
+/** @import { Cluster, Feed, Operation, Report } from "../../../tests/checks/types/api.js" */
 /** @typedef {{ state: string, from: number, to: number }} Span */
 /**
  * @typedef {object} Bands
@@ -22,14 +23,14 @@ const TICK_STEPS = [5, 15, 30, 60, 120, 300, 600, 1800].map((seconds) => seconds
 
 /**
  * Returns the bands of the cluster that the outage is in, in a window that holds the outage.
- * @param {any} feed
+ * @param {Feed} feed
  * @param {number} now
  * @param {import("./history.js").History} history
  * @param {number} knownUntil Earlier than `now` while the feed is stale.
  * @returns {Bands}
  */
 export function bandsOf({ clusters, operations, outage }, now, history, knownUntil = now) {
-  const { name, diagnosis: { incident } } = clusters.find((cluster) => cluster.name === outage.cluster);
+  const { name, diagnosis: { incident } } = /** @type {Cluster} */ (clusters.find((cluster) => cluster.name === outage.cluster));
   const isShown = incident?.downtime && (incident.endedAt === null || outage.ended || outage.act === "repair");
   const oldest = Math.min(history.frames[0]?.at ?? now, history.samples[0]?.at ?? now);
   const needed = Math.max(isShown ? now - Date.parse(incident.beganAt) + LEAD_MS : 0, Math.min(DEFAULT_WINDOW, now - oldest));
@@ -39,7 +40,7 @@ export function bandsOf({ clusters, operations, outage }, now, history, knownUnt
 
 /**
  * Returns the bands of a whole run.
- * @param {any} report
+ * @param {Report} report
  * @param {string} cluster
  * @returns {Bands}
  */
@@ -66,11 +67,11 @@ function spansOf(cluster, history, from, knownUntil, since) {
 
 /**
  * Returns when the latest story began, or when it ended if it was a rehearsal. An earlier outage would give the talk away in act 1.
- * @param {any[]} operations Newest first.
+ * @param {Operation[]} operations Newest first.
  */
 export function storyStart(operations) {
   const latest = operations.find((operation) => operation.story);
-  if (!latest) return -Infinity;
+  if (!latest?.story) return -Infinity;
   return Date.parse(latest.story.rehearsal && latest.finishedAt ? latest.finishedAt : latest.startedAt);
 }
 
@@ -89,7 +90,7 @@ export function ticksOf({ from, to, beganAt }, maxTicks) {
   return ticks;
 }
 
-/** @param {Span[]} spans */
+/** @param {Span[]} spans @param {number} from @param {number} to */
 function clip(spans, from, to) {
   return spans.map((span) => ({ ...span, from: Math.max(span.from, from), to: Math.min(span.to, to) }))
     .filter((span) => span.to > span.from);

@@ -6,11 +6,14 @@ import { duration } from "./format.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas, label, shape, textWidth } from "./svg.js";
 
+/** @import { Feed, Report } from "../../../tests/checks/types/api.js" */
+
 const MAX_STEPS = 5;
-const ROWS = /** @type {const} */ ([
+/** @type {{ key: "shop" | "database", title: string, words: Record<string, string> }[]} */
+const ROWS = [
   { key: "shop", title: "Shop", words: { Serving: "200", Down: "500", Silent: "504" } },
   { key: "database", title: "Database", words: { Serving: "serving", Down: "down", Silent: "silent" } },
-]);
+];
 
 /**
  * @param {HTMLElement} host The bands fill it, and use its font size.
@@ -28,7 +31,8 @@ export function createBands(host, { marksSteps = false, title: runTitle = "" } =
     const size = Math.min(parseFloat(getComputedStyle(host).fontSize), width / 22), gap = size / 4;
     const stepsHeight = marksSteps ? 1.4 * size : 0;
     const left = textWidth("Database", size) + 0.6 * size, rowHeight = Math.min(2.2 * size, (height - 2.7 * size - stepsHeight - gap) / 2);
-    const top = (height + stepsHeight - 2 * rowHeight - gap) / 2, xOf = (at) => left + ((at - from) / (to - from)) * (width - left);
+    const top = (height + stepsHeight - 2 * rowHeight - gap) / 2;
+    const xOf = (/** @type {number} */ at) => left + ((at - from) / (to - from)) * (width - left);
     const bottom = top + 2 * rowHeight + gap, ticks = ticksOf(bands, (width - left) / (6.5 * size) + 1);
 
     const rows = ROWS.map(({ key, title, words }, i) => {
@@ -68,7 +72,7 @@ export function createBands(host, { marksSteps = false, title: runTitle = "" } =
 
   return {
     /**
-     * @param {any} feed
+     * @param {Feed} feed
      * @param {number | null} nowMs Milliseconds by the server's clock.
      * @param {{ stale?: boolean, history?: import("./history.js").History }} options A replay passes its own history.
      */
@@ -78,7 +82,7 @@ export function createBands(host, { marksSteps = false, title: runTitle = "" } =
       bands = feed.clusters.length > 0 ? bandsOf(feed, now, history, knownUntil) : null;
       draw();
     },
-    /** Shows a whole run instead of the last minutes. @param {any} report @param {string} cluster */
+    /** Shows a whole run instead of the last minutes. @param {Report} report @param {string} cluster */
     showRun(report, cluster, minMs = 0) {
       bands = bandsOfRun(report, cluster);
       bands.to = Math.max(bands.to, bands.from + minMs);

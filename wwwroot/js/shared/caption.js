@@ -7,7 +7,8 @@ import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
 
-/** @typedef {import("./incidents.js").Incident} Incident */
+/** @import { Cluster, Feed, Incident } from "../../../tests/checks/types/api.js" */
+
 /**
  * `act` is null for what is no part of the story. `headline` is the takeaway of a state that has one.
  * @typedef {{ title: string, headline?: string, text: string, act: string | null }} Caption
@@ -32,10 +33,11 @@ const HEADLINES = {
   reset: "Back to the start.",
   outage: "The database is out.",
 };
+/** @type {Record<string, string>} */
 const EFFECTS = { Down: " The shop fails with 500.", Silent: " The shop times out with 504." };
 
 /**
- * @param {{ clusters: any[], operations: any[], outage: any }} feed
+ * @param {Feed} feed
  * @returns {Caption}
  */
 export function captionOf(feed) {
@@ -45,7 +47,7 @@ export function captionOf(feed) {
   return { title: news.title ?? TITLES[act], headline: news.headline, text: news.text, act: news.title ? null : act };
 }
 
-/** @returns {News} */
+/** @param {Feed} feed @returns {News} */
 function newsOf({ clusters, operations, outage: { phase, cluster: name } }) {
   if (phase === "Resetting") {
     return { headline: HEADLINES.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
@@ -57,21 +59,21 @@ function newsOf({ clusters, operations, outage: { phase, cluster: name } }) {
     const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
   }
-  if (incident?.endedAt === null) return degraded(cluster, incident);
+  if (cluster && incident?.endedAt === null) return degraded(cluster, incident);
 
   const unknown = clusters.filter((other) => clusterState(other) !== "Serving").map((other) => other.name);
   if (unknown.length > 0) return { title: "Connecting", text: `Waiting for the first probe of the database in ${listOf(unknown)}.` };
   const [inactive] = clusters.flatMap((other) => other.faults ?? []);
-  if (inactive) return { title: FAULT, text: inactive.caption };
+  if (inactive) return { title: FAULT, text: inactive.caption ?? "" };
   switch (phase) {
-    case "Repaired": return repaired(name, incident && repairOf(name, incident, operations));
-    case "Recovered": return { title: "Recovered", text: recovered(name, incident) };
+    case "Repaired": return repaired(name, name && incident ? repairOf(name, incident, operations) : null);
+    case "Recovered": return { title: "Recovered", text: recovered(name, /** @type {Incident} */ (incident)) };
     case "Closed": return { act: "reset", headline: HEADLINES.reset, text: INITIAL_STATE };
     default: return routing(clusters);
   }
 }
 
-/** @param {any} cluster @param {any[]} clusters @param {string} phase The outage's. @returns {News} */
+/** @param {Cluster} cluster @param {Cluster[]} clusters @param {string} phase The outage's. @returns {News} */
 function outage(cluster, clusters, phase) {
   const { name } = cluster, shop = pageState(cluster), service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
   const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
@@ -92,10 +94,10 @@ function outage(cluster, clusters, phase) {
   return news.title === POD_LOST ? news : { ...news, text: `${news.text}${effect}` };
 }
 
-/** @type {Record<string, (cluster: any) => News>} */
+/** @type {Record<string, (cluster: Cluster) => News>} */
 const CAUSES = { Faulted: faulted, Recovering: recovering, AwaitingRepair: podsBack };
 
-/** @returns {News} */
+/** @param {Cluster} cluster @returns {News} */
 function faulted(cluster) {
   const { ready, total, quorum } = cluster.diagnosis.nodes, delayMs = blockingFault(cluster)?.latencyMs;
   const what = delayMs ? `delay of ${latency(delayMs)} holds up` : "partition cuts off";
@@ -103,16 +105,17 @@ function faulted(cluster) {
     text: `A network ${what} the database in ${cluster.name}.${quorum && ready === total ? " Its pods are fine." : ""}` };
 }
 
-/** @returns {News} */
+/** @param {Cluster} cluster @returns {News} */
 function recovering(cluster) {
-  const { name, diagnosis: { nodes: { ready, total, quorum }, incident } } = cluster;
+  const { name } = cluster, { ready, total, quorum } = cluster.diagnosis.nodes;
+  const incident = /** @type {Incident} */ (cluster.diagnosis.incident);
   if (quorum && incident.lostQuorum) return podsBack(cluster);
   if (quorum !== false) return { text: `The Redis cluster in ${name} is in recovery. Its database is out until it is repaired.` };
   if (ready === 0 || incident.lostPods < total) return down(cluster);
   return { headline: HEADLINES.podsReturning, text: `${name} has ${ready} of ${total} Redis pods ready, which is no quorum yet.` };
 }
 
-/** @returns {News} */
+/** @param {Cluster} cluster @returns {News} */
 function podsBack({ name, diagnosis: { nodes: { ready, total, quorum } } }) {
   if (quorum && ready < total) {
     return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a repair.` };
@@ -120,7 +123,7 @@ function podsBack({ name, diagnosis: { nodes: { ready, total, quorum } } }) {
   return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.` };
 }
 
-/** @returns {News} */
+/** @param {Cluster} cluster @returns {News} */
 function down(cluster) {
   const { name, diagnosis: { nodes: { ready, total, quorum }, incident } } = cluster;
   const lostPods = incident?.endedAt === null ? incident.lostPods : 0;
@@ -128,7 +131,7 @@ function down(cluster) {
     const lost = lostPods === 0 ? `has ${ready} of ${total} Redis pods ready` : `lost ${podCount(lostPods, total)}`;
     return { headline: ready === 0 ? HEADLINES.noPods : HEADLINES.noQuorum, text: `${name} ${lost}.` };
   }
-  if (lostPods > 0 && incident.lostQuorum) return { text: `${name} has its quorum back, but its database is not serving yet.` };
+  if (lostPods > 0 && incident?.lostQuorum) return { text: `${name} has its quorum back, but its database is not serving yet.` };
   if (lostPods > 0) {
     const text = `${name} lost ${podCount(lostPods, total)} but keeps its quorum. The database is failing over to another pod.`;
     return { title: POD_LOST, text };
@@ -139,6 +142,7 @@ function down(cluster) {
 
 /**
  * Something is wrong, but the database serves.
+ * @param {Cluster} cluster
  * @param {Incident} incident
  * @returns {News}
  */
@@ -149,7 +153,7 @@ function degraded(cluster, incident) {
     return { headline: HEADLINES.breaking, text };
   }
   if (clusterState(cluster) !== "Serving") return { title: "Connecting", text: `Waiting for the next probe of the database in ${name}.` };
-  if (fault) return { title: FAULT, text: fault.caption };
+  if (fault) return { title: FAULT, text: fault.caption ?? "" };
   if (ready === total) return { title: "Degraded", text: `The Redis cluster in ${name} is in state ${cluster.rec?.state}, but serves.` };
   if (quorum === false) return { text: `${name} has ${ready} of ${total} Redis pods ready, too few for a quorum.` };
   if (incident.lostPods === 0 || incident.recovery || incident.lostQuorum) {
@@ -161,7 +165,7 @@ function degraded(cluster, incident) {
   return { title, text: `${name} lost ${lost}. The other ${ready} keep the quorum, so the database is serving.` };
 }
 
-/** @param {string} name @param {ReturnType<typeof repairOf>} repair @returns {News} */
+/** @param {string | null} name @param {ReturnType<typeof repairOf>} repair @returns {News} */
 function repaired(name, repair) {
   // Without a repair of its own, DemoApp cannot tell a person with kubectl from auto_recovery.
   const headline = repair ? HEADLINES.repair : HEADLINES.back;
@@ -170,7 +174,7 @@ function repaired(name, repair) {
   return { headline, text: `The database in ${name} is serving again. Its data was ${source}.` };
 }
 
-/** @param {string} name @param {Incident} incident */
+/** @param {string | null} name @param {Incident} incident */
 function recovered(name, { faults, lostQuorum, lostPods }) {
   if (faults.length > 0) return `The network fault in ${name} has ended. Nothing had to be repaired.`;
   if (lostQuorum) return `${name} has its pods and its quorum back, and the database is serving again.`;
@@ -178,7 +182,7 @@ function recovered(name, { faults, lostQuorum, lostPods }) {
   return `Kubernetes replaced the lost ${lostPods > 1 ? "pods" : "pod"} in ${name}. The quorum held, so nothing had to be repaired.`;
 }
 
-/** @returns {News} */
+/** @param {Cluster[]} clusters @returns {News} */
 function routing(clusters) {
   const routed = clusters.filter((one) => (one.route?.service ?? OWN) !== OWN);
   if (routed.length > 0) {
@@ -194,6 +198,7 @@ function routing(clusters) {
   return { headline: HEADLINES.healthy, text: `Every page view reads and writes the Redis database${where}.` };
 }
 
+/** @param {number} lost @param {number} total */
 function podCount(lost, total) {
   return lost === total ? `all ${total} Redis pods` : `${lost} of ${total} Redis pods`;
 }

@@ -42,7 +42,7 @@ export function drawRanges(u, colours, { p50, p99 }) {
   ctx.save();
   ctx.fillStyle = colours.soft;
   ctx.globalAlpha = 0.6;
-  u.data[0].forEach((second, i) => {
+  u.data[0].forEach((/** @type {number} */ second, /** @type {number} */ i) => {
     if (p50[i] === null || p99[i] === null) return;
     const left = u.valToPos(second, "x", true), top = u.valToPos(p99[i], "y", true);
     const width = u.valToPos(second + 1, "x", true) - left, height = u.valToPos(p50[i], "y", true) - top;

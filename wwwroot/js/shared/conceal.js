@@ -1,11 +1,12 @@
 // @ts-check
 // Removes the cause of an outage from what a shared screen shows. The server does that only for browsers that are not signed in. Pure.
 
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
 /** @import { Site } from "./diagram/model.js" */
 
 /**
- * @param {any} feed
- * @returns {any} the feed without operations and faults
+ * @param {Feed} feed
+ * @returns {Feed} the feed without operations and faults
  */
 export function withoutCause(feed) {
   return { ...feed, operations: [], clusters: feed.clusters.map((cluster) => ({ ...cluster, faults: [], needsRepair: false })) };

@@ -2,6 +2,9 @@
 // The captions for what is no act of the story: a plain Redis, and a broken connection to the clusters. Pure.
 import { clusterState, isFailing, pageState } from "./words.js";
 
+/** @import { Cluster } from "../../../tests/checks/types/api.js" */
+
+/** @type {Record<string, { title: string, text: string }>} */
 const PLAIN = {
   Serving: { title: "Healthy", text: "Every page view reads and writes the Redis server." },
   Down: { title: "Redis is down", text: "The shop cannot connect to Redis, and fails at once with 500." },
@@ -9,7 +12,7 @@ const PLAIN = {
 };
 
 /**
- * @param {any[]} clusters
+ * @param {Cluster[]} clusters
  * @returns {{ title: string, text: string } | null} Null if the story's captions apply.
  */
 export function connectionNews(clusters) {

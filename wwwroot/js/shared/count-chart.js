@@ -3,7 +3,7 @@
 import { clockOf, listOf } from "./format.js";
 import { createCanvas, label, shape, textWidth } from "./svg.js";
 
-/** @import { Lesson } from "./lessons.js" */
+/** @import { Lesson } from "../../../tests/checks/types/api.js" */
 
 /**
  * @param {HTMLElement} host The chart fills it, and uses its font size.

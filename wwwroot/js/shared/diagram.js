@@ -8,6 +8,8 @@ import { describeSite, sitesOf, staleSite } from "./diagram/model.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas } from "./svg.js";
 
+/** @import { Feed } from "../../../tests/checks/types/api.js" */
+
 /** The smallest text is at most this much larger than the host's font. */
 const MAX_ZOOM = 1.15;
 let created = 0;
@@ -41,7 +43,7 @@ export function createDiagram(host) {
 
   return {
     /**
-     * @param {any} feed
+     * @param {Feed} feed
      * @param {number | null} now Milliseconds by the server's clock.
      * @param {{ stale?: boolean, concealed?: boolean, history?: import("./history.js").History, visits?: Record<string, number> }} options
      *   A replay passes its own history. A concealed diagram shows symptoms only. A lesson passes each database's count of visits.
@@ -49,7 +51,10 @@ export function createDiagram(host) {
     update(feed, now, { stale = false, concealed = false, history = liveHistory(feed), visits = {} } = {}) {
       sites = sitesOf(concealed ? withoutCause(feed) : feed, now ?? Date.now(), history)
         .map((site) => (site.name in visits ? { ...site, database: { ...site.database, status: [`${visits[site.name]} visits`] } } : site))
-        .map((site) => (stale ? staleSite(site) : concealed ? withoutDiagnosis(site) : site));
+        .map((site) => {
+          if (stale) return staleSite(site);
+          return concealed ? withoutDiagnosis(site) : site;
+        });
       draw();
     },
   };

@@ -60,7 +60,10 @@ export function mark(node) {
     { duration: MARK_MS, easing: "ease-out" });
 }
 
-/** Makes parent hold one child per key, in order, keeping the nodes of keys it had. make(key) builds a new one. */
+/**
+ * Makes parent hold one child per key, in order, keeping the nodes of keys it had. make(key) builds a new one.
+ * @type {(parent: Element, keys: string[], make: (key: string) => Element) => { node: any, isNew: boolean }[]}
+ */
 export function keyed(parent, keys, make) {
   const old = new Map(Array.from(parent.children, (child) => [child.dataset.key, child]));
   const nodes = keys.map((key) => {

@@ -2,29 +2,29 @@
 // Turns a report into the figures of its ending. Pure.
 import { duration } from "./format.js";
 
-/** @import { Ending } from "./ending.js" */
+/** @import { Ending, Report, SiteReport } from "../../../tests/checks/types/api.js" */
 /** @typedef {{ text: string, label: string, isMain: boolean }} Figure */
 
 /**
  * Shop downtime is the main figure, because it is measured with or without a room. The others exist only if attendees made some.
- * @param {any} report
+ * @param {Report} report
  * @param {Pick<Ending, "cluster" | "beganAt">} ending
  * @returns {Figure[] | null} Null if the report is not about this outage.
  */
 export function endingFigures(report, { cluster, beganAt }) {
   const site = report.sites.find(({ site: name }) => name === cluster);
-  if (!site || Date.parse(report.endedAt) < Date.parse(beganAt)) return null;
+  if (!site || Date.parse(report.endedAt ?? "") < Date.parse(beganAt)) return null;
   const { total, refused500, silent504 } = site.requests, { writes } = report;
   const figures = [{ text: downtimeOf(report, site), label: "shop downtime", isMain: true }];
   if (total > 0) figures.push({ text: count(refused500 + silent504), label: `of ${count(total)} requests failed`, isMain: false });
-  if (writes?.total > 0) {
+  if (writes?.total) {
     const missing = writes.notHere > 0 ? `, ${count(writes.notHere)} still missing` : "";
     figures.push({ text: count(writes.lost), label: `of ${count(writes.total)} writes lost${missing}`, isMain: false });
   }
   return figures;
 }
 
-/** @param {any} report @param {any} site */
+/** @param {Report} report @param {SiteReport} site */
 function downtimeOf({ headline }, site) {
   const seconds = headline?.cluster === site.site ? headline.shopDowntimeSeconds : site.visitor?.downtime;
   if (typeof seconds !== "number") return "unknown";

@@ -4,11 +4,7 @@ import { getReport } from "./api.js";
 import { el, keyed } from "./dom.js";
 import { endingFigures } from "./ending-figures.js";
 
-/**
- * `story` is the id of the story that it closes. `report` is null while the outage's report is the latest.
- * @typedef {{ cluster: string, beganAt: string, downtime: boolean, recovery: boolean, takeaways: string[], story: string | null,
- *   report: string | null }} Ending
- */
+/** @import { Ending, Report } from "../../../tests/checks/types/api.js" */
 
 const POLL_MS = 1000;
 
@@ -21,7 +17,7 @@ export function createEnding() {
   const takeaways = el("ol.takeaways"), figures = el("ul.closing-figures");
   /** @type {Ending | null} */
   let ending = null;
-  /** @type {any} */
+  /** @type {Report | null} */
   let report = null;
   let nextPoll = 0;
 
@@ -31,7 +27,7 @@ export function createEnding() {
     const { ok, body } = await getReport(asked.report ?? "");
     if (asked.beganAt !== ending?.beganAt) return;
     const measured = ok ? endingFigures(body, asked) : null;
-    if (measured === null) return figures.replaceChildren(el("li", {}, "No report of this outage is available."));
+    if (!ok || measured === null) return figures.replaceChildren(el("li", {}, "No report of this outage is available."));
     figures.replaceChildren(...measured.map(drawFigure));
     report = body;
     if (report.status === "ended") nextPoll = Infinity;

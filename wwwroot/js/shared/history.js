@@ -3,14 +3,19 @@
 import { OWN } from "./words.js";
 
 /** @typedef {{ name: string, cluster: string | null }} Step What somebody did, such as "Fail over". */
+/** @typedef {Partial<Record<TimelineEvent["kind"], string>> & Pick<Cluster, "diagnosis" | "lesson">} Values */
+/** @typedef {{ status: string, since: string }} Observed */
+/** @typedef {Pick<Cluster, "name" | "diagnosis"> & { database: Observed, route: Observed }} PastCluster */
+/** @typedef {(Report | Timeline) & Partial<Pick<Report, "outageAtStart"> & Pick<Timeline, "at">>} Recording */
 /**
  * The clusters from `at` until the next frame. `values` are the recorded texts that they were built from.
- * @typedef {{ at: number, values: Record<string, any>, clusters: any[], outage: any, step?: Step }} Frame
+ * @typedef {{ at: number, values: Record<string, Values>, clusters: PastCluster[], outage?: Outage | null, step?: Step }} Frame
  */
 /**
  * One second, or several in a report that was shortened.
  * @typedef {{ at: number, until: number, sites: Record<string, { lagMs: number | null }> }} Sample
  */
+/** @import { Cluster, Outage, Report, StateSpan, Timeline, TimelineEvent } from "../../../tests/checks/types/api.js" */
 /** @import { Span } from "./band-data.js" */
 /** @typedef {{ frames: Frame[], samples: Sample[], bands: { site: string, shop: Span[], database: Span[] }[] }} History */
 
@@ -18,7 +23,7 @@ import { OWN } from "./words.js";
 export const emptyHistory = { frames: [], samples: [], bands: [] };
 
 /**
- * @param {any} record A report, or a first answer of /api/v1/timeline.
+ * @param {Recording} record A report, or a first answer of /api/v1/timeline.
  * @param {number} from When its `start` held, in milliseconds.
  * @returns {History}
  */
@@ -29,25 +34,26 @@ export function historyOf(record, from) {
 
 /**
  * @param {History} history
- * @param {any} record The events and seconds that follow.
+ * @param {Recording} record The events and seconds that follow.
  * @returns {History}
  */
-export function extendHistory(history, { at: answeredAt, events, seconds, bands }) {
+export function extendHistory(history, { at: answeredAt = "", events, seconds, bands }) {
   const frames = [...history.frames];
-  for (const { at, cluster, kind, value, lesson, diagnoses = {}, outage, step } of events) {
+  for (const { at, cluster, kind, value, lesson, diagnoses, outage, step } of events) {
     const last = frames[frames.length - 1], values = { ...last.values };
-    if (cluster in diagnoses) values[cluster] = { ...values[cluster], [kind]: value, lesson };
-    for (const [name, diagnosis] of Object.entries(diagnoses)) values[name] = { ...values[name], diagnosis };
-    frames.push({ ...frameOf(values, Math.max(last.at, Date.parse(at)), outage, last), step: step && { name: step, cluster } });
+    if (cluster && diagnoses && cluster in diagnoses) values[cluster] = { ...values[cluster], [kind]: value, lesson };
+    for (const [name, diagnosis] of Object.entries(diagnoses ?? {})) values[name] = { ...values[name], diagnosis };
+    const frame = frameOf(values, Math.max(last.at, Date.parse(at)), outage, last);
+    frames.push({ ...frame, step: step ? { name: step, cluster } : undefined });
   }
   const samples = seconds.at.map((second, i) => ({
     at: second * 1000, until: (second + seconds.step) * 1000,
     sites: Object.fromEntries(seconds.sites.map(({ site, lagMs }) => [site, { lagMs: lagMs?.[i] ?? null }])),
   }));
   // A span that reaches the time of a live answer goes on until the next one.
-  const toSpans = (spans) => spans.map(({ state, from, to }, i) =>
+  const toSpans = (/** @type {StateSpan[]} */ spans) => spans.map(({ state, from, to }, i) =>
     ({ state, from: from * 1000, to: i === spans.length - 1 && to * 1000 >= Date.parse(answeredAt) ? Infinity : to * 1000 }));
-  const spans = bands.map(({ site, shop, database }) => ({ site, shop: toSpans(shop), database: toSpans(database) }));
+  const spans = (bands ?? []).map(({ site, shop, database }) => ({ site, shop: toSpans(shop), database: toSpans(database) }));
   return { frames, samples: [...history.samples, ...samples], bands: spans };
 }
 
@@ -72,6 +78,9 @@ export function frameAt({ frames }, at) {
 }
 
 /**
+ * @param {Frame["values"]} values
+ * @param {number} at
+ * @param {Frame["outage"]} outage
  * @param {Frame} [previous]
  * @returns {Frame}
  */
@@ -80,9 +89,11 @@ function frameOf(values, at, outage, previous) {
   return { at, values, clusters, outage };
 }
 
+/** @param {string} name @param {Values} values @param {number} at @param {PastCluster} [previous] */
 function clusterOf(name, values, at, previous) {
   const { diagnosis, lesson, Route: service = OWN, Database: status = "Unknown" } = values;
   const federated = rows(values.Federated).map(([target, health]) => ({ target, status: health, ready: true }));
+  /** @param {Observed | undefined} before @param {string} now */
   const since = (before, now) => (before?.status === now ? before.since : new Date(at).toISOString());
   return {
     name, diagnosis, lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
@@ -94,6 +105,7 @@ function clusterOf(name, values, at, previous) {
   };
 }
 
+/** @param {string | undefined} value */
 function rows(value) {
   return !value || value === "none" ? [] : value.split("\n").map((line) => line.split(" "));
 }

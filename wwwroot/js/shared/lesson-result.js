@@ -7,7 +7,7 @@ import { drawCounts } from "./count-chart.js";
 import { el } from "./dom.js";
 import { drawFigure } from "./ending.js";
 
-/** @import { Lesson } from "./lessons.js" */
+/** @import { Lesson } from "../../../tests/checks/types/api.js" */
 
 const RETRY_MS = 2000;
 

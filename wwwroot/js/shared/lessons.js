@@ -3,23 +3,7 @@
 import { closeLesson, startOperation } from "./api.js";
 import { clickerStep, isBlankKey } from "./keys.js";
 
-/** @import { Action, Feed } from "../console/types.js" */
-/**
- * @typedef {object} Lesson
- * @property {string} id
- * @property {string} operation
- * @property {string} title
- * @property {string} headline
- * @property {string} text
- * @property {string | null} finishedAt
- * @property {boolean | null} asAnnounced
- * @property {Record<string, number>} visits
- * @property {{ seconds: number, isCut: boolean, visits: Record<string, number> }[]} counts
- * @property {(import("./ending-figures.js").Figure & { id: string })[]} figures
- * @property {{ title: string, report: string, cluster: string }[]} timelines
- */
-/** @typedef {{ id: string, title: string, played: boolean, action: Action | null }} Offer */
-/** @typedef {{ offers: Offer[], next: string | null, advice: string, startOver: Action }} Menu */
+/** @import { Feed, Lesson, Offer } from "../../../tests/checks/types/api.js" */
 /** @typedef {"start" | "close" | "wait" | "scroll"} Command Only "start" and "close" are sent. */
 
 /** A press that was meant for the screen before must not start a lesson, so forward counts only after this time. */

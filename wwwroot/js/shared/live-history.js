@@ -3,6 +3,8 @@
 import { getJson } from "./api.js";
 import { emptyHistory, extendHistory, historyOf, trimHistory } from "./history.js";
 
+/** @import { Timeline } from "../../../tests/checks/types/api.js" */
+
 const POLL_MS = 1000, TIMEOUT_MS = 5000, MINUTES = 15, KEPT_MS = MINUTES * 60_000;
 
 let history = emptyHistory, lastEvent = 0, lastSecond = 0, polledAt = -Infinity, isPolling = false;
@@ -29,9 +31,10 @@ async function poll() {
   if (answer !== null && history === base) accept(answer, isFirst);
 }
 
+/** @param {Timeline} answer @param {boolean} isFirst */
 function accept(answer, isFirst) {
   const now = Date.parse(answer.at), seconds = answer.seconds.at;
-  if (isFirst) history = answer.start?.length > 0 ? historyOf(answer, Date.parse(answer.startAt)) : emptyHistory;
+  if (isFirst) history = answer.start?.length ? historyOf(answer, Date.parse(answer.startAt ?? "")) : emptyHistory;
   else history = answer.lastEvent < lastEvent ? emptyHistory : trimHistory(extendHistory(history, answer), now - KEPT_MS);
   [lastEvent, lastSecond] = [answer.lastEvent, seconds.at(-1) ?? (isFirst ? now / 1000 - 2 : lastSecond)];
 }

@@ -9,11 +9,12 @@ const GIVE_UP_ON_SILENCE_MS = 8000;  // connected but mute: knock anew
 const ASK_THE_SHARED_MS = 3000;      // costs nothing, and the worker may have crashed with the tab that started it
 
 /**
- * onSnapshot(feed): everything is new: { mode, clusters, operations, sequence }.
+ * onSnapshot(feed): everything is new.
  * onChange(message, feed): one message {kind: "cluster" | "operation" | "stop", …} and the feed after it.
  * onStatus({ link, transport, ageMs }): link is "connecting" (nothing yet), "live", "reconnecting" (cut, still fresh) or "stale" (no word for 5 s).
  *   Called when it changes and once a second, for ages to tick.
- * Returns { feed, now(), since(iso) }; now() and since() go by the server's clock.
+ * now() and since() go by the server's clock.
+ * @type {import("../../../tests/checks/types/api.js").Subscribe}
  */
 export function subscribe({ onSnapshot, onChange, onStatus }) {
   const clock = createServerClock(() => performance.now());

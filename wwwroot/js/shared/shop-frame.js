@@ -5,7 +5,7 @@ import { isForClicker } from "./keys.js";
 import { rooted } from "./root.js";
 import { isFailing, pageState } from "./words.js";
 
-/** @import { Cluster } from "../console/types.js" */
+/** @import { Cluster } from "../../../tests/checks/types/api.js" */
 
 /** The server does not count a page with this query as an attendee (ShopFrame.cs), and no proxy replaces it (ProxiedErrors.cs). */
 const FRAMED = "?framed=&errors=200";

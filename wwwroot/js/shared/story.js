@@ -4,29 +4,10 @@ import { TITLES } from "./acts.js";
 import { duration } from "./format.js";
 import { clickerStep, isBlankKey } from "./keys.js";
 
-/**
- * @typedef {object} Progress
- * @property {string} act the last act whose outcome was observed
- * @property {string} next the running or upcoming act
- * @property {string | null} position the act that the room sees
- * @property {string | null} cluster
- * @property {string | null} brokenAt
- * @property {string | null} holdUntil when the phones will have shown the last outcome
- * @property {number | null} pause the seconds between two acts; null at a clicker's pace
- * @property {string | null} nextAt
- * @property {string | null} begunAt
- * @property {string | null} waitsFor
- * @property {boolean} hurry whether the act after the running one is queued
- * @property {number} round
- * @property {boolean} repeat
- * @property {boolean} rehearsal
- */
-/**
- * @typedef {{ id: string, status: string, startedAt: string, finishedAt: string | null, undo?: string | null, result?: string | null,
- *   steps: { detail: string | null }[], story: Progress }} Story
- */
+/** @import { Feed, Story } from "../../../tests/checks/types/api.js" */
 
 const ACTS = Object.keys(TITLES);
+/** @type {Record<string, string>} */
 const IN_PROGRESS = {
   healthy: "Waiting for healthy clusters.", break: "Breaking the cluster.", watch: "Waiting for the pods.", federate: "Failing over.",
   repair: "Repairing the database.", reset: "Resetting everything.",
@@ -39,7 +20,7 @@ export function isTold(story) {
 
 /**
  * Returns a function that finds the running story, or else the last one. It remembers one that has dropped out of the feed.
- * @returns {(feed: { epoch: string | null, operations: any[] }) => Story | null}
+ * @returns {(feed: Feed) => Story | null}
  */
 export function followStory() {
   /** @type {Story | null} */
@@ -48,7 +29,7 @@ export function followStory() {
   let epoch = null;
   return (feed) => {
     if (feed.epoch !== epoch) [last, epoch] = [null, feed.epoch];
-    const all = feed.operations.filter((operation) => operation.kind === "story");
+    const all = /** @type {Story[]} */ (feed.operations.filter((operation) => operation.kind === "story"));
     last = all.find(isTold) ?? all.find((story) => story.id === last?.id) ?? (isTold(last) ? last : all[0] ?? null);
     return last;
   };

@@ -30,7 +30,7 @@ export function shape(selector, attributes = {}, ...children) {
  * @returns {Shape}
  */
 export function label(wordings, { x, y, size, width = Infinity, anchor = "start", style = "" }) {
-  const all = [wordings].flat(), measure = (text) => textWidth(text, size, style);
+  const all = [wordings].flat(), measure = (/** @type {string} */ text) => textWidth(text, size, style);
   const whole = all.find((one) => measure(one) <= width) ?? all[all.length - 1];
   const shrink = Math.max(MIN_SHRINK, Math.min(1, width / measure(whole)));
   let text = whole;
@@ -76,7 +76,7 @@ export function createCanvas(host, name, onResize) {
   };
 }
 
-/** @returns {Shape} */
+/** @param {string} sentence @returns {Shape} */
 function listItem(sentence) {
   return { tag: "li", attributes: {}, children: sentence };
 }

@@ -3,10 +3,12 @@
 import { getJson } from "./api.js";
 import { emptyData, extend } from "./chart-data.js";
 
+/** @import { SiteColumns, TimelineEvent } from "../../../tests/checks/types/api.js" */
+
 const KEPT_SECONDS = 3600, TIMEOUT_MS = 10_000;
 
 export function createTimelineClient() {
-  /** @type {{ at: readonly number[], sites: readonly any[], events: readonly any[] }} */
+  /** @type {{ at: readonly number[], sites: readonly Omit<SiteColumns, "database">[], events: readonly TimelineEvent[] }} */
   let data = emptyData;
   let lastEvent = 0, resets = 0;
 

@@ -2,6 +2,8 @@
 import { duration } from "./format.js";
 import { STALE_AFTER_MS } from "./feed-state.js";
 
+/** @import { Cluster } from "../../../tests/checks/types/api.js" */
+
 /** The routes of a shop: its local database, the service for all clusters' databases, and failover in the Redis client. */
 export const OWN = "testdb", FEDERATED = "testdb-federated", GROUP = "group";
 
@@ -38,12 +40,18 @@ export function isFailing(state) {
   return state === "Down" || state === "Silent";
 }
 
-/** The faults that affect traffic now. A cluster also lists those that are pending, or that have ended and still exist. */
+/**
+ * The faults that affect traffic now. A cluster also lists those that are pending, or that have ended and still exist.
+ * @returns {Cluster["faults"]}
+ */
 export function activeFaults(cluster) {
   return (cluster.faults ?? []).filter((fault) => fault.active);
 }
 
-/** The network fault that makes the database look silent, or null. The remedy is to end it: rladmin cannot help. */
+/**
+ * The network fault that makes the database look silent, or null. The remedy is to end it: rladmin cannot help.
+ * @returns {Cluster["faults"][number] | null}
+ */
 export function blockingFault(cluster) {
   return cluster.faults?.find((fault) => fault.blocks) ?? null;
 }

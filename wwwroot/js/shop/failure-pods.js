@@ -1,7 +1,7 @@
 // @ts-check
 // Keeps the pods and the cause on the fail page current. The server words them (FailPages.cs), and has rendered the first state.
 
-/** @param {{ pods: { name: string, state: string }[], ready: string, quorum: string, cause: string }} status */
+/** @param {import("../../../tests/checks/types/api.js").FailPageStatus} status */
 export function showStatus({ pods, ready, quorum, cause }) {
   document.getElementById("pods")?.replaceChildren(...pods.map(({ name, state }) => {
     const item = Object.assign(document.createElement("li"), { textContent: state, title: name });

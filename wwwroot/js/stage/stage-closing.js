@@ -6,6 +6,8 @@ import { createEnding } from "../shared/ending.js";
 import { createLessonResult } from "../shared/lesson-result.js";
 import { forwardCommand, nextLesson } from "../shared/lessons.js";
 
+/** @import { Feed, Lesson } from "../../../tests/checks/types/api.js" */
+
 /** @param {{ closing: HTMLElement, result: HTMLElement, way: HTMLElement }} hosts */
 export function createClosing({ closing: section, result, way }) {
   const ending = createEnding(), timeline = el("div"), bands = createBands(timeline, { marksSteps: true });
@@ -14,7 +16,7 @@ export function createClosing({ closing: section, result, way }) {
   section.append(ending.takeaways, cause, ending.figures, timeline);
   way.append(back, forward);
 
-  /** @param {import("../console/types.js").Feed} feed @param {boolean} isResult */
+  /** @param {Feed} feed @param {boolean} isResult */
   function showWay(feed, isResult) {
     const next = nextLesson(feed), isTalk = Boolean(feed.outage.ending?.story), command = forwardCommand(feed);
     setText(back, isTalk && isResult && next !== null ? "← Takeaways" : "");
@@ -24,8 +26,8 @@ export function createClosing({ closing: section, result, way }) {
 
   return {
     /**
-     * @param {import("../console/types.js").Feed} feed
-     * @param {{ closing: boolean, lesson: import("../shared/lessons.js").Lesson | null }} scene
+     * @param {Feed} feed
+     * @param {{ closing: boolean, lesson: Lesson | null }} scene
      */
     show(feed, { closing, lesson }) {
       section.hidden = !closing;

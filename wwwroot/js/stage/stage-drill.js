@@ -8,14 +8,16 @@ import { clockOf } from "../shared/format.js";
 import { isLetter } from "../shared/keys.js";
 import { asset } from "../shared/root.js";
 
+/** @import { Drill, Feed, Round } from "../../../tests/checks/types/api.js" */
+
 const POLL_MS = 1000;
 
 /** @param {HTMLElement} diagram It stays empty while an incident is being caused, and the answer covers it. */
 export function createStageDrill(diagram) {
   const panel = el("section.stage-answer", { "aria-label": "The answer", hidden: true });
-  /** @type {import("../drill/drill-words.js").Drill | null} */
+  /** @type {Drill | null} */
   let drill = null;
-  /** @type {import("../drill/drill-words.js").Round | null} */
+  /** @type {Round | null} */
   let round = null;
   let polledAt = -Infinity, wasHidden = false, notice = "";
 
@@ -28,7 +30,9 @@ export function createStageDrill(diagram) {
 
   async function reveal() {
     const response = await revealAnswer();
-    notice = response.ok ? "" : response.status === 401 ? "Sign in at /admin to reveal the answer." : response.sentence;
+    if (response.ok) notice = "";
+    else if (response.status === 401) notice = "Sign in at /admin to reveal the answer.";
+    else notice = response.sentence;
     if (!response.ok) return;
     panel.replaceChildren(...answerParts(response.body));
     panel.hidden = false;
@@ -46,7 +50,7 @@ export function createStageDrill(diagram) {
 
   return {
     /**
-     * @param {{ hiddenMode: boolean }} feed
+     * @param {Feed} feed
      * @returns {[string, string] | null} the headline and the caption; null unless the cause is hidden
      */
     show(feed) {
@@ -66,7 +70,7 @@ export function createStageDrill(diagram) {
   };
 }
 
-/** @param {import("../drill/drill-words.js").Round} round */
+/** @param {Round} round */
 function answerParts({ answer, findings }) {
   const ranked = [...VERDICT_MARKS.keys()].flatMap((verdict) => findings.filter((finding) => finding.verdict === verdict));
   const teams = ranked.map(({ team, verdict, text }) =>

@@ -3,6 +3,8 @@
 import { isForClicker, isLetter } from "../shared/keys.js";
 import { createShopFrame } from "../shared/shop-frame.js";
 
+/** @import { Cluster } from "../../../tests/checks/types/api.js" */
+
 /** @param {HTMLElement} host */
 export function createStageShop(host) {
   const frame = createShopFrame(host);
@@ -18,7 +20,7 @@ export function createStageShop(host) {
   });
 
   return {
-    /** @param {import("../console/types.js").Cluster[]} clusters */
+    /** @param {Cluster[]} clusters */
     show(clusters) {
       if (host.hidden) frame.hide();
       else frame.show(clusters);

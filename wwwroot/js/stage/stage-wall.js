@@ -2,6 +2,8 @@
 // The attendees as a wall of tiles. Each tile shows what that attendee's last request got.
 import { el, setText } from "../shared/dom.js";
 
+/** @import { Audience } from "../../../tests/checks/types/api.js" */
+
 export const MAX_TILES = 400;
 
 /**
@@ -25,7 +27,7 @@ export function createWall(list, words) {
   new ResizeObserver(fit).observe(list);
   return {
     /**
-     * @param {{ tiles: string[], staleTiles?: boolean[] }} audience A stale attendee has not refreshed since the state changed.
+     * @param {Audience} audience A stale attendee has not refreshed since the state changed.
      * @param {string} sentence
      * @param {boolean} isOld The server has stopped responding.
      */

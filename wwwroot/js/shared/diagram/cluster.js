@@ -59,6 +59,7 @@ function drawName(name, letter, box, size) {
 /**
  * The column headings of the row layout.
  * @param {Place} place The first row.
+ * @param {boolean} hasReplication
  */
 export function drawHeadings({ card, name, shop, service, database, pods }, hasReplication) {
   const headings = { Cluster: name.x, Shop: shop.x, Service: service.x + 12, Database: database.x, "Redis pods": pods.x };
@@ -66,7 +67,10 @@ export function drawHeadings({ card, name, shop, service, database, pods }, hasR
   return shape("g", {}, ...all.map(([text, x]) => label(text, { x, y: card.y - 22, size: TEXT, style: "soft" })));
 }
 
-/** The shape of a state: a circle serves, a square is down, a diamond is silent, and a dashed ring is unknown. */
+/**
+ * The shape of a state: a circle serves, a square is down, a diamond is silent, and a dashed ring is unknown.
+ * @param {string} state @param {number} x @param {number} y @param {number} radius
+ */
 export function drawState(state, x, y, radius) {
   const side = radius * 0.9, tip = radius * 0.92;
   if (state === "Down") return shape("rect.symbol", { x: x - side, y: y - side, width: 2 * side, height: 2 * side });
@@ -106,6 +110,7 @@ function drawShortShop({ state, status }, box) {
 /**
  * @param {Site["database"]} database
  * @param {Box} box
+ * @param {boolean} isRow
  */
 function drawDatabase({ state, status }, box, isRow) {
   const x = box.x + (isRow ? 56 : 64), y = middle(box), right = box.x + box.width - (isRow ? 8 : 22);
@@ -123,15 +128,15 @@ function drawDatabase({ state, status }, box, isRow) {
 /**
  * @param {Site} site
  * @param {Box} box
+ * @param {boolean} isRow
  */
 function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, box, isRow) {
   const pitch = Math.min(isRow ? 42 : 76, (box.width * (isRow ? 0.44 : 0.5)) / Math.max(1, total)), radius = pitch * 0.42, y = middle(box);
   const x = box.x + total * pitch + (isRow ? 6 : 12), place = { x, size: TEXT, width: box.x + box.width - x };
   const count = [`${ready} of ${total} Redis pods ready`, `${ready} of ${total} pods ready`, `${ready} of ${total} ready`];
-  const verdict = quorum === null ? connected ? ["pods unknown", "unknown"] : ["Kubernetes API unreachable", "API unreachable", "no API"]
-    : quorum ? ["quorum"] : [`no quorum (needs ${needed})`, "no quorum"];
+  const { tone, verdict } = describeQuorum(quorum, needed, connected);
   const hasCount = !isRow && quorum !== null;
-  return shape("g", { "data-tone": quorum === null ? "Unknown" : quorum ? "Serving" : "Down" },
+  return shape("g", { "data-tone": tone },
     hasCount ? label(count, { ...place, y: y - 18 }) : null,
     label(verdict, { ...place, y: hasCount ? y + 17 : y, style: "bold toned" }),
     ...pods.map((pod, i) => {
@@ -140,6 +145,14 @@ function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, b
         shape("circle", { cx, cy: y, r: radius - 2, pathLength: 20 }),
         shape("path", { d: `M${cx} ${y - radius + 2}a${radius - 2} ${radius - 2} 0 0 0 0 ${2 * radius - 4}z` }));
     }));
+}
+
+/** @param {boolean | null} quorum @param {number} needed @param {boolean} connected */
+function describeQuorum(quorum, needed, connected) {
+  if (quorum) return { tone: "Serving", verdict: ["quorum"] };
+  if (quorum !== null) return { tone: "Down", verdict: [`no quorum (needs ${needed})`, "no quorum"] };
+  if (connected) return { tone: "Unknown", verdict: ["pods unknown", "unknown"] };
+  return { tone: "Unknown", verdict: ["Kubernetes API unreachable", "API unreachable", "no API"] };
 }
 
 /**

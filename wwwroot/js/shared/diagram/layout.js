@@ -66,13 +66,14 @@ export function wayOf({ kind, places }, from, to) {
   return [[stop[0], bottom], [stop[0], lane], [gutter, lane], [gutter, targetLane], [x, targetLane], [x, end]];
 }
 
+/** @param {number} count @param {number} width @param {number} height */
 function columns(count, width, height) {
   const cardWidth = Math.min(CARD.maxWidth, (width - (count - 1) * CARD.gap) / count), cardHeight = Math.min(CARD.maxHeight, height);
   const left = (width - count * cardWidth - (count - 1) * CARD.gap) / 2, top = (height - cardHeight) / 2;
   return Array.from({ length: count }, (_, i) => card(box(left + i * (cardWidth + CARD.gap), top, cardWidth, cardHeight)));
 }
 
-/** @returns {Layout} */
+/** @param {number} count @param {number} scale @returns {Layout} */
 function stack(count, scale) {
   const pitch = CARD.minHeight + STACK.gap, height = count * pitch - STACK.gap, gutter = count > 1 ? STACK.gutter : 0;
   const places = Array.from({ length: count }, (_, i) => card(box(gutter, i * pitch, STACK.width - gutter, CARD.minHeight)));
@@ -95,12 +96,14 @@ function card(frame) {
   };
 }
 
-/** @returns {Place[]} */
+/** @param {number} count @param {number} width @param {number} height @returns {Place[]} */
 function rows(count, width, height) {
   const pitch = Math.min(ROW.maxHeight, (height - ROW.heading) / count), top = ROW.heading + (height - ROW.heading - count * pitch) / 2;
   const unit = width / ROW.minWidth, gap = Math.min(14, pitch / 10), inner = Math.min(76, pitch - gap - 10);
   return Array.from({ length: count }, (_, i) => {
-    const middle = top + (i + 0.5) * pitch, cell = (x, cellWidth, tall = inner) => box(x * unit, middle - tall / 2, cellWidth * unit, tall);
+    const middle = top + (i + 0.5) * pitch;
+    /** @param {number} x @param {number} cellWidth */
+    const cell = (x, cellWidth, tall = inner) => box(x * unit, middle - tall / 2, cellWidth * unit, tall);
     return {
       card: cell(0, ROW.minWidth, pitch - gap), name: cell(18, 226), shop: cell(256, 204), service: cell(486, 300, 44),
       database: cell(1000, 270), pods: cell(1486, 300), panel: null, stop: [836 * unit, middle],
@@ -108,7 +111,7 @@ function rows(count, width, height) {
   });
 }
 
-/** @returns {Box} */
+/** @param {number} x @param {number} y @param {number} width @param {number} height @returns {Box} */
 function box(x, y, width, height) {
   return { x, y, width, height };
 }

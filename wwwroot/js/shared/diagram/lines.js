@@ -4,6 +4,7 @@ import { label, shape, textWidth } from "../svg.js";
 import { drawState } from "./cluster.js";
 import { TEXT, wayOf } from "./layout.js";
 
+/** @typedef {import("./model.js").Replication} Replication */
 /** @typedef {import("./model.js").Site} Site */
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").Point} Point */
@@ -11,7 +12,7 @@ import { TEXT, wayOf } from "./layout.js";
 const CORNER = 24, ARROW = 22, BOLT = 23;
 const WORST_FIRST = ["paused", "unknown", "behind", "resynced", "active"];
 
-/** The arrowheads of requests that are served, by the local database or by a remote one. */
+/** The arrowheads of requests that are served, by the local database or by a remote one. @param {string} id */
 export function drawArrowheads(id) {
   const size = { markerUnits: "userSpaceOnUse", markerWidth: ARROW + 2, markerHeight: 34, refX: 2, refY: 17 };
   return shape("defs", {}, ...["local", "remote"].map((reach) =>
@@ -33,8 +34,10 @@ export function drawRequests(sites, layout, from, arrowId) {
   /** @type {Point[]} */
   const toService = layout.kind === "rows"
     ? [[shop.x + shop.width, stop[1]], [service.x, stop[1]]] : [[stop[0], shop.y + shop.height], [stop[0], service.y]];
+  /** @param {Point[]} points @param {string} reach */
   const line = (points, reach, attributes = {}) =>
     shape(`g.${reach}`, {}, shape("path.wire", { d: pathOf(points), ...attributes }), shape("path.requests", { d: pathOf(points) }));
+  /** @param {number | undefined} to */
   const reachOf = (to) => (to === undefined || to === from ? "local" : "remote");
   const served = targets.map((to) =>
     line(shortened(wayOf(layout, from, to), ARROW), reachOf(to), { "marker-end": `url(#${arrowId}-${reachOf(to)})` }));
@@ -106,25 +109,27 @@ export function drawReplication(sites, { kind, places }, arrowId) {
   }));
 }
 
-/** In rows, every database joins one vertical line. */
+/** In rows, every database joins one vertical line. @param {Replication[]} all @param {Layout["places"]} places */
 function drawBus(all, places) {
   const left = places[0].database.x + places[0].database.width, x = left + 34;
   return shape("g", {},
-    shape("g.replication", { "data-link": "bus" }, shape("path", { d: `M${x} ${places[0].stop[1]}V${places.at(-1).stop[1]}` })),
+    shape("g.replication", { "data-link": "bus" }, shape("path", { d: `M${x} ${places[0].stop[1]}V${places[places.length - 1].stop[1]}` })),
     ...places.map(({ stop: [, y], pods }, i) => shape("g.replication", { "data-link": all[i].state },
       shape("path", { d: `M${left} ${y}H${x}` }),
       all[i].state === "cut" ? drawBolt(x - 9, y) : null,
       label(all[i].text, { x: x + 20, y, size: TEXT, width: pods.x - x - 30, style: all[i].state === "active" ? "soft" : "bold" }))));
 }
 
+/** @param {Replication} one @param {Replication} other @param {string} otherName */
 function linkBetween(one, other, otherName) {
   if (one.cutFrom.includes(otherName)) return one;
   const worst = WORST_FIRST.flatMap((state) => [one, other].filter((end) => end.state === state));
   return worst[0] ?? { state: "active", text: "active" };
 }
 
+/** @param {string[]} wordings @param {number} left @param {number} y @param {number} maxWidth */
 function drawFault(wordings, left, y, maxWidth) {
-  const fitting = wordings.find((one) => textWidth(one, TEXT, "bold") + 60 <= maxWidth) ?? wordings.at(-1);
+  const fitting = wordings.find((one) => textWidth(one, TEXT, "bold") + 60 <= maxWidth) ?? wordings[wordings.length - 1];
   const width = Math.min(maxWidth, textWidth(fitting, TEXT, "bold") + 60);
   return shape("g.fault", {},
     shape("rect", { x: left, y: y - BOLT, width, height: 2 * BOLT, rx: BOLT }),
@@ -132,6 +137,7 @@ function drawFault(wordings, left, y, maxWidth) {
     label(fitting, { x: left + 42, y, size: TEXT, width: width - 54, style: "bold" }));
 }
 
+/** @param {number} x @param {number} y */
 function drawBolt(x, y) {
   return shape("g.fault", {},
     shape("circle", { cx: x, cy: y, r: BOLT }), shape("path.bolt", { d: `M${x + 4} ${y - 16}l-14 19h9l-3 13 14 -19h-9z` }));
@@ -149,17 +155,18 @@ function pathOf(points) {
   return `M${points[0]}${corners.join("")}L${points.at(-1)}`;
 }
 
-/** Leaves room for the arrowhead. */
+/** Leaves room for the arrowhead. @param {Point[]} points @param {number} length */
 function shortened(points, length) {
-  return [...points.slice(0, -1), towards(points.at(-1), points.at(-2), length)];
+  return [...points.slice(0, -1), towards(points[points.length - 1], points[points.length - 2], length)];
 }
 
-/** @returns {Point} */
+/** @param {Point} from @param {Point} to @param {number} length @returns {Point} */
 function towards(from, to, length) {
   const share = length / (distance(from, to) || 1);
   return [from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share];
 }
 
+/** @param {Point} from @param {Point} to */
 function distance([x1, y1], [x2, y2]) {
   return Math.hypot(x2 - x1, y2 - y1);
 }

@@ -4,6 +4,7 @@ import { duration, listOf } from "../format.js";
 import { repairOf, sinceEnd } from "../incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
 
+/** @import { Cluster, Feed, Nodes, Operation } from "../../../../tests/checks/types/api.js" */
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
 /**
  * Lists of strings are wordings of one fact, longest first.
@@ -17,16 +18,17 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
  * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
- * @property {import("../incidents.js").Nodes} pods
+ * @property {Nodes} pods
  * @property {string | null} rec
  * @property {Replication | null} replication Null if no database has reported a peer.
  */
 
+/** @type {Record<string, string[]>} */
 const STATUS = { Serving: ["200 OK"], Down: ["500 Error", "500"], Silent: ["504 Timeout", "504"] };
 const BEHIND_MS = 1000, SAMPLE_MAX_AGE_MS = 5000;
 
 /**
- * @param {{ clusters: any[], operations: any[], outage: any }} feed
+ * @param {Feed} feed
  * @param {number} now
  * @param {import("../history.js").History} history
  * @returns {Site[]}
@@ -66,6 +68,8 @@ export function staleSite(site) {
 
 /**
  * Returns the names of the clusters whose databases serve this cluster's shop. The federated service may use any that respond.
+ * @param {Cluster} cluster
+ * @param {Cluster[]} clusters
  * @returns {string[]}
  */
 export function serversOf(cluster, clusters) {
@@ -100,13 +104,16 @@ export function describeSite({ name, connected, isPlain, shop, service, servedBy
   ].filter(Boolean).join(" ");
 }
 
+/** @param {Cluster} cluster @param {string[]} servedBy @param {number} now */
 function shopOf(cluster, servedBy, now) {
   const state = pageState(cluster), others = servedBy.filter((name) => name !== cluster.name), age = ageOf(cluster.route, now);
   const via = others.length === 1 ? [`via ${others[0]}`, "failover"] : ["via other clusters", "failover"];
-  const note = isFailing(state) && age ? [`for ${age}`, age] : others.length > 0 && others.length === servedBy.length ? via : [];
-  return { state: state in STATUS ? state : "Unknown", status: STATUS[state] ?? [state], note };
+  const shop = { state: state in STATUS ? state : "Unknown", status: STATUS[state] ?? [state] };
+  if (isFailing(state) && age) return { ...shop, note: [`for ${age}`, age] };
+  return { ...shop, note: others.length > 0 && others.length === servedBy.length ? via : [] };
 }
 
+/** @param {Cluster} cluster */
 function failureOf(cluster) {
   const state = pageState(cluster);
   if (isFailing(state) && cluster.database?.tunnelBroken) return ["no port-forward", "no tunnel"];
@@ -114,6 +121,7 @@ function failureOf(cluster) {
   return state === "Silent" ? ["no response", "no reply"] : [];
 }
 
+/** @param {Cluster} cluster @param {boolean} isRepaired @param {number} now */
 function databaseOf(cluster, isRepaired, now) {
   const state = clusterState(cluster), word = state.toLowerCase(), age = ageOf(cluster.database, now);
   if (state === "Serving" && isRepaired) return { state, status: ["repaired, serving", "repaired"] };
@@ -124,11 +132,13 @@ function databaseOf(cluster, isRepaired, now) {
   return { state, status: age ? [`${word} for ${age}`, `${word} ${age}`, word] : [word] };
 }
 
+/** @param {Cluster["route" | "database"]} observed @param {number} now */
 function ageOf(observed, now) {
   const age = now - Date.parse(observed?.since);
   return age >= 1000 ? duration(age) : null;
 }
 
+/** @param {Cluster} cluster */
 function faultOf(cluster) {
   const faults = activeFaults(cluster).filter((fault) => !fault.cutsLink), worst = faults.find((fault) => fault.blocks) ?? faults[0];
   return worst ? { kind: worst.kind, text: worst.label } : null;
@@ -136,6 +146,9 @@ function faultOf(cluster) {
 
 /**
  * A database reports only the lag of its slowest peer, so the figure says nothing about the others while one link is down.
+ * @param {Cluster[]} clusters
+ * @param {{ repaired: string | null, operations: Operation[] }} outage
+ * @param {number} now
  * @param {import("../history.js").Sample[]} samples
  * @returns {(Replication | null)[]}
  */
