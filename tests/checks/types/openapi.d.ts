@@ -1219,6 +1219,7 @@ export interface components {
             lesson?: string | null;
             lessons?: components["schemas"]["LessonMenu"] | null;
             phase: components["schemas"]["OutagePhase"];
+            screen: components["schemas"]["Screen"];
         };
         Outcome: "Ok" | "Refused" | "Silent" | "Other";
         OutcomeCounts: {
@@ -1325,6 +1326,7 @@ export interface components {
             since: string;
             status: components["schemas"]["TestdbStatus"];
         };
+        Screen: "Live" | "Ending" | "Closing" | "Lesson" | "LessonResult";
         SecondColumns: {
             at: number[];
             sites: components["schemas"]["SiteColumns"][];

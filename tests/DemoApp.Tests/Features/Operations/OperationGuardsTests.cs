@@ -21,7 +21,7 @@ public sealed class OperationGuardsTests(RunningApplication program) : IClassFix
         var request = new BreakRequest(["a"]);
         Assert.Null(await RefusalAsync(request));
 
-        log.Begin(request.Draft(world).Begin("1", request.Kind, "presenter", null, DateTimeOffset.UnixEpoch));
+        world = world with { AllOperations = [request.Draft(world).Begin("1", request.Kind, "presenter", null, DateTimeOffset.UnixEpoch)] };
 
         Assert.Equal("Already running", await RefusalAsync(request));
         Assert.Equal("Last healthy cluster", await RefusalAsync(new BreakRequest(["b"])));

@@ -19,7 +19,8 @@ public sealed class OperationKindsTests
     [InlineData("scale")]
     public void Name_OfAKind_IsALiteralOnlyInItsOwnFile(string name) => Assert.Single(
         Directory.EnumerateFiles(Path.Combine(Root, "src", "DemoApp", "Features", "Operations"), "*.cs", SearchOption.AllDirectories),
-        file => File.ReadAllText(file).Contains($"\"{name}\"", StringComparison.Ordinal));
+        // The reader of old records has the names that those releases stored.
+        file => Path.GetFileName(file) != "LegacyOperation.cs" && File.ReadAllText(file).Contains($"\"{name}\"", StringComparison.Ordinal));
 
     [Fact]
     public void Kinds_AreAllDocumentedWithTheirFields()

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using DemoApp.Features.Talk.Stories;
 
 namespace DemoApp.Features.Operations.Model;
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Operations.Engine;
 
 namespace DemoApp.Features.Operations.Model;
 
