@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Shop;

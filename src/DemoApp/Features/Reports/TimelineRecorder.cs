@@ -3,6 +3,7 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;

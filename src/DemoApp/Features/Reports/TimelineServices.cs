@@ -1,6 +1,7 @@
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Api;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;

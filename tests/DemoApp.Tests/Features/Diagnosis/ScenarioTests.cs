@@ -5,10 +5,10 @@ using System.Text.Json;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
-using DemoApp.Features.Reports.Seconds;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Diagnosis;

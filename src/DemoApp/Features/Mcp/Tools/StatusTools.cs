@@ -5,6 +5,7 @@ using DemoApp.Features.Applications;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using ModelContextProtocol.Server;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

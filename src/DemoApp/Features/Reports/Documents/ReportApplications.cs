@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Applications;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

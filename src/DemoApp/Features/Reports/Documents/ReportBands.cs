@@ -1,5 +1,6 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

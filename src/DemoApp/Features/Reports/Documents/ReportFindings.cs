@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

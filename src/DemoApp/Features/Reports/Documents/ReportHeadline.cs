@@ -1,6 +1,7 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Documents;

@@ -1,4 +1,4 @@
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Reports.Documents;

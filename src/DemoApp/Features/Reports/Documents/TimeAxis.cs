@@ -1,3 +1,5 @@
+using DemoApp.Features.Reports.Model;
+
 namespace DemoApp.Features.Reports.Documents;
 
 /// <summary>The time axis of a report's bands and charts. Positions are percentages, and labels count from the break.</summary>

@@ -1,3 +1,4 @@
+using DemoApp.Features.Reports.Model;
 using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;

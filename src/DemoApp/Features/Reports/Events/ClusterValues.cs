@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
 

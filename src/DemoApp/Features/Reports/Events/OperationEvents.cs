@@ -1,4 +1,5 @@
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Events;
 

@@ -3,8 +3,8 @@ using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Findings;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Drill;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Findings;

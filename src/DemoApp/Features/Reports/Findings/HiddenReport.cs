@@ -1,6 +1,5 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Findings;

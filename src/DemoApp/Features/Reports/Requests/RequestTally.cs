@@ -1,3 +1,5 @@
+using DemoApp.Features.Reports.Model;
+
 namespace DemoApp.Features.Reports.Requests;
 
 /// <summary>The requests of one site since the last second was closed.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Runs;
 
@@ -12,7 +13,7 @@ internal sealed record Run(
     /// <summary>Whether it has an incident. An operation alone breaks nothing.</summary>
     public bool Hurt { get; init; }
 
-    /// <inheritdoc cref="Documents.Report.CauseLabel"/>
+    /// <inheritdoc cref="Report.CauseLabel"/>
     public string? CauseLabel { get; init; }
 
     /// <summary>The kind of the operation that was started last.</summary>
@@ -48,7 +49,7 @@ internal sealed record RunState(
 }
 
 /// <param name="Clusters">The clusters whose incident had not ended.</param>
-internal sealed record InterruptedRun(Run Run, string[] Clusters, Documents.Report? Report = null);
+internal sealed record InterruptedRun(Run Run, string[] Clusters, Report? Report = null);
 
 /// <summary>A run that is over.</summary>
 internal sealed record RunEnd(Run Run, DateTimeOffset At, EndReason Reason)

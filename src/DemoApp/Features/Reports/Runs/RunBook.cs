@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 
 namespace DemoApp.Features.Reports.Runs;

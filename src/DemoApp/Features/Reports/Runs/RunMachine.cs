@@ -2,7 +2,8 @@ using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Runs;

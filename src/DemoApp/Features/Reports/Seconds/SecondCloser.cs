@@ -1,3 +1,4 @@
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Redis.Probing;
 

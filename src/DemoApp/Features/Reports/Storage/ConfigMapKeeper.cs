@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
 

@@ -1,7 +1,8 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Storage;

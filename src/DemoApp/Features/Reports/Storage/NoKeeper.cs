@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Storage;
 

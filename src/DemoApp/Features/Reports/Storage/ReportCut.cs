@@ -1,5 +1,5 @@
 using System.Text;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Storage;
 

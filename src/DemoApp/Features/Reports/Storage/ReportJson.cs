@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Kubernetes;
 using Microsoft.Extensions.Hosting;

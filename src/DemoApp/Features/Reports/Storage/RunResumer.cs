@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Platform.Files;
 

@@ -9,6 +9,7 @@ using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;

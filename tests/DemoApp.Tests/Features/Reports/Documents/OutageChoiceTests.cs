@@ -1,7 +1,9 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Api;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Documents;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.IO.Compression;
 using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform.Files;
 using Xunit;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Xml.Linq;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using Microsoft.Net.Http.Headers;
 using Xunit;
 

@@ -1,10 +1,6 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Events;
-using DemoApp.Features.Reports.Pages;
-using DemoApp.Features.Reports.Requests;
-using DemoApp.Features.Reports.Runs;
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Platform.Html;
 

@@ -1,6 +1,6 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Diagnosis;
 using Xunit;

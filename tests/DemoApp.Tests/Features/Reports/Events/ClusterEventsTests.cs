@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Events;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Events;

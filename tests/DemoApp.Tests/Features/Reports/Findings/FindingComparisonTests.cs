@@ -1,7 +1,7 @@
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Tests.Features.Reports.Documents;
 using Xunit;
 

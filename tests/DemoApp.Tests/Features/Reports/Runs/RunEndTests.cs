@@ -1,6 +1,7 @@
 using DemoApp.Features.Audience;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;

@@ -4,6 +4,7 @@ using System.Text;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Tests.Features.Diagnosis;
 

@@ -1,4 +1,4 @@
-using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Seconds;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using DemoApp.Features.Reports;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform.Files;
 using DemoApp.Tests.Features.Reports.Documents;

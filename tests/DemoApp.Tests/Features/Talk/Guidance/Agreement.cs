@@ -1,7 +1,7 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Stories;

@@ -3,13 +3,12 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Events;
-using DemoApp.Features.Reports.Requests;
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Runs;
-using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Talk.Guidance;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>The record of one run: its figures, and everything on one time axis. What is null was not seen.</summary>
 /// <param name="Id">The time at which the run began, and its cluster.</param>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Seconds;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>Seconds as charts want them and as they take little room: a column a figure, aligned with <paramref name="At"/>.</summary>
 /// <param name="Step">

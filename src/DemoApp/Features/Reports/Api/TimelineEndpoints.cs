@@ -3,12 +3,14 @@ using System.Text.Json;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 
-namespace DemoApp.Features.Reports;
+namespace DemoApp.Features.Reports.Api;
 
 /// <summary>
 /// The axis for the charts. Not on the feed: a chart is for the few consoles that are looked at, and the feed goes to everyone in the

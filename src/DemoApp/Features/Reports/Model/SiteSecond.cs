@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
-using DemoApp.Features.Reports.Requests;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Seconds;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>One second of one site.</summary>
 /// <param name="P50">Milliseconds; null without a request.</param>

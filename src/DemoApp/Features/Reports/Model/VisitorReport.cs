@@ -1,7 +1,7 @@
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Documents;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>What the built-in visitor measured in one cluster during a run, in whole seconds.</summary>
 /// <param name="Downtime">The total time in which it got 500 or 504.</param>

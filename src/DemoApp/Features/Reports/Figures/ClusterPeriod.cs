@@ -1,7 +1,9 @@
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>A cluster between two events. Bands and figures are both computed from these periods, so that they agree.</summary>
 /// <param name="From">Seconds since 1970, as is <paramref name="To"/>.</param>

@@ -1,3 +1,5 @@
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
@@ -5,7 +7,7 @@ using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
 using Microsoft.AspNetCore.Mvc;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Api;
 
 /// <summary>The report over HTTP, in five forms, and as a page. Reading is everyone's.</summary>
 internal static class ReportEndpoints

@@ -2,12 +2,14 @@ using System.Collections.Immutable;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>Puts a run's record together from what is remembered. Asks no cluster and no database.</summary>
 internal sealed class ReportBuilder(

@@ -5,7 +5,7 @@ using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Guidance;
 
-namespace DemoApp.Features.Reports.Events;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>What a line of the timeline is about.</summary>
 internal enum EventKind

@@ -1,8 +1,8 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>Finds break, 500, 504, back and repaired among the events of an incident: each once, and in this order.</summary>
 internal sealed class ReportMarks

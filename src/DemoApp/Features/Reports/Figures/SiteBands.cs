@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>How a cluster's shop and database did over time. Every timeline draws these, live and in a report.</summary>
 /// <param name="Site">The cluster's name.</param>

@@ -1,10 +1,11 @@
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Platform;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Targets;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Api;
 
 /// <summary>Chooses what /replay plays: the run that was asked for, else the latest outage, else the sample.</summary>
 internal static class ReplayEndpoint

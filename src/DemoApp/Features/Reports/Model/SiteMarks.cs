@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 
-namespace DemoApp.Features.Reports.Runs;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>When what was first seen of one site in a run. Null: not seen.</summary>
 internal sealed record SiteMarks

@@ -1,8 +1,8 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Events;
 
 /// <summary>
 /// Words events for display. Pages call a database that refuses connections "Down", but the API keeps its value "Refused".

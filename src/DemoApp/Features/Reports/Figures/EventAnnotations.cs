@@ -3,10 +3,11 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
+using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Redis;
 
-namespace DemoApp.Features.Reports.Documents;
+namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>
 /// Adds what follows from a series of events, so that the browser needs no copy of the rules. It is derived on every read and never

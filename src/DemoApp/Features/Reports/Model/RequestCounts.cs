@@ -1,4 +1,4 @@
-namespace DemoApp.Features.Reports.Requests;
+namespace DemoApp.Features.Reports.Model;
 
 /// <summary>Requests of a site by what they got.</summary>
 /// <param name="Refused">500.</param>
