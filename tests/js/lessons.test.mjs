@@ -62,7 +62,7 @@ test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
   };
   const figures = (change) =>
     endingFigures({ ...report, ...change }, { cluster: "a", beganAt: iso(10) })?.map(({ text, label }) => `${text} ${label}`);
-  assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 of 800 writes lost, 1 still missing"]);
+  assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 writes lost, 1 still missing"]);
   assert.deepEqual(figures({ writes: null, sites: [{ site: "a", requests: { total: 0 } }] }), ["1 min 24 s shop downtime"]);
   assert.equal(figures({ endedAt: iso(9) }), undefined);
 });

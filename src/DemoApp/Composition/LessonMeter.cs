@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Reports;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
@@ -12,10 +12,10 @@ using DemoApp.Redis;
 namespace DemoApp.Composition;
 
 /// <summary>Measures a lesson with the real shop and the reports.</summary>
-internal sealed class LessonMeter(ShopStore shop, TestdbSites sites, RunBook runs, ReportShelf reports, ReportOptions options)
-    : ILessonMeter
+internal sealed class LessonMeter(
+    ShopStore shop, TestdbSites sites, RunBook runs, ReportShelf reports, ReportWriter writer, ReportOptions options) : ILessonMeter
 {
-    public bool IsBetweenRuns => runs is { Current: null, IsVerified: true };
+    public bool IsBetweenRuns => runs is { Current: null, IsVerified: true } && !writer.IsWaitingForReplicas;
 
     public async Task<bool> VisitAsync(string cluster, CancellationToken ct)
     {
@@ -71,6 +71,7 @@ internal sealed class LessonMeter(ShopStore shop, TestdbSites sites, RunBook run
         return new(report.Id, report.BeganAt, Downtime(own), requests.Total, requests.Refused500 + requests.Silent504)
         {
             MaxDowntimeSeconds = report.Sites.Max(Downtime),
+            IsIncomplete = report.Replicas?.Incomplete > 0,
         };
 
         // The visitor asks once a second, so it may miss a takeover that the probes saw, and that the timeline shows.
@@ -78,7 +79,7 @@ internal sealed class LessonMeter(ShopStore shop, TestdbSites sites, RunBook run
         {
             var route = report.Start.First(start => start.Name == site.Site).Values.GetValueOrDefault(EventKind.Route, TestdbRoute.Own);
             var hasLostItsDatabase = route == TestdbRoute.Own && site.Times.StoppedAt is not null;
-            return Math.Max((long)Math.Round(ReportHeadline.Downtime(site) ?? 0), hasLostItsDatabase ? 1 : 0);
+            return Math.Max((long)Math.Round(ReportFigures.Downtime(site) ?? 0), hasLostItsDatabase ? 1 : 0);
         }
     }
 }

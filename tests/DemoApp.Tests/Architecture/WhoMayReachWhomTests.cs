@@ -2,6 +2,7 @@ using System.Reflection;
 using DemoApp.Common;
 using DemoApp.Features.Operations;
 using DemoApp.Features.Operations.Engine;
+using DemoApp.Features.Reports;
 using DemoApp.Features.Shop;
 using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
@@ -60,6 +61,7 @@ public sealed class WhoMayReachWhomTests
     [Theory]
     [InlineData(typeof(OperationServices), "Api Kinds Engine Storage Model")]
     [InlineData(typeof(TalkServices), "Api Guidance Lessons Stories Setup")]
+    [InlineData(typeof(TimelineServices), "Api Pages Documents Storage Findings Figures Seconds Runs Requests Events Model")]
     public void Folders_OfAFeature_UseOnlyThoseToTheirRight(Type entryPoint, string order)
     {
         var layers = order.Split(' ');

@@ -696,6 +696,7 @@ export interface components {
             fresh: components["schemas"]["OutcomeCounts"];
             outcomes: components["schemas"]["OutcomeCounts"];
             refreshSeconds: number;
+            replicas: number;
             sites: components["schemas"]["SiteOutcomes"][];
             readonly stale: number;
             staleOutcomes: components["schemas"]["OutcomeCounts"];
@@ -772,6 +773,7 @@ export interface components {
         };
         ClusterStart: {
             diagnosis?: components["schemas"]["ClusterDiagnosis"] | null;
+            facts?: components["schemas"]["RecordedFacts"] | null;
             health: components["schemas"]["Health"];
             lesson?: (string & components["schemas"]["Lesson"]) | null;
             name: string;
@@ -1188,6 +1190,7 @@ export interface components {
             outdated: boolean;
             readonly packetsDropped?: boolean | null;
             parent?: string | null;
+            report?: string | null;
             readonly result?: string | null;
             rollbackError?: string | null;
             rollingBack?: boolean;
@@ -1260,6 +1263,34 @@ export interface components {
             name: string;
             price: number;
         };
+        RecordedFacts: {
+            arePodsVisible: boolean;
+            database: components["schemas"]["TestdbStatus"];
+            faults: string[];
+            hasAccessProblem: boolean;
+            hasKubernetes: boolean;
+            isBlocked: boolean;
+            isCurrent: boolean;
+            isFederated: boolean;
+            isListed: boolean;
+            nodes: number;
+            pods: components["schemas"]["RecordedPod"][];
+            rec?: components["schemas"]["RecordedRec"] | null;
+            route: string;
+            shop: components["schemas"]["TestdbStatus"];
+            wasLeftBroken: boolean;
+        };
+        RecordedPod: {
+            name: string;
+            ready: string;
+            revision?: string | null;
+            status: string;
+        };
+        RecordedRec: {
+            isRecoveryRequested: boolean;
+            name: string;
+            state?: string | null;
+        };
         RecSnapshot: {
             clusterRecovery?: boolean;
             createdAt?: string | null;
@@ -1272,6 +1303,10 @@ export interface components {
             seconds: number;
         };
         RepairNeed: "None" | "Unknown" | "Needed";
+        ReplicasReport: {
+            incomplete: number;
+            total: number;
+        };
         Report: {
             applications: components["schemas"]["ApplicationView"][];
             bands?: components["schemas"]["SiteBands"][] | null;
@@ -1291,6 +1326,7 @@ export interface components {
             mode: string;
             operations: components["schemas"]["OperationReport"][];
             outageAtStart?: components["schemas"]["OutageStatus"] | null;
+            replicas?: components["schemas"]["ReplicasReport"] | null;
             seconds: components["schemas"]["SecondColumns"];
             sites: components["schemas"]["SiteReport"][];
             start: components["schemas"]["ClusterStart"][];
@@ -1406,6 +1442,7 @@ export interface components {
             site: string;
         };
         SiteReport: {
+            headline?: components["schemas"]["HeadlineFigures"] | null;
             p50Ms?: number | null;
             p99Ms?: number | null;
             requests: components["schemas"]["RequestsReport"];
@@ -1571,6 +1608,9 @@ export interface components {
                 [key: string]: components["schemas"]["ClusterDiagnosis"];
             } | null;
             diagnosis?: string | null;
+            facts?: {
+                [key: string]: components["schemas"]["RecordedFacts"];
+            } | null;
             health?: (string & components["schemas"]["Health"]) | null;
             kind: components["schemas"]["EventKind"];
             label?: string | null;

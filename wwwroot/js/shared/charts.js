@@ -1,8 +1,9 @@
 // @ts-check
 // The console's live charts. They poll the timeline only while they are visible.
+import { askAudience } from "./audience.js";
 import { createPlots } from "./chart-plots.js";
 import { createChartTable } from "./chart-table.js";
-import { el, loadStyle } from "./dom.js";
+import { el, loadStyle, setNotice } from "./dom.js";
 import { asset } from "./root.js";
 import { pollWhileVisible } from "./visible-poll.js";
 
@@ -16,11 +17,12 @@ export function createCharts(timeline) {
   const span = el("select", { id: "chart-span" }, ...MINUTES.map((minutes) => el("option", { value: minutes }, `${minutes} min`)));
   const legend = el("p.legend.small", {}, ...Object.entries(LEGEND).map(([key, text]) => el("span.key", { data: { key } }, text)));
   const host = el("div"), table = createChartTable("Requests, latency and replication lag, 10 seconds per row");
+  const scope = el("p.soft.small");
   const details = el("details.chart-details", {}, el("summary", {}, "Show as a table"), table.element);
   const element = el("section.charts", { "aria-labelledby": "charts-title" },
     el("div.charts-head", {}, el("h2", { id: "charts-title" }, "Charts"), legend, el("label.small.soft", {}, "Last ", span)),
     el("p.soft.small", {}, "The built-in visitor checks every second what a request to the shop would get. It is not an attendee."),
-    host, details);
+    scope, host, details);
   /** @type {Awaited<ReturnType<typeof timeline.read>>} */
   let latest = null;
   /** @type {ReturnType<typeof createPlots> | null | undefined} */
@@ -51,6 +53,8 @@ export function createCharts(timeline) {
   span.addEventListener("change", () => draw(true));
   pollWhileVisible(element, async () => {
     latest = await timeline.read() ?? latest;
+    const replicas = (await askAudience())?.replicas ?? 1;
+    setNotice(scope, replicas > 1 ? `These charts cover 1 of ${replicas} replicas. The report has the requests of all.` : "");
     if (plots === undefined && latest !== null) await createPlotsOrNote(latest.data.sites.map(({ site }) => site));
     draw(performance.now() - tableShownAt > TABLE_REFRESH_MS);
   }, POLL_MS);

@@ -17,9 +17,13 @@ export function endingFigures(report, { cluster, beganAt }) {
   const { total, refused500, silent504 } = site.requests, { writes } = report;
   const figures = [{ text: downtimeOf(report, site), label: "shop downtime", isMain: true }];
   if (total > 0) figures.push({ text: count(refused500 + silent504), label: `of ${count(total)} requests failed`, isMain: false });
+  // An outage can also lose earlier writes, so their total covers a longer time than that of the requests, and is not shown.
   if (writes?.total) {
     const missing = writes.notHere > 0 ? `, ${count(writes.notHere)} still missing` : "";
-    figures.push({ text: count(writes.lost), label: `of ${count(writes.total)} writes lost${missing}`, isMain: false });
+    figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}`, isMain: false });
+  }
+  if (report.replicas?.incomplete) {
+    figures.push({ text: count(report.replicas.incomplete), label: `of ${report.replicas.total} replicas not fully counted`, isMain: false });
   }
   return figures;
 }

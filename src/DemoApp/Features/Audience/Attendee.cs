@@ -12,6 +12,8 @@ internal sealed class Attendee
     private ImmutableArray<WriteRecord> records = [];
     private AttendeeOutcome? last;
 
+    public string Id { get; init; } = "";
+
     public AttendeeOutcome? Last => Volatile.Read(ref last);
 
     public ImmutableArray<WriteRecord> Records

@@ -70,7 +70,7 @@ internal sealed class AttendeeRoster(AudienceOptions options, TimeProvider time)
                 Volatile.Write(ref young, NewGeneration());
                 places = 0;
             }
-            var attendee = old.TryGetValue(id, out var back) ? back : new Attendee();
+            var attendee = old.TryGetValue(id, out var back) ? back : new Attendee { Id = id };
             young[id] = attendee;
             places++;
             return attendee;

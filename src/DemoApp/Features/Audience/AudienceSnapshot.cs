@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace DemoApp.Features.Audience;
 
-/// <summary>The audience at one moment, for the room and the report. Of this process: replicas add up.</summary>
+/// <summary>The audience at one moment, for the room and the report. It covers only this replica.</summary>
 /// <param name="Attendees">Remembered now.</param>
 /// <param name="Outcomes">Of every attendee's last request.</param>
 /// <param name="Sites">The same by the site of that request.</param>

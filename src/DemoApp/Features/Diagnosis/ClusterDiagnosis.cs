@@ -79,8 +79,7 @@ internal sealed record ClusterDiagnosis(
     /// <summary>Diagnoses the cluster from its present symptoms alone, for callers from whom the cause is hidden.</summary>
     public ClusterDiagnosis WithoutCause()
     {
-        var rec = Facts.Rec is null ? null : Facts.Rec with { ClusterRecovery = false };
-        var symptoms = Facts with { Rec = rec, Faults = [], IsBlocked = false, WasLeftBroken = false };
+        var symptoms = Facts.WithoutCause();
         var began = Incident?.BeganAt ?? default;
         return Next(null, symptoms, began).Resume(ClusterIncident.Begin(symptoms, began), DateTimeOffset.MaxValue) with { Failure = null };
     }

@@ -23,7 +23,10 @@ internal static class AudienceEndpoints
         var shown = latest.Take(Math.Clamp(tiles ?? 0, 0, MostTiles)).ToArray();
         return TypedResults.Ok(new AudienceAnswer(
             now.At, now.Attendees, now.Outcomes, now.Sites, now.Writes, [.. shown.Select(tile => tile.Outcome)],
-            [.. shown.Select(tile => tile.IsStale)], Count(isStale: true), Count(isStale: false), refresh.Seconds));
+            [.. shown.Select(tile => tile.IsStale)], Count(isStale: true), Count(isStale: false), refresh.Seconds)
+        {
+            Replicas = audience.Replicas,
+        });
 
         OutcomeCounts Count(bool isStale) =>
             latest.Where(one => one.IsStale == isStale).Aggregate(default(OutcomeCounts), (counts, one) => counts.With(one.Outcome));
@@ -47,6 +50,9 @@ internal sealed record AudienceAnswer(
     DateTimeOffset At, int Attendees, OutcomeCounts Outcomes, ImmutableArray<SiteOutcomes> Sites, WriteCounts Writes,
     ImmutableArray<Outcome> Tiles, ImmutableArray<bool> StaleTiles, OutcomeCounts StaleOutcomes, OutcomeCounts Fresh, int RefreshSeconds)
 {
+    /// <summary>How many replicas share their reports. The figures here cover only the one that answered.</summary>
+    public int Replicas { get; init; }
+
     /// <summary>The number of attendees who have not refreshed since their shop's state changed.</summary>
     public int Stale => StaleOutcomes.Ok + StaleOutcomes.Refused + StaleOutcomes.Silent + StaleOutcomes.Other;
 }

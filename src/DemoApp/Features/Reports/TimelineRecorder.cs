@@ -26,10 +26,12 @@ internal sealed class TimelineRecorder(
         return base.StartAsync(cancellationToken);
     }
 
-    public override Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken cancellationToken)
     {
         requests.Turned -= RecordResponse;
-        return base.StopAsync(cancellationToken);
+        await base.StopAsync(cancellationToken);
+        // The last requests are in a second that is still open.
+        seconds.Close(time.GetUtcNow(), runs.Add, new(canceled: true));
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -67,12 +69,12 @@ internal sealed class TimelineRecorder(
         clusters = changed.Clusters;
         foreach (var cluster in clusters)
         {
-            log.SetBaseline(cluster.Name, ClusterValues.Of(cluster));
+            log.SetBaseline(ClusterValues.Record(cluster));
         }
 
         foreach (var (before, after) in changed.Changes)
         {
-            foreach (var entry in ClusterEvents.Between(after.Name, ClusterValues.Of(before), ClusterValues.Of(after), changed.At))
+            foreach (var entry in ClusterEvents.Between(ClusterValues.Record(before), ClusterValues.Record(after), changed.At))
             {
                 log.Add(entry);
             }
@@ -123,6 +125,5 @@ internal sealed class TimelineRecorder(
     }
 
     private static IEnumerable<ClusterStart> AsRunStart(ImmutableArray<ClusterView> views) =>
-        views.OrderBy(view => view.Name, StringComparer.Ordinal)
-            .Select(view => new ClusterStart(view.Name, ClusterValues.Of(view)) { Health = view.Health });
+        views.OrderBy(view => view.Name, StringComparer.Ordinal).Select(ClusterValues.Record);
 }

@@ -1,4 +1,5 @@
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Reports.Api;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
@@ -46,7 +47,9 @@ internal static class TimelineServices
             _ => new NoKeeper(),
         });
         services.AddSingleton<ReportShelf>();
+        services.AddSingleton<ReplicaRegistry>();
         services.AddSingleton<ReportWriter>();
+        services.AddSingleton<IOperationController, ReportLinkController>();
         services.AddSingleton<FindingRounds>();
         services.AddSingleton<FindingService>();
         services.AddHostedService(s => s.GetRequiredService<ReportWriter>());

@@ -8,7 +8,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Storage;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Diagnosis;
@@ -93,7 +93,12 @@ public sealed class ScenarioTests
     [Fact]
     public void BrowserTests_HaveTheCurrentDiagnoses()
     {
-        var lines = Reports.Select(report => JsonSerializer.Serialize(
+        var withoutFacts = Reports.Select(report => report with
+        {
+            Start = [.. report.Start.Select(cluster => cluster with { Facts = null })],
+            Events = [.. report.Events.Select(change => change with { Facts = null })],
+        });
+        var lines = withoutFacts.Select(report => JsonSerializer.Serialize(
             new { report.Id, report.BeganAt, report.Start, report.OutageAtStart, report.Operations, report.Events, report.Bands },
             LiveMessage.Options));
         if (Environment.GetEnvironmentVariable("REWRITE_TRANSCRIPTS") == "1")
@@ -131,11 +136,11 @@ public sealed class ScenarioTests
                 Values(words[1], words[2..]).Select(value => new TimelineEvent(0, times[0], value.Key, words[1], "", value.Value)));
         }
 
-        return EventAnnotations.Add(new Report(
+        return EventAnnotations.Add(LegacyFacts.AddTo(new Report(
             lines[0][0], "lab", "ended", Zero, null, null, "", null, [], null, [.. operations], [Start("a", lines[0][1..]), Start("b", [])],
             [.. events.OrderBy(change => change.At).Select((change, index) => change with { Sequence = index + 1 })],
             SecondColumns.Of(
-                ["a", "b"], [.. Enumerable.Range(0, 600).Select(n => new Second(Zero.ToUnixTimeSeconds() + n, [default, default]))])));
+                ["a", "b"], [.. Enumerable.Range(0, 600).Select(n => new Second(Zero.ToUnixTimeSeconds() + n, [default, default]))]))));
     }
 
     private static ClusterStart Start(string name, string[] differences) => new(

@@ -1,3 +1,4 @@
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
 using DemoApp.Features.Reports.Storage;

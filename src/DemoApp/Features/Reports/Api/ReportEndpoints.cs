@@ -34,7 +34,7 @@ internal static class ReportEndpoints
         }).WithSummary("Lists the saved runs, newest first.");
 
         app.MapGet("/report", async (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options) =>
-            await PageAsync(http, shelf, await shelf.CurrentAsync(http.RequestAborted), NoRun(runs), options)).ExcludeFromDescription();
+            await PageAsync(http, shelf, await FindOutageAsync(shelf, http.RequestAborted), NoRun(runs), options)).ExcludeFromDescription();
         app.MapGet("/report/{id}", async (HttpContext http, ReportShelf shelf, [FromServices] ReportOptions options, string id) =>
         {
             var (report, none) = await FindAsync(shelf, id, http.RequestAborted);
@@ -86,6 +86,13 @@ internal static class ReportEndpoints
         return new HtmlResult(
             ReportPage.Create(report is null ? new ReportPageModel(none, options.Mode, kept) : new ReportPageModel(report, kept)),
             report is null && http.Request.RouteValues.ContainsKey("id") ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
+    }
+
+    /// <summary>Whoever opens the page after the lessons wants the outage. The page lists the lessons' reports too.</summary>
+    private static async Task<Report?> FindOutageAsync(ReportShelf shelf, CancellationToken ct)
+    {
+        var latest = await shelf.CurrentAsync(ct);
+        return latest?.Lesson is null ? latest : await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
     }
 
     private static string NoRun(RunBook runs) => runs.IsVerified

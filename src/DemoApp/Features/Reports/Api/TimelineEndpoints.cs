@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 
 namespace DemoApp.Features.Reports.Api;
@@ -64,8 +62,8 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
         }
 
         var columns = SecondColumns.Of(names, seconds.Between((now - BandLength).ToUnixTimeSeconds()));
-        var (from, to) = (Math.Max(TimeAxis.Seconds(now - BandLength), seconds.FirstRecorded ?? double.MaxValue), TimeAxis.Seconds(now));
-        return [.. columns.Sites.Select(site => SiteBands.Of(site, columns, current.Periods[site.Site].Select(Clip), default))];
+        var (from, to) = (Math.Max(UnixTime.Seconds(now - BandLength), seconds.FirstRecorded ?? double.MaxValue), UnixTime.Seconds(now));
+        return [.. columns.Sites.Select(site => BandBuilder.Of(site, columns, current.Periods[site.Site].Select(Clip), default))];
 
         ClusterPeriod Clip(ClusterPeriod period) => period with { From = Math.Max(period.From, from), To = Math.Min(period.To, to) };
     }
@@ -95,9 +93,8 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
 
     private (RecordedClusters Oldest, ImmutableArray<TimelineEvent> Events) ReadLog(bool isHidden)
     {
-        var start = events.GetBaseline().Select(cluster => new ClusterStart(cluster.Key, cluster.Value))
-            .Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster);
-        ImmutableArray<TimelineEvent> kept = [.. events.After(0).Where(e => !(isHidden && HiddenReport.TellsCause(e)))];
+        var start = events.GetBaseline().Values.Select(cluster => isHidden ? HiddenReport.WithoutCause(cluster) : cluster);
+        var kept = isHidden ? HiddenReport.WithoutCause(events.After(0)) : events.After(0);
         return (new(start, kept.FirstOrDefault()?.At ?? time.GetUtcNow()), kept);
     }
 

@@ -7,7 +7,7 @@ namespace DemoApp.Features.Reports.Documents;
 /// <summary>Lays the bands of a report out on its time axis.</summary>
 internal sealed class ReportBands(Report report, TimeAxis axis)
 {
-    private readonly Dictionary<string, SiteBands> bands = SiteBands.Of(report).ToDictionary(site => site.Site);
+    private readonly Dictionary<string, SiteBands> bands = BandBuilder.Of(report).ToDictionary(site => site.Site);
 
     /// <summary>Starts with the clusters that broke. The others get only their shop's band, if it was measured.</summary>
     public IEnumerable<Band> All()
@@ -52,7 +52,7 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
     {
         var periods = ClusterPeriod.List(report, site.Site).Where(period => period.ReadyPods is not null).ToArray();
         var withQuorum = periods.Where(period => period.Cluster.Nodes.Quorum == true).Select(period => Ready(period.Cluster)).ToHashSet();
-        return [.. SiteBands.Observe(report.Seconds, periods, Ready)
+        return [.. BandBuilder.Observe(report.Seconds, periods, Ready)
             .Select(span => Segment(span, withQuorum.Contains(span.State) ? "ok" : "refused", span.State))];
 
         static string Ready(ClusterDiagnosis cluster) => $"{cluster.Nodes.Ready} ready";
@@ -61,8 +61,8 @@ internal sealed class ReportBands(Report report, TimeAxis axis)
     private BandSegment Segment(StateSpan span, string style, string word)
     {
         // The visitor's whole seconds can reach beyond the run, but a failure that it measured in the run cannot.
-        var end = report.EndedAt is { } ended ? TimeAxis.Seconds(ended) : span.To;
-        var inRun = Math.Min(span.To, end) - Math.Max(span.From, TimeAxis.Seconds(report.BeganAt));
+        var end = report.EndedAt is { } ended ? UnixTime.Seconds(ended) : span.To;
+        var inRun = Math.Min(span.To, end) - Math.Max(span.From, UnixTime.Seconds(report.BeganAt));
         var seconds = style != "ok" && inRun > 0 ? inRun : span.To - span.From;
         return new(style, word, axis.Share(span.From), axis.Share(span.To) - axis.Share(span.From), ReportWords.WholeSeconds(seconds));
     }

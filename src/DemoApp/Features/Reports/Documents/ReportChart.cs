@@ -142,7 +142,7 @@ internal sealed class ReportChart(Report report, TimeAxis axis, ReportBands band
     private ImmutableArray<(string Word, double Place)> Marks(string site) =>
     [
         .. report.Events.Where(change => change.Cluster == site)
-            .SelectMany(change => change.Marks ?? [], (change, word) => (word, Share(TimeAxis.Seconds(change.At)) / 100)),
+            .SelectMany(change => change.Marks ?? [], (change, word) => (word, Share(UnixTime.Seconds(change.At)) / 100)),
     ];
 }
 

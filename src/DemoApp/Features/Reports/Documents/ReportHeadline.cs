@@ -1,8 +1,8 @@
 using System.Globalization;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Redis;
+using static DemoApp.Features.Reports.Figures.ReportFigures;
 
 namespace DemoApp.Features.Reports.Documents;
 
@@ -18,35 +18,38 @@ internal static class ReportHeadline
     };
 
     /// <summary>For example "The shop in demo-clustera was down for 53 s; no acknowledged write was lost."</summary>
-    public static string Sentence(Report report) => HasLostContact(report)
-        ? $"{Impact(report)}; {Writes(report)}. DemoApp also lost every API server, so its own network may have failed."
-        : $"{Impact(report)}; {Writes(report)}.";
-
-    /// <summary>Returns the durations that the bands show, and the lost writes. Null only for a report without clusters.</summary>
-    public static HeadlineFigures? Measure(Report report)
+    public static string Sentence(Report report)
     {
-        if ((ShopsDown(report).FirstOrDefault() ?? FindSubject(report)) is not { } site)
-        {
-            return null;
-        }
-        // A network partition also silences a database beside ready pods, but those pods never left.
-        var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
-        return new(
-            site.Site, Downtime(site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
-            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.Writes?.Lost);
-
-        double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
+        var lostContact = HasLostContact(report) ? " DemoApp also lost every API server, so its own network may have failed." : "";
+        var incomplete = report.Replicas is { Incomplete: > 0 } replicas
+            ? $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes." : "";
+        return $"{Impact(report)}; {Writes(report)}.{lostContact}{incomplete}";
     }
 
     /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>
     public static IEnumerable<Figure> Figures(Report report)
     {
-        if (Measure(report) is not { } figures)
+        var subjects = Subjects(report);
+        foreach (var site in subjects)
         {
-            yield break;
+            foreach (var figure in Durations(report, site))
+            {
+                yield return subjects.Length == 1 ? figure : figure with { Name = $"{figure.Name} in {site.Site}" };
+            }
         }
+        if (subjects.Length > 0)
+        {
+            yield return new(
+                "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
+                IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", report.Writes is not null);
+        }
+    }
+
+    private static IEnumerable<Figure> Durations(Report report, SiteReport site)
+    {
+        var figures = Measure(report, site);
         var shop = figures.ShopDowntimeSeconds;
-        yield return report.Sites.First(site => site.Site == figures.Cluster).Visitor switch
+        yield return site.Visitor switch
         {
             // Only an attendee's requests measured the shop in earlier releases.
             null => new("Shop downtime", ReportWords.Duration(shop), ReportWords.DowntimeSpan, shop is not null),
@@ -62,16 +65,10 @@ internal static class ReportHeadline
         {
             yield return Figure.Duration("Pods back, database not", figures.PodsBackSeconds, "all pods ready, database still out");
         }
-        yield return new(
-            "Acknowledged writes lost", figures.WritesLost?.ToString(CultureInfo.InvariantCulture) ?? "no writes",
-            IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", figures.WritesLost is not null);
     }
 
     private static bool HasLostContact(Report report) => !report.Sites.IsEmpty && report.Sites.All(site => site.Times.StoppedAt is not null
         && report.Events.Any(change => change is { Kind: EventKind.Reach, Value: "no" } && change.Cluster == site.Site));
-
-    private static double DatabaseDowntime(Report report, SiteReport site) =>
-        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));
 
     private static string Impact(Report report)
     {
@@ -119,22 +116,6 @@ internal static class ReportHeadline
         _ => "no acknowledged write was lost",
     };
 
-    /// <summary>The visitor measures once a second, so an attendee's error may be the only sign of a shorter outage.</summary>
-    private static SiteReport[] ShopsDown(Report report) =>
-    [
-        .. report.Sites.Where(site => site.Visitor?.Downtime > 0 || site.Times.FirstFailureAt is not null)
-            .OrderBy(site => site.Times.BrokenAt ?? DateTimeOffset.MaxValue),
-    ];
-
-    private static SiteReport[] DatabasesDown(Report report) => [.. report.Sites.Where(site => site.Times.StoppedAt is not null)];
-
-    public static double? Downtime(SiteReport site) => site.Visitor switch
-    {
-        null => site.Seconds.Unserved,
-        { Downtime: 0 } => site.Times.FirstFailureAt is null ? 0 : 1,
-        var visitor => visitor.Downtime,
-    };
-
     private static bool IsShopStillDown(SiteReport site) => site.Visitor is { Downtime: > 0 } visitor
         ? visitor.IsFailing : site.Times is { BackAt: null, StoppedAt: not null, RepairedAt: null };
 
@@ -142,26 +123,8 @@ internal static class ReportHeadline
 
     private static string Subject(Report report) => FindSubject(report)?.Site ?? report.Start.FirstOrDefault()?.Name ?? "testdb";
 
-    /// <summary>A fault or a scaling may break nothing. The report is then about the cluster in which it happened.</summary>
-    private static SiteReport? FindSubject(Report report)
-    {
-        var cluster = report.Events.FirstOrDefault(change => change.At >= report.BeganAt && change.Cluster is not null)?.Cluster;
-        return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
-    }
-
     private static string Names(SiteReport[] sites) => Wording.List(sites.Select(site => site.Site));
 }
-
-/// <summary>The figures at the top of the report's page.</summary>
-/// <param name="Cluster">The cluster that they are about: the first whose shop failed, or else the one in which the run began.</param>
-/// <param name="ShopDowntimeSeconds">How long its shop answered with errors. Null if an old report did not measure that.</param>
-/// <param name="DatabaseDowntimeSeconds">How long its own database refused connections or was silent.</param>
-/// <param name="NoPodReadySeconds">How long none of its database pods was ready.</param>
-/// <param name="PodsBackSeconds">How long all pods were ready again while the database was still down.</param>
-/// <param name="WritesLost">How many acknowledged writes of attendees were lost. Null if they made none.</param>
-internal sealed record HeadlineFigures(
-    string Cluster, double? ShopDowntimeSeconds, double DatabaseDowntimeSeconds, double NoPodReadySeconds, double PodsBackSeconds,
-    long? WritesLost);
 
 /// <param name="Meaning">What was measured.</param>
 internal sealed record Figure(string Name, string Value, string Meaning, bool IsMeasured)

@@ -1,3 +1,4 @@
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -35,7 +36,7 @@ internal static class ReportTable
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }
-        if (ReportHeadline.Measure(report) is { Cluster: var cluster } figures)
+        if (ReportFigures.Measure(report) is { Cluster: var cluster } figures)
         {
             yield return new("headline", cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds);
             yield return new("headline", cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds);

@@ -15,7 +15,7 @@ public sealed class TimeAxis
     {
         var seconds = report.Seconds;
         (From, Length) = (seconds.At[0], Math.Max(1, seconds.At[^1] + seconds.Step - seconds.At[0]));
-        began = Seconds(report.BeganAt);
+        began = UnixTime.Seconds(report.BeganAt);
     }
 
     /// <summary>The start, in seconds since 1970.</summary>
@@ -34,8 +34,6 @@ public sealed class TimeAxis
             }
         }
     }
-
-    internal static double Seconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds() / 1000d;
 
     internal double Share(double at) => Math.Clamp((at - From) * 100 / Length, 0, 100);
 

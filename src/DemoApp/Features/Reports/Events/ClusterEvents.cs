@@ -7,6 +7,19 @@ namespace DemoApp.Features.Reports.Events;
 /// <summary>What changed between two observations of a cluster. Pure.</summary>
 internal static class ClusterEvents
 {
+    /// <summary>Every event of one observation has its facts, because a hidden cause removes some of the events.</summary>
+    public static IEnumerable<TimelineEvent> Between(ClusterStart before, ClusterStart after, DateTimeOffset at)
+    {
+        var events = Between(after.Name, before.Values, after.Values, at).ToList();
+        // Some facts have no kind of event, such as a route's status. A new kind would break the generated clients of earlier releases.
+        if (events.Count == 0 && !after.Facts!.IsSameAs(before.Facts!))
+        {
+            var state = after.Values[EventKind.State];
+            events.Add(new(0, at, EventKind.State, after.Name, $"still {state}", state));
+        }
+        return events.Select(change => change with { Facts = new Dictionary<string, RecordedFacts> { [after.Name] = after.Facts! } });
+    }
+
     public static IEnumerable<TimelineEvent> Between(
         string cluster, ImmutableSortedDictionary<EventKind, string> before, ImmutableSortedDictionary<EventKind, string> after,
         DateTimeOffset at)

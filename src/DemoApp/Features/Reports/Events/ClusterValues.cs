@@ -12,7 +12,10 @@ internal static class ClusterValues
 {
     public const string None = "none";
 
-    private const string NoState = "no state yet";
+    public const string NoState = "no state yet";
+
+    public static ClusterStart Record(ClusterView cluster) =>
+        new(cluster.Name, Of(cluster)) { Health = cluster.Health, Facts = RecordedFacts.From(cluster.Diagnosis.Facts) };
 
     public static ImmutableSortedDictionary<EventKind, string> Of(ClusterView cluster) => new Dictionary<EventKind, string>
     {
@@ -33,34 +36,6 @@ internal static class ClusterValues
 
     /// <summary>The lines of a value that is a list.</summary>
     public static string[] LinesOf(string value) => value == None ? [] : value.Split('\n');
-
-    /// <summary>The cells of each line of a value that is a table.</summary>
-    public static IEnumerable<string[]> Rows(string value) => LinesOf(value).Select(line => line.Split(' '));
-
-    /// <summary>Labels are not recorded. Only database pods belong to a StatefulSet, so only their names end in an ordinal.</summary>
-    public static IEnumerable<PodSnapshot> PodsOf(IReadOnlyDictionary<EventKind, string>? values) =>
-        Rows(values?.GetValueOrDefault(EventKind.Pods) ?? None).Where(row => row.Length > 2)
-            .Select(row => new PodSnapshot(row[0], row[1], row[2], "", "", null) { IsNode = OrdinalOf(row[0]) is not null });
-
-    public static int? OrdinalOf(string pod) =>
-        pod.Split('-')[^1] is { Length: <= 2 } suffix && int.TryParse(suffix, CultureInfo.InvariantCulture, out var ordinal)
-            ? ordinal : null;
-
-    public static RecSnapshot? RecOf(string name, IReadOnlyDictionary<EventKind, string>? values)
-    {
-        if (values is null || !values.TryGetValue(EventKind.Rec, out var state) || state == None)
-        {
-            return null;
-        }
-
-        return new(name, state == NoState ? null : state, null, values.GetValueOrDefault(EventKind.Recovery) == "true");
-    }
-
-    public static TestdbStatus DatabaseOf(IReadOnlyDictionary<EventKind, string>? values) =>
-        ParseStatus(values?.GetValueOrDefault(EventKind.Database));
-
-    public static TestdbStatus ParseStatus(string? text) =>
-        Enum.TryParse<TestdbStatus>(text, out var status) ? status : TestdbStatus.Unknown;
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) is { Length: > 0 } text ? text : None;
 }

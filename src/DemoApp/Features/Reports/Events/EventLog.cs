@@ -13,7 +13,7 @@ internal sealed class EventLog
     private readonly Queue<TimelineEvent> events = new();
 
     /// <summary>Each cluster's values before the oldest event that is kept.</summary>
-    private readonly Dictionary<string, ImmutableSortedDictionary<EventKind, string>> baseline = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ClusterStart> baseline = new(StringComparer.Ordinal);
     private long sequence;
 
     /// <summary>Number of the last event.</summary>
@@ -27,7 +27,7 @@ internal sealed class EventLog
             events.Enqueue(next);
             if (events.Count > Kept)
             {
-                Apply(baseline, events.Dequeue());
+                AddToBaseline(events.Dequeue());
             }
             Volatile.Write(ref sequence, next.Sequence);
             return next;
@@ -44,16 +44,16 @@ internal sealed class EventLog
     }
 
     /// <summary>Records the first observation of a cluster, which is no event. Later calls for that cluster change nothing.</summary>
-    public void SetBaseline(string cluster, ImmutableSortedDictionary<EventKind, string> values)
+    public void SetBaseline(ClusterStart cluster)
     {
         lock (gate)
         {
-            baseline.TryAdd(cluster, values);
+            baseline.TryAdd(cluster.Name, cluster);
         }
     }
 
     /// <summary>Returns each cluster's values before the oldest event that is kept.</summary>
-    public IReadOnlyDictionary<string, ImmutableSortedDictionary<EventKind, string>> GetBaseline()
+    public IReadOnlyDictionary<string, ClusterStart> GetBaseline()
     {
         lock (gate)
         {
@@ -61,12 +61,11 @@ internal sealed class EventLog
         }
     }
 
-    private static void Apply(Dictionary<string, ImmutableSortedDictionary<EventKind, string>> values, TimelineEvent change)
+    private void AddToBaseline(TimelineEvent change)
     {
-        if (change is { Cluster: { } cluster, Value: { } value, Kind: not (EventKind.Attendees or EventKind.Finding) }
-            && values.TryGetValue(cluster, out var before))
+        if (change.Cluster is { } name && baseline.TryGetValue(name, out var before))
         {
-            values[cluster] = before.SetItem(change.Kind, value);
+            baseline[name] = before.After(change);
         }
     }
 }

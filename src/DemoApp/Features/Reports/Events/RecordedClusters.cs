@@ -1,25 +1,20 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Events;
 
-/// <summary>Replays recorded events through the same diagnosis that live clusters get.</summary>
+/// <summary>Replays recorded facts through the same diagnosis that live clusters get.</summary>
 internal sealed class RecordedClusters
 {
-    private const int MinNodes = 3;
-
-    private static readonly TestdbStatus[] BestFirst = [TestdbStatus.Serving, TestdbStatus.Silent, TestdbStatus.Refused];
-
-    private readonly Dictionary<string, ImmutableSortedDictionary<EventKind, string>> values;
+    private readonly Dictionary<string, ClusterStart> recorded;
     private readonly Dictionary<string, ClusterDiagnosis> diagnoses = [];
 
     public RecordedClusters(IEnumerable<ClusterStart> start, DateTimeOffset at)
     {
-        values = start.DistinctBy(cluster => cluster.Name).ToDictionary(cluster => cluster.Name, cluster => cluster.Values);
-        foreach (var name in values.Keys)
+        recorded = start.DistinctBy(cluster => cluster.Name).ToDictionary(cluster => cluster.Name);
+        foreach (var name in recorded.Keys)
         {
             Diagnose(name, at);
         }
@@ -48,76 +43,27 @@ internal sealed class RecordedClusters
 
     public IReadOnlyDictionary<string, ClusterDiagnosis> Diagnoses => diagnoses;
 
-    public ImmutableArray<ClusterStart> Current => [.. values.Keys.Select(name => this[name])];
+    public ImmutableArray<ClusterStart> Current => [.. recorded.Keys.Select(name => this[name])];
 
-    public ClusterStart this[string name] => new(name, values[name])
+    public ClusterStart this[string name] => recorded[name] with
     {
         Diagnosis = diagnoses[name],
         Health = Projections.HealthOf(diagnoses[name]),
         Lesson = Projections.LessonOf(diagnoses[name]),
     };
 
-    /// <returns>The clusters that were diagnosed again. A shop on the route group depends on the other clusters too.</returns>
+    /// <returns>The clusters that were diagnosed again.</returns>
     public string[] Apply(TimelineEvent change)
     {
-        if (change is not { Cluster: { } cluster, Value: { } value, Kind: not (EventKind.Attendees or EventKind.Finding) }
-            || !values.TryGetValue(cluster, out var before))
-        {
-            return [];
-        }
-
-        values[cluster] = before.SetItem(change.Kind, value);
-        var affected = values.Keys.Where(name => name == cluster || diagnoses[name].Facts.Route == TestdbRoute.Group).ToArray();
+        string[] affected = [.. recorded.Keys.Intersect(change.Facts?.Keys ?? [])];
         foreach (var name in affected)
         {
+            recorded[name] = recorded[name].After(change);
             Diagnose(name, change.At);
         }
-
         return affected;
     }
 
-    private void Diagnose(string name, DateTimeOffset at)
-    {
-        var (recorded, previous) = (values[name], diagnoses.GetValueOrDefault(name));
-        var route = recorded.GetValueOrDefault(EventKind.Route) ?? TestdbRoute.Own;
-        var federated = recorded.GetValueOrDefault(EventKind.Federated) ?? ClusterValues.None;
-        var faults = FaultEvents.Parse(recorded.GetValueOrDefault(EventKind.Faults));
-        var database = ClusterValues.DatabaseOf(recorded);
-        // The status of a route is not recorded. It serves while one of its databases does.
-        var behindRoute = route switch
-        {
-            TestdbRoute.Own => [database],
-            TestdbRoute.Group => values.Values.Select(ClusterValues.DatabaseOf),
-            _ => ClusterValues.Rows(federated).Select(row => ClusterValues.ParseStatus(row[^1])),
-        };
-        var facts = new ClusterFacts(
-            name, ClusterValues.RecOf(name, recorded), FindQuorum(recorded, previous), database, route,
-            BestFirst.FirstOrDefault(behindRoute.Contains))
-        {
-            HasKubernetes = recorded.GetValueOrDefault(EventKind.Reach) != ClusterValues.None,
-            IsCurrent = recorded.GetValueOrDefault(EventKind.Reach) != "no",
-            ArePodsVisible = recorded.GetValueOrDefault(EventKind.Reach) != "no",
-            IsFederated = federated != ClusterValues.None,
-            Faults = [.. faults.Select(fault => fault.Kind)],
-            IsBlocked = faults.Any(fault => fault.Blocks),
-        };
-        diagnoses[name] = ClusterDiagnosis.Next(previous, facts, at);
-    }
-
-    /// <summary>The size of a cluster is not recorded. It is odd, at least three, and shrinks only while the cluster is healthy.</summary>
-    private static Quorum FindQuorum(ImmutableSortedDictionary<EventKind, string> recorded, ClusterDiagnosis? previous)
-    {
-        var pods = ClusterValues.PodsOf(recorded).Where(pod => pod.IsNode).ToImmutableArray();
-        var sizeBefore = previous?.Nodes.Total ?? 0;
-        if (pods.IsEmpty)
-        {
-            return new(sizeBefore, pods);
-        }
-
-        var slots = pods.Max(pod => ClusterValues.OrdinalOf(pod.Name) ?? 0) + 1;
-        var size = Math.Max(MinNodes, int.IsOddInteger(slots) ? slots : slots + 1);
-        var isUp = ClusterValues.DatabaseOf(recorded) == TestdbStatus.Serving
-            && ClusterValues.RecOf("", recorded) is { IsUp: true, IsRecovering: false };
-        return new(isUp ? size : Math.Max(size, sizeBefore), pods);
-    }
+    private void Diagnose(string name, DateTimeOffset at) =>
+        diagnoses[name] = ClusterDiagnosis.Next(diagnoses.GetValueOrDefault(name), recorded[name].Facts!.ToFacts(name), at);
 }

@@ -1,5 +1,4 @@
 using DemoApp.Features.Diagnosis;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
 
@@ -16,12 +15,12 @@ internal sealed record ClusterPeriod(double From, double To, ClusterDiagnosis Cl
 
     /// <summary>Adds up the time since the run began. The recorded seconds start earlier.</summary>
     public static double Total(Report report, IEnumerable<ClusterPeriod> periods) =>
-        periods.Sum(period => Math.Max(0, period.To - Math.Max(period.From, TimeAxis.Seconds(report.BeganAt))));
+        periods.Sum(period => Math.Max(0, period.To - Math.Max(period.From, UnixTime.Seconds(report.BeganAt))));
 
     /// <summary>Lists the periods from the first recorded second to the last.</summary>
     public static IEnumerable<ClusterPeriod> List(Report report, string site)
     {
-        var from = report.Seconds.At is [var first, ..] ? first : TimeAxis.Seconds(report.BeganAt);
+        var from = report.Seconds.At is [var first, ..] ? first : UnixTime.Seconds(report.BeganAt);
         var end = report.Seconds.At is [.., var last] ? last + report.Seconds.Step : from;
         return List(RecordedClusters.AtStartOf(report), report.Events, from, end)[site];
     }
@@ -32,7 +31,7 @@ internal sealed record ClusterPeriod(double From, double To, ClusterDiagnosis Cl
         List<ClusterPeriod> periods = [];
         foreach (var change in events.Where(change => change.Value is not null))
         {
-            AddUntil(TimeAxis.Seconds(change.At));
+            AddUntil(UnixTime.Seconds(change.At));
             clusters.Apply(change);
         }
         AddUntil(end);

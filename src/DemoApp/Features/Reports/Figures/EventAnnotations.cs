@@ -28,7 +28,7 @@ internal static class EventAnnotations
             events.Add(change with { Outage = OutageAt(now) });
         }
 
-        return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable(), Bands = SiteBands.Of(report) };
+        return report with { Start = start, OutageAtStart = outageAtStart, Events = events.ToImmutable(), Bands = BandBuilder.Of(report) };
 
         OutageStatus OutageAt(DateTimeOffset at) => FindOutage(report, clusters, at);
     }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
@@ -23,17 +22,14 @@ internal sealed class ReportBuilder(
     {
         var run = end?.Run ?? page.Run;
         var until = end?.At ?? time.GetUtcNow();
-        var began = run.BeganAt.ToUnixTimeSeconds();
-        var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
-        var rows = seconds.Between(began - Before - 1, isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds());
+        var rows = RowsOf(run, end);
+        var during = rows.Where(row => IsDuring(row, run)).ToArray();
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
-        // The run's first requests may be in the row of an earlier second, which was still open.
-        var during = rows.Where(row => row.At >= began || row.ClosedAt > run.BeganAt).ToArray();
         var report = new Report(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
             run.BeganAt, end?.At, end?.How, run.Cause, run.By,
             [.. names.Select((name, n) => SiteOf(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
-            WritesBetween(page.WritesBefore, audience.Current.Writes),
+            WritesBetween(WriteLedger.Count(page.WritesBefore), audience.Current.Writes),
             [.. operations.Current.Reverse().Where(o => o.StartedAt >= run.BeganAt && o.StartedAt <= until).Select(o =>
                 new OperationReport(o.Id, o.Kind, o.Status, o.Clusters, o.By, o.StartedAt, o.FinishedAt))],
             page.Start, [.. log.After(run.FirstEvent).Where(e => e.At <= until)], SecondColumns.Of(names, rows))
@@ -41,9 +37,31 @@ internal sealed class ReportBuilder(
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
             Lesson = FindLesson(run.BeganAt)?.Id,
-            Applications = ReportApplications.Of(applications.Current, run.BeganAt, until),
+            Applications = ApplicationFigures.Of(applications.Current, run.BeganAt, until),
         };
         return page.BeforeRestart is { } earlier ? Join(earlier, WithUnseenChanges(earlier, report)) : report;
+    }
+
+    /// <summary>Returns what this process has counted itself, without the seconds that it has restored.</summary>
+    public RunShare BuildShare(RunPage page, RunEnd? end)
+    {
+        var run = page.Run;
+        var rows = RowsOf(run, end).Where(row => row.ClosedAt is not null).ToArray();
+        var sites = tallies.All.Select((tally, n) => new SiteShare(
+            tally.Site, run.Sites.GetValueOrDefault(tally.Site) ?? new(), page.Latencies[n].Buckets,
+            RequestCounts.Sum(rows.Where(row => IsDuring(row, run)).Select(row => row.Sites[n].Requests)),
+            rows.Where(row => row.Sites[n].Requests.Total > 0).ToDictionary(row => row.At, row => row.Sites[n].Requests.ToArray())));
+        var findings = log.After(run.FirstEvent).Where(change => change.Kind == EventKind.Finding);
+        return new(run.Id, run.BeganAt, end?.At, [.. sites], page.WritesBefore.ToShared(), audience.Ledger.ToShared(), [.. findings]);
+    }
+
+    /// <summary>The run's first requests may be in the row of an earlier second, which was still open.</summary>
+    private static bool IsDuring(Second row, Run run) => row.At >= run.BeganAt.ToUnixTimeSeconds() || row.ClosedAt > run.BeganAt;
+
+    private ImmutableArray<Second> RowsOf(Run run, RunEnd? end)
+    {
+        var last = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak } ? LastSecondAfter(end.At) : long.MaxValue;
+        return seconds.Between(run.BeganAt.ToUnixTimeSeconds() - Before - 1, last);
     }
 
     /// <summary>The first observation after a restart is no event, so a flag that was cleared meanwhile would stay set.</summary>
@@ -51,7 +69,7 @@ internal sealed class ReportBuilder(
     {
         var (before, after) = (RecordedClusters.AtEndOf(earlier).Current, log.GetBaseline());
         var at = later.Events.FirstOrDefault(change => change.At > earlier.EndedAt)?.At ?? later.BeganAt;
-        var unseen = before.SelectMany(cluster => ClusterEvents.Between(cluster.Name, cluster.Values, after[cluster.Name], at))
+        var unseen = before.SelectMany(cluster => ClusterEvents.Between(cluster, after[cluster.Name], at))
             .Where(change => !later.Events.Any(seen => (seen.Cluster, seen.Kind) == (change.Cluster, change.Kind)));
         return later with { Events = [.. unseen, .. later.Events] };
     }
@@ -81,8 +99,8 @@ internal sealed class ReportBuilder(
         };
     }
 
-    /// <inheritdoc cref="ReportApplications.Follow"/>
-    public Report? Follow(Report ended) => ReportApplications.Follow(ended, applications.Current, time.GetUtcNow());
+    /// <inheritdoc cref="ApplicationFigures.Follow"/>
+    public Report? Follow(Report ended) => ApplicationFigures.Follow(ended, applications.Current, time.GetUtcNow());
 
     /// <summary>The visitor's result is recorded a few seconds late, so a report that ended at the repair would end on an error.</summary>
     private long LastSecondAfter(DateTimeOffset repaired)
@@ -98,7 +116,7 @@ internal sealed class ReportBuilder(
     private static SiteReport SiteOf(string name, Run run, RunEnd? end, (long At, SiteSecond Second)[] rows, LatencyHistogram latencies)
     {
         var marks = run.Sites.GetValueOrDefault(name) ?? new SiteMarks();
-        var requests = RequestsReport.Of(rows.Aggregate(default(RequestCounts), (sum, row) => sum + row.Second.Requests));
+        var requests = RequestsReport.Of(RequestCounts.Sum(rows.Select(row => row.Second.Requests)));
         // The visit of an earlier second may have failed before the run began.
         var visits = rows.Where(row => row.At >= run.BeganAt.ToUnixTimeSeconds()).Select(row => (row.At, row.Second.Visit));
         return new(name, marks, SiteDurations.Of(marks), requests, latencies.Percentile(0.5), latencies.Percentile(0.99))

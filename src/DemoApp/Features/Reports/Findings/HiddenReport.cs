@@ -1,6 +1,6 @@
+using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Findings;
 
@@ -18,12 +18,19 @@ internal static class HiddenReport
         Operations = [],
         Sites = [.. report.Sites.Select(site => site with { Times = Observed(site.Times) })],
         Start = [.. report.Start.Select(WithoutCause)],
-        Events = [.. report.Events.Where(seen => !TellsCause(seen))],
+        Events = WithoutCause(report.Events),
     };
 
     public static ReportSummary Of(ReportSummary report) => report with { Cause = CauseOf(null), CauseLabel = CauseOf(null), By = null };
 
-    public static ClusterStart WithoutCause(ClusterStart cluster) => cluster with { Values = cluster.Values.RemoveRange(Causes) };
+    public static ClusterStart WithoutCause(ClusterStart cluster) =>
+        cluster with { Values = cluster.Values.RemoveRange(Causes), Facts = cluster.Facts?.WithoutCause() };
+
+    public static ImmutableArray<TimelineEvent> WithoutCause(IEnumerable<TimelineEvent> events) =>
+    [
+        .. events.Where(seen => !TellsCause(seen))
+            .Select(seen => seen with { Facts = seen.Facts?.ToDictionary(facts => facts.Key, facts => facts.Value.WithoutCause()) }),
+    ];
 
     /// <summary>Returns whether the event reveals the cause or another participant's diagnosis.</summary>
     public static bool TellsCause(TimelineEvent seen) => Causes.Contains(seen.Kind);

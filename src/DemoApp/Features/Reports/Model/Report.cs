@@ -3,9 +3,6 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Features.Reports.Documents;
-using DemoApp.Features.Reports.Figures;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Reports.Model;
@@ -62,18 +59,13 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Lesson { get; init; }
 
+    /// <summary>The replicas of DemoApp whose requests and writes it has. It is absent if only one is known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ReplicasReport? Replicas { get; init; }
+
     /// <summary>Returns whether it was recorded on these clusters. A folder of reports may also have those of other setups.</summary>
     public bool IsAbout(IEnumerable<string> clusters, string mode) =>
         Mode == mode && Sites.Select(site => site.Site).ToHashSet().SetEquals(clusters);
-
-    /// <summary>
-    /// Returns whether it has the whole of the workshop's outage: all pods were lost, the shop was down, and the database returned without
-    /// a reset.
-    /// </summary>
-    public bool IsCompleteOutage() =>
-        Lesson is null && ReportHeadline.Measure(this) is { NoPodReadySeconds: > 0, ShopDowntimeSeconds: > 0 } figures
-        && Sites.First(site => site.Site == figures.Cluster).Times.RepairedAt is { } repairedAt
-        && !Operations.Any(operation => operation.Kind is ResetKind && operation.StartedAt < repairedAt);
 
     public ReportSummary Summarize() =>
         new(Id, Mode, Status, BeganAt, EndedAt, Ended, Cause, By, [.. Start.Select(cluster => cluster.Name)], CauseLabel, EndReason);
@@ -81,6 +73,10 @@ internal sealed record Report(
     /// <summary>The site whose outage it is: the first that broke.</summary>
     public SiteReport? FirstBroken() => Sites.Where(site => site.Times.BrokenAt is not null).MinBy(site => site.Times.BrokenAt);
 }
+
+/// <param name="Total">How many ran during the run. One that has restarted counts twice.</param>
+/// <param name="Incomplete">How many of them died, or did not report in time.</param>
+internal sealed record ReplicasReport(int Total, int Incomplete);
 
 /// <summary>A run in the list of those kept.</summary>
 internal sealed record ReportSummary(
@@ -94,6 +90,10 @@ internal sealed record ReportSummary(
 internal sealed record SiteReport(string Site, SiteMarks Times, SiteDurations Seconds, RequestsReport Requests, double? P50Ms,
     double? P99Ms)
 {
+    /// <summary>The figures of this cluster. They are derived when a report is read.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HeadlineFigures? Headline { get; init; }
+
     /// <summary>Null if the visitor measured nothing, as in reports of earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public VisitorReport? Visitor { get; init; }

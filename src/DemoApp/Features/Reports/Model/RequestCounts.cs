@@ -8,6 +8,13 @@ internal readonly record struct RequestCounts(int Ok, int Refused, int Silent, i
 {
     public int Total => Ok + Refused + Silent + Busy + Other;
 
+    public static RequestCounts Sum(IEnumerable<RequestCounts> all) => all.Aggregate(default(RequestCounts), (sum, next) => sum + next);
+
+    public static RequestCounts From(int[]? counts) =>
+        counts is [var ok, var refused, var silent, var busy, var other] ? new(ok, refused, silent, busy, other) : default;
+
+    public int[] ToArray() => [Ok, Refused, Silent, Busy, Other];
+
     public RequestCounts With(int status) => status switch
     {
         < 400 => this with { Ok = Ok + 1 },

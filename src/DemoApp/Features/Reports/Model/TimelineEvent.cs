@@ -78,6 +78,10 @@ internal sealed record TimelineEvent(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Cause>? Causes { get; init; }
 
+    /// <summary>The facts from now on of each cluster that the event affects, by the cluster's name.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, RecordedFacts>? Facts { get; init; }
+
     /// <summary>What to display instead of its text, if anything.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Label { get; init; }
@@ -105,4 +109,6 @@ internal sealed record TimelineEvent(
     /// <summary>The step that somebody took here, by a button or with kubectl, such as "Fail over".</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Step { get; init; }
+
+    public bool ChangesValueOf(string cluster) => Cluster == cluster && Value is not null && Kind is not (EventKind.Attendees or EventKind.Finding);
 }

@@ -1,4 +1,3 @@
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Model;
@@ -20,7 +19,7 @@ internal sealed record VisitorReport(long Downtime, long? ToFailOver, bool IsFai
         {
             return null;
         }
-        var (from, until) = (TimeAxis.Seconds(began), TimeAxis.Seconds(ended ?? DateTimeOffset.MaxValue));
+        var (from, until) = (UnixTime.Seconds(began), UnixTime.Seconds(ended ?? DateTimeOffset.MaxValue));
         var ends = visits.Skip(1).Select(visit => visit.At).Append(visits[^1].At + 1);
         var errors = visits.Zip(ends, (visit, end) => (visit.Failed, Seconds: Math.Min(end, until) - Math.Max(visit.At, from)))
             .Where(visit => visit.Failed).Select(visit => Math.Max(0, visit.Seconds)).ToArray();

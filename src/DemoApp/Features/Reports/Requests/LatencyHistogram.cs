@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Numerics;
 
 namespace DemoApp.Features.Reports.Requests;
@@ -20,13 +21,17 @@ internal sealed class LatencyHistogram
         total++;
     }
 
-    public void Add(LatencyHistogram other)
+    public ImmutableArray<int> Buckets => [.. counts];
+
+    public void Add(LatencyHistogram other) => Add(other.counts);
+
+    public void Add(ReadOnlySpan<int> buckets)
     {
-        for (var i = 0; i < counts.Length; i++)
+        for (var i = 0; i < Math.Min(counts.Length, buckets.Length); i++)
         {
-            counts[i] += other.counts[i];
+            counts[i] += buckets[i];
+            total += buckets[i];
         }
-        total += other.total;
     }
 
     public void Clear()

@@ -43,6 +43,19 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
         }
     }
 
+    /// <summary>Gives the run the id under which another replica has begun it.</summary>
+    public void Rename(string id, string newId)
+    {
+        lock (gate)
+        {
+            if (page?.Run.Id == id)
+            {
+                page = page with { Run = page.Run with { Id = newId } };
+                state = state with { Run = page.Run };
+            }
+        }
+    }
+
     /// <summary>Durations of a second, of the site at a place.</summary>
     public void Add(int site, LatencyHistogram latencies)
     {
@@ -69,29 +82,12 @@ internal sealed class RunBook(RequestTallies tallies, AudienceView audience)
     {
         ImmutableArray<LatencyHistogram> latencies = [.. tallies.All.Select(_ => new LatencyHistogram())];
         return interrupted?.Id == run.Id
-            ? new(run, interrupted.Start, default, latencies, interrupted)
-            : new(run, [.. known], audience.Current.Writes, latencies);
+            ? new(run, interrupted.Start, WriteLedger.Empty, latencies, interrupted)
+            : new(run, [.. known], audience.Ledger, latencies);
     }
 }
 
 /// <summary>A run with what was so at its begin.</summary>
 /// <param name="BeforeRestart">What was stored of the run before DemoApp restarted; null if it did not.</param>
-internal sealed record RunPage(Run Run, ImmutableArray<ClusterStart> Start, WriteCounts WritesBefore,
+internal sealed record RunPage(Run Run, ImmutableArray<ClusterStart> Start, WriteLedger WritesBefore,
     ImmutableArray<LatencyHistogram> Latencies, Report? BeforeRestart = null);
-
-/// <summary>A cluster at the begin of a run: what a replay starts from.</summary>
-/// <param name="Name">The cluster's name.</param>
-/// <param name="Values">Its value for each kind of event, before the first event.</param>
-internal sealed record ClusterStart(string Name, ImmutableSortedDictionary<EventKind, string> Values)
-{
-    /// <summary>Its health at that time.</summary>
-    public Health Health { get; init; }
-
-    /// <summary>Which of the story's two states it showed at that time, if any.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Lesson? Lesson { get; init; }
-
-    /// <summary>It is derived when a report is read, and never stored.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ClusterDiagnosis? Diagnosis { get; init; }
-}

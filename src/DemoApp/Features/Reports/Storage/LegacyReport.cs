@@ -3,7 +3,6 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
 
 namespace DemoApp.Features.Reports.Storage;
 

@@ -24,8 +24,11 @@ internal static partial class ReportJson
             using var json = JsonDocument.Parse(text);
             FileFormat.Check(json.RootElement, Report.Newest, name);
             var report = json.Deserialize<Report>(LiveMessage.Options);
-            return report is not { Id: not null, Sites.IsDefault: false, Events.IsDefault: false, Seconds: not null } ? null
-                : json.RootElement.TryGetProperty("causeLabel", out _) ? report : LegacyReport.Upgrade(report);
+            if (report is not { Id: not null, Sites.IsDefault: false, Events.IsDefault: false, Seconds: not null })
+            {
+                return null;
+            }
+            return LegacyFacts.AddTo(json.RootElement.TryGetProperty("causeLabel", out _) ? report : LegacyReport.Upgrade(report));
         }
         catch (JsonException)
         {

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
 using DemoApp.Features.Live;
-using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Model;
@@ -16,20 +15,20 @@ namespace DemoApp.Features.Reports.Storage;
 /// The records: the run that goes on, the last that ended, and those kept. A place that cannot be read loses its own records only.
 /// </summary>
 internal sealed partial class ReportShelf(
-    RunBook runs, ReportBuilder builder, ReportWriter writer, IReportKeeper keeper, ILogger<ReportShelf> logger, bool isHiding = false)
+    RunBook runs, ReportWriter writer, IReportKeeper keeper, ILogger<ReportShelf> logger, bool isHiding = false)
 {
     /// <summary>For whom the story is hidden: until an outage is over, its report does not say what was done.</summary>
     public ReportShelf For(ClaimsPrincipal? caller, HiddenStory story) =>
-        story.IsFrom(caller) ? new(runs, builder, writer, keeper, logger, isHiding: true) : this;
+        story.IsFrom(caller) ? new(runs, writer, keeper, logger, isHiding: true) : this;
 
     /// <summary>The run that goes on, else the last one; null: there was none.</summary>
     public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)
     {
         if (Current is { } page)
         {
-            return Shown(builder.Build(page, null));
+            return Shown(writer.BuildCurrent(page));
         }
-        return Shown(writer.Last)
+        return Shown(writer.Recent.FirstOrDefault())
             ?? ((await ListAsync(cancellationToken)) is [var newest, ..] ? await FindAsync(newest.Id, cancellationToken) : null);
     }
 
@@ -47,7 +46,8 @@ internal sealed partial class ReportShelf(
         }
         // What is kept of the run that goes on is for the next start.
         kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
-        kept = writer.Last is { } known && kept.All(report => report.Id != known.Id) ? [known.Summarize(), .. kept] : kept;
+        var last = writer.Recent.Take(1).Select(report => report.Summarize());
+        kept = [.. last.UnionBy(kept, report => report.Id)];
         return isHiding ? [.. kept.Select(report => IsOver(report.Status, report.EndReason) ? report : HiddenReport.Of(report))] : kept;
     }
 
@@ -56,9 +56,9 @@ internal sealed partial class ReportShelf(
     {
         if (Current is { } page && page.Run.Id == id)
         {
-            return Shown(builder.Build(page, null));
+            return Shown(writer.BuildCurrent(page));
         }
-        if (writer.Last is { } known && known.Id == id)
+        if (writer.Recent.FirstOrDefault(report => report.Id == id) is { } known)
         {
             return Shown(known);
         }
@@ -78,7 +78,7 @@ internal sealed partial class ReportShelf(
     {
         if (Current is { } page)
         {
-            yield return Shown(builder.Build(page, null))!;
+            yield return Shown(writer.BuildCurrent(page))!;
         }
 
         foreach (var summary in await ListAsync(cancellationToken))
@@ -113,7 +113,7 @@ internal sealed partial class ReportShelf(
         }
 
         var shown = isHiding && !IsOver(report.Status, report.EndReason) ? HiddenReport.Of(report) : FindingComparison.Of(report);
-        return EventAnnotations.Add(shown) with { Headline = ReportHeadline.Measure(shown) };
+        return ReportFigures.AddTo(EventAnnotations.Add(shown));
     }
 
     /// <summary>The record of a run may end while its outage goes on: when the program is stopped, or after the longest time.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;

@@ -25,4 +25,7 @@ internal sealed record RunFigures(string Report, DateTimeOffset BeganAt, long Do
 {
     /// <summary>The longest downtime of any shop.</summary>
     public long MaxDowntimeSeconds { get; init; }
+
+    /// <summary>Whether a replica's requests are partly missing.</summary>
+    public bool IsIncomplete { get; init; }
 }

@@ -195,7 +195,9 @@ internal sealed class LessonRunner(
             Apart = CountsAfter(id, LessonScript.ApartStep),
             AtEnd = Counts.In(operation).LastOrDefault(),
         };
-        Change(id, lesson => LessonScript.Find(lesson.Id)!.Judge(lesson, measured));
+        var judged = LessonScript.Find(Lesson(id).Id)!.Judge(Lesson(id), measured);
+        var isIncomplete = run.IsIncomplete || Outage.In(operation).Any(outage => outage.IsIncomplete);
+        Change(id, _ => isIncomplete ? judged with { Text = $"{judged.Text} A replica's requests are partly missing." } : judged);
         return StepProgress.Done($"report {run.Report}");
     }
 

@@ -41,7 +41,7 @@ public sealed class RecordedRunTests
         {
             // A band starts before the run, possibly in the previous outage.
             var segments = bands.Single(band => band.Part == part).Segments
-                .Where(segment => counts(segment) && segment.X + segment.Width > axis.Share(TimeAxis.Seconds(report.BeganAt))).ToArray();
+                .Where(segment => counts(segment) && segment.X + segment.Width > axis.Share(UnixTime.Seconds(report.BeganAt))).ToArray();
             var drawn = segments.Sum(segment => Seconds(segment.Duration));
             // Each segment is rounded by itself. A gap in the recording is not drawn, but the state before it counts.
             var (rounding, gaps) = (Math.Ceiling(segments.Length / 2d), axis.Length - report.Seconds.At.Length);

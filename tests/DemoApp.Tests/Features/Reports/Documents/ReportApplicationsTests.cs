@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using DemoApp.Features.Applications;
-using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Storage;
 using Xunit;
 
@@ -14,15 +14,15 @@ public sealed class ReportApplicationsTests
     [Fact]
     public void Application_ThatIsBackAfterTheRun_IsAddedToItsRecord_Once()
     {
-        var ended = Samples.Report() with { Applications = ReportApplications.Of([Cart(back: null)], Began, Began.AddSeconds(60)) };
+        var ended = Samples.Report() with { Applications = ApplicationFigures.Of([Cart(back: null)], Began, Began.AddSeconds(60)) };
         Assert.Null(ended.Applications[0].BackAfterSeconds);
-        Assert.Null(ReportApplications.Follow(ended, [Cart(back: null) with { Connections = 9 }], Began.AddSeconds(70)));
+        Assert.Null(ApplicationFigures.Follow(ended, [Cart(back: null) with { Connections = 9 }], Began.AddSeconds(70)));
 
-        var later = ReportApplications.Follow(ended, [Cart(back: 14)], Began.AddSeconds(75))!;
+        var later = ApplicationFigures.Follow(ended, [Cart(back: 14)], Began.AddSeconds(75))!;
 
         Assert.Equal(14, later.Applications[0].BackAfterSeconds);
-        Assert.Null(ReportApplications.Follow(later, [Cart(back: 14)], Began.AddSeconds(77)));
-        Assert.Null(ReportApplications.Follow(ended, [Cart(back: 500)], Began.AddSeconds(600)));
+        Assert.Null(ApplicationFigures.Follow(later, [Cart(back: 14)], Began.AddSeconds(77)));
+        Assert.Null(ApplicationFigures.Follow(ended, [Cart(back: 500)], Began.AddSeconds(600)));
     }
 
     [Fact]
@@ -30,17 +30,17 @@ public sealed class ReportApplicationsTests
     {
         var away = Cart(back: 1) with { Failover = new("demo-clusterb", Began.AddSeconds(3), null) };
         var back = away with { Failover = away.Failover with { ReturnedAt = Began.AddSeconds(240) } };
-        var ended = Samples.Report() with { Applications = ReportApplications.Of([away], Began, Began.AddSeconds(60)) };
+        var ended = Samples.Report() with { Applications = ApplicationFigures.Of([away], Began, Began.AddSeconds(60)) };
 
-        Assert.Equal(back.Failover, ReportApplications.Follow(ended, [back], Began.AddSeconds(245))!.Applications[0].Failover);
-        Assert.Empty(ReportApplications.Of([back], Began.AddSeconds(300), Began.AddSeconds(400)));
+        Assert.Equal(back.Failover, ApplicationFigures.Follow(ended, [back], Began.AddSeconds(245))!.Applications[0].Failover);
+        Assert.Empty(ApplicationFigures.Of([back], Began.AddSeconds(300), Began.AddSeconds(400)));
     }
 
     [Fact]
     public void StoredReport_KeepsAFailover_AndOpensWithoutThatField()
     {
         var cart = Cart(back: 1) with { Failover = new("demo-clusterb", Began, null) };
-        var report = Samples.Report() with { Applications = ReportApplications.Of([cart], Began, Began.AddSeconds(60)) };
+        var report = Samples.Report() with { Applications = ApplicationFigures.Of([cart], Began, Began.AddSeconds(60)) };
         var json = JsonNode.Parse(ReportJson.Write(report))!;
         Assert.Equal(report.Applications[0], ReportJson.Read(json.ToJsonString(), "new")!.Applications[0]);
 
@@ -52,8 +52,8 @@ public sealed class ReportApplicationsTests
     [Fact]
     public void Outage_OfAnotherTime_IsNotOfTheRun()
     {
-        Assert.Empty(ReportApplications.Of([Cart(1)], Began.AddSeconds(100), Began.AddSeconds(200)));
-        Assert.Empty(ReportApplications.Of([Cart(1)], Began.AddSeconds(-100), Began.AddSeconds(-50)));
+        Assert.Empty(ApplicationFigures.Of([Cart(1)], Began.AddSeconds(100), Began.AddSeconds(200)));
+        Assert.Empty(ApplicationFigures.Of([Cart(1)], Began.AddSeconds(-100), Began.AddSeconds(-50)));
     }
 
     /// <summary>Its testdb was down from 2 to 58.</summary>

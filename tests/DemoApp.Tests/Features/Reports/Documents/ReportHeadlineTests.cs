@@ -33,7 +33,7 @@ public sealed class ReportHeadlineTests
 
     [Fact]
     public void Headline_OfARunInWhichNothingBroke_HasFiguresOfZero() => Assert.Equal(
-        new HeadlineFigures("demo-clustera", 0, 0, 0, 0, WritesLost: null), ReportHeadline.Measure(Samples.Visited("ok ok ok")));
+        new HeadlineFigures("demo-clustera", 0, 0, 0, 0, WritesLost: null), ReportFigures.Measure(Samples.Visited("ok ok ok")));
 
     [Fact]
     public void Sentence_DuringTheOutage_IsInThePresent() => Assert.Equal(

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Reports.Pages;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Redis;
 using DemoApp.Tests.Platform.Html;
 
@@ -17,13 +19,13 @@ internal static class Samples
     {
         var began = Began.AddSeconds(second);
         var marks = new SiteMarks { BrokenAt = began, IsTold = true, FirstFailureAt = began.AddSeconds(2.5), FirstFailure = 500 };
-        return new(
+        return WithFacts(new(
             $"{began:yyyyMMdd-HHmmss}-{site}", "lab", "ended", began, began.AddSeconds(60), "healthy again", $"break of {site}",
             "presenter",
             [new(site, marks, SiteDurations.Of(marks), new(30, 20, 6, 4, 0, 0), 1.5, 900)],
             null, [], [new(site, Healthy)], [.. events],
             SecondColumns.Of([site], [.. Enumerable.Range(0, seconds).Select(n => new Second(
-                began.ToUnixTimeSeconds() + n, [new(new RequestCounts(n, n % 3, 0, 0, 0), 1.5f, 3f, n % 2 == 0 ? 0 : null, null)]))]));
+                began.ToUnixTimeSeconds() + n, [new(new RequestCounts(n, n % 3, 0, 0, 0), 1.5f, 3f, n % 2 == 0 ? 0 : null, null)]))])));
     }
 
     /// <summary>Returns a report without attendees. Each word is one second of the built-in visitor: ok, 500, 504 or failover.</summary>
@@ -44,7 +46,7 @@ internal static class Samples
             RepairedAt = down is [.., var last] && last < visits[^1].At ? DateTimeOffset.FromUnixTimeSeconds(last + 1) : null,
         };
         var site = new SiteReport("demo-clustera", marks, SiteDurations.Of(marks), new(0, 0, 0, 0, 0, 0), null, null);
-        return Report() with
+        var report = Report() with
         {
             Sites = [site with { Visitor = VisitorReport.From(visits, Began, null) }],
             Events =
@@ -55,7 +57,12 @@ internal static class Samples
             Seconds = SecondColumns.Of(
                 [site.Site], [.. visits.Select(second => new Second(second.At, [default(SiteSecond) with { Visit = second.Visit }]))]),
         };
+        return WithFacts(report);
     }
+
+    /// <summary>Lets a test state the clusters as texts.</summary>
+    public static Report WithFacts(this Report report) =>
+        LegacyFacts.AddTo(report with { Start = [.. report.Start.Select(cluster => cluster with { Facts = null })] });
 
     public static TimelineEvent Event(string text, string? by = null, EventKind kind = EventKind.Operation) =>
         new(1, Began.AddSeconds(1), kind, "demo-clustera", text, By: by);

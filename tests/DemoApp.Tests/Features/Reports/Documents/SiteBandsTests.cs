@@ -34,7 +34,7 @@ public sealed class SiteBandsTests
         {
             periods.Add(new(from, to, ClusterDiagnosis.Next(periods.LastOrDefault()?.Cluster, Facts.Parse(facts), default)));
         }
-        return SiteBands.Of(seconds.Sites[0], seconds, periods, default);
+        return BandBuilder.Of(seconds.Sites[0], seconds, periods, default);
     }
 
     private static string Describe(IEnumerable<StateSpan> spans) =>

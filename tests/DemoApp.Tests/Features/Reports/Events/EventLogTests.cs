@@ -10,7 +10,7 @@ public sealed class EventLogTests
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
     private readonly EventLog log = new();
 
-    public EventLogTests() => log.SetBaseline("a", ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.Database, "Serving"));
+    public EventLogTests() => log.SetBaseline(new("a", ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.Database, "Serving")));
 
     [Fact]
     public void Baseline_AfterAnEventWasEvicted_IncludesIt()
@@ -21,6 +21,6 @@ public sealed class EventLogTests
             log.Add(new(0, Start.AddSeconds(10), EventKind.Operation, "a", ""));
         }
 
-        Assert.Equal("Refused", log.GetBaseline()["a"][EventKind.Database]);
+        Assert.Equal("Refused", log.GetBaseline()["a"].Values[EventKind.Database]);
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Tests.Features.Reports.Documents;
 using Xunit;

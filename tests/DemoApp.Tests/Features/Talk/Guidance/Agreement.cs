@@ -1,6 +1,7 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;
@@ -17,12 +18,14 @@ internal sealed class Agreement
 
     private readonly Dictionary<(string Cluster, DateTimeOffset BeganAt), DateTimeOffset?> incidents = [];
     private readonly Dictionary<string, long?> generationWhenServing = [];
+    private readonly List<(DateTimeOffset At, ClusterDiagnosis Cluster)> diagnoses = [];
     private DateTimeOffset? storyDiffersSince;
 
     public void Check(ObservedState world)
     {
         foreach (var cluster in world.Clusters)
         {
+            diagnoses.Add((world.Now, world.Diagnoses[cluster.Name]));
             CheckRepair(cluster.Name, cluster.Rec?.Generation, world);
             if (world.Diagnoses[cluster.Name].Incident is { } incident)
             {
@@ -47,6 +50,18 @@ internal sealed class Agreement
                 && (endedAt is null || IsSame(other.EndedAt, endedAt))).Select(other => other.Id).Distinct();
             Assert.True(holders.Count() == 1, $"{cluster} from {beganAt:O} to {endedAt:O} is not in exactly one report:\n{text}");
         }
+
+        var replayed = reports.SelectMany(report => report.Sites.SelectMany(site => ClusterPeriod.List(report, site.Site)))
+            .ToLookup(period => Describe(period.Cluster));
+        foreach (var (at, live) in diagnoses.Where(seen => seen.Cluster is { OpenIncident: not null, Facts.IsListed: true }))
+        {
+            Assert.True(
+                replayed[Describe(live)].Any(period => period.From <= UnixTime.Seconds(at + Lag) && UnixTime.Seconds(at - Lag) <= period.To),
+                $"No replay has {Describe(live)} at {at:O}:\n{text}");
+        }
+
+        static string Describe(ClusterDiagnosis cluster) =>
+            $"{cluster.Phase} {cluster.Shop} {cluster.Repair} {cluster.Nodes.Quorum} {string.Join(' ', cluster.Nodes.Pods)}";
 
         static bool IsSame(DateTimeOffset? reported, DateTimeOffset? seen) => (reported - seen)?.Duration() <= TimeSpan.FromSeconds(1);
     }

@@ -1,0 +1,68 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Reports.Model;
+
+namespace DemoApp.Features.Reports.Figures;
+
+/// <summary>Computes the figures that a report leads with. They are derived on every read, so reports of all releases get them.</summary>
+internal static class ReportFigures
+{
+    public static Report AddTo(Report report) => report with
+    {
+        Headline = Measure(report),
+        Sites = [.. report.Sites.Select(site => site with { Headline = Measure(report, site) })],
+    };
+
+    /// <summary>Measures the cluster that failed first. Null only for a report without clusters.</summary>
+    public static HeadlineFigures? Measure(Report report) => Subjects(report) is [var first, ..] ? Measure(report, first) : null;
+
+    /// <summary>Returns the durations that the cluster's bands show, and the lost writes of all clusters.</summary>
+    public static HeadlineFigures Measure(Report report, SiteReport site)
+    {
+        // A network partition also silences a database beside ready pods, but those pods never left.
+        var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
+        return new(
+            site.Site, Downtime(site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
+            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.Writes?.Lost);
+
+        double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
+    }
+
+    /// <summary>Returns the clusters that the report is about, which include every one that failed.</summary>
+    public static SiteReport[] Subjects(Report report) =>
+        [.. ShopsDown(report).DefaultIfEmpty(FindSubject(report)).OfType<SiteReport>().Union(DatabasesDown(report))];
+
+    /// <summary>
+    /// Returns whether it has the whole of the workshop's outage: all pods were lost, the shop was down, and the database returned without
+    /// a reset.
+    /// </summary>
+    public static bool IsCompleteOutage(this Report report) =>
+        report.Lesson is null && Measure(report) is { NoPodReadySeconds: > 0, ShopDowntimeSeconds: > 0 } figures
+        && report.Sites.First(site => site.Site == figures.Cluster).Times.RepairedAt is { } repairedAt
+        && !report.Operations.Any(operation => operation.Kind is ResetKind && operation.StartedAt < repairedAt);
+
+    public static double DatabaseDowntime(Report report, SiteReport site) =>
+        ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));
+
+    /// <summary>The visitor measures once a second, so an attendee's error may be the only sign of a shorter outage.</summary>
+    public static SiteReport[] ShopsDown(Report report) =>
+    [
+        .. report.Sites.Where(site => site.Visitor?.Downtime > 0 || site.Times.FirstFailureAt is not null)
+            .OrderBy(site => site.Times.BrokenAt ?? DateTimeOffset.MaxValue),
+    ];
+
+    public static SiteReport[] DatabasesDown(Report report) => [.. report.Sites.Where(site => site.Times.StoppedAt is not null)];
+
+    public static double? Downtime(SiteReport site) => site.Visitor switch
+    {
+        null => site.Seconds.Unserved,
+        { Downtime: 0 } => site.Times.FirstFailureAt is null ? 0 : 1,
+        var visitor => visitor.Downtime,
+    };
+
+    /// <summary>A fault or a scaling may break nothing. The report is then about the cluster in which it happened.</summary>
+    public static SiteReport? FindSubject(Report report)
+    {
+        var cluster = report.Events.FirstOrDefault(change => change.At >= report.BeganAt && change.Cluster is not null)?.Cluster;
+        return report.FirstBroken() ?? report.Sites.FirstOrDefault(site => site.Site == cluster) ?? report.Sites.FirstOrDefault();
+    }
+}

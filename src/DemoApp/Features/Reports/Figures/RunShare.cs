@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Reports.Requests;
+
+namespace DemoApp.Features.Reports.Figures;
+
+/// <summary>What only one replica knows of a run. Every replica watches the same clusters, but serves other requests.</summary>
+/// <param name="EndedAt">Null until the replica has counted everything.</param>
+internal sealed record RunShare(
+    string Id, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, IReadOnlyList<SiteShare> Sites, WriteLedger WritesBefore, WriteLedger Writes,
+    IReadOnlyList<TimelineEvent> Findings)
+{
+    /// <summary>When this replica last saved the ended report, which the others then read.</summary>
+    public DateTimeOffset? SavedAt { get; init; }
+
+    /// <summary>Replaces the report's requests and writes with those of all shares, so that none counts twice.</summary>
+    public static Report Merge(Report report, IReadOnlyList<RunShare> shares)
+    {
+        var bySite = shares.SelectMany(share => share.Sites).ToLookup(site => site.Site);
+        var known = report.Events.Select(change => (change.At, change.Text));
+        var findings = shares.SelectMany(share => share.Findings).ExceptBy(known, change => (change.At, change.Text));
+        var last = report.Events.LastOrDefault()?.Sequence ?? 0;
+        return report with
+        {
+            Sites = [.. report.Sites.Select(site => MergeTotals(site, [.. bySite[site.Site]]))],
+            Seconds = report.Seconds with { Sites = [.. report.Seconds.Sites.Select(site => MergeSeconds(site, bySite[site.Site]))] },
+            Writes = ReportBuilder.WritesBetween(
+                WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]), WriteLedger.Count([.. shares.Select(share => share.Writes)])),
+            Events = [.. report.Events, .. findings.Select((finding, n) => finding with { Sequence = last + n + 1 })],
+        };
+
+        SiteColumns MergeSeconds(SiteColumns site, IEnumerable<SiteShare> parts)
+        {
+            var sums = report.Seconds.At.Select(at => RequestCounts.Sum(parts.Select(part => part.RequestsAt(at))));
+            return SiteColumns.Of(site.Site, [.. sums.Select((requests, row) => site.Row(row) with { Requests = requests })]);
+        }
+    }
+
+    private static SiteReport MergeTotals(SiteReport site, SiteShare[] parts)
+    {
+        var latencies = new LatencyHistogram();
+        foreach (var part in parts)
+        {
+            latencies.Add(part.Latencies.AsSpan());
+        }
+
+        SiteMarks[] all = [site.Times, .. parts.Select(part => part.Marks)];
+        var (failed, failedOver) = (all.MinBy(marks => marks.FirstFailureAt)!, all.MinBy(marks => marks.FailedOverAt)!);
+        var times = site.Times with
+        {
+            FirstFailureAt = failed.FirstFailureAt,
+            FirstFailure = failed.FirstFailure,
+            FailedOverAt = failedOver.FailedOverAt,
+            FailedOverBy = failedOver.FailedOverBy,
+            BackAt = all.Min(marks => marks.BackAt),
+        };
+        return site with
+        {
+            Times = times,
+            Seconds = SiteDurations.Of(times),
+            Requests = RequestsReport.Of(RequestCounts.Sum(parts.Select(part => part.Requests))),
+            P50Ms = latencies.Percentile(0.5),
+            P99Ms = latencies.Percentile(0.99),
+        };
+    }
+}
+
+/// <param name="Seconds">The counts of each second that had requests. As arrays, two hours of them fit a ConfigMap.</param>
+internal sealed record SiteShare(
+    string Site, SiteMarks Marks, ImmutableArray<int> Latencies, RequestCounts Requests, IReadOnlyDictionary<long, int[]> Seconds)
+{
+    public RequestCounts RequestsAt(long second) => RequestCounts.From(Seconds.GetValueOrDefault(second));
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
+using DemoApp.Kubernetes;
+using DemoApp.Redis;
+
+namespace DemoApp.Features.Reports.Model;
+
+/// <summary>The facts from which a cluster was diagnosed. Names and types here are a stored format.</summary>
+/// <param name="Rec">Null if the cluster had none.</param>
+/// <param name="Nodes">How many database pods it should have had.</param>
+/// <param name="Pods">Its database pods.</param>
+/// <param name="Database">The status of its own database.</param>
+/// <param name="Route">The service that its shop used.</param>
+/// <param name="Shop">The status of that service.</param>
+/// <param name="HasKubernetes">False for a plain Redis.</param>
+/// <param name="IsCurrent">Whether the API server answered, and no watch failed.</param>
+/// <param name="IsListed">Whether all resources had been listed once.</param>
+/// <param name="ArePodsVisible">Whether the pods could be read.</param>
+/// <param name="IsFederated">Whether testdb-federated existed.</param>
+/// <param name="Faults">The kinds of the active network faults.</param>
+/// <param name="IsBlocked">Whether a network fault held back the database's responses.</param>
+/// <param name="HasAccessProblem">Whether the database replied with errors, or its port-forward was broken.</param>
+/// <param name="WasLeftBroken">Whether DemoApp found the database unrepaired when it started.</param>
+internal sealed record RecordedFacts(
+    RecordedRec? Rec, int Nodes, ImmutableArray<RecordedPod> Pods, TestdbStatus Database, string Route, TestdbStatus Shop,
+    bool HasKubernetes, bool IsCurrent, bool IsListed, bool ArePodsVisible, bool IsFederated, ImmutableArray<string> Faults,
+    bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken)
+{
+    public static RecordedFacts From(ClusterFacts facts) => new(
+        facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery) : null, facts.Quorum.Desired,
+        [.. facts.Quorum.Pods.Select(pod => new RecordedPod(pod.Name, pod.Ready, pod.Status, pod.Revision))],
+        facts.Database, facts.Route, facts.Shop, facts.HasKubernetes, facts.IsCurrent, facts.IsListed, facts.ArePodsVisible,
+        facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken);
+
+    public ClusterFacts ToFacts(string cluster)
+    {
+        var rec = Rec is null ? null : new RecSnapshot(Rec.Name, Rec.State, null, Rec.IsRecoveryRequested);
+        var pods = Pods.Select(pod => new PodSnapshot(pod.Name, pod.Ready, pod.Status, "", "", null) { IsNode = true, Revision = pod.Revision });
+        return new(cluster, rec, new(Nodes, [.. pods]), Database, Route, Shop)
+        {
+            HasKubernetes = HasKubernetes,
+            IsCurrent = IsCurrent,
+            IsListed = IsListed,
+            ArePodsVisible = ArePodsVisible,
+            IsFederated = IsFederated,
+            Faults = Faults,
+            IsBlocked = IsBlocked,
+            HasAccessProblem = HasAccessProblem,
+            WasLeftBroken = WasLeftBroken,
+        };
+    }
+
+    /// <summary>A record compares its arrays by reference.</summary>
+    public bool IsSameAs(RecordedFacts other) =>
+        Pods.SequenceEqual(other.Pods) && Faults.SequenceEqual(other.Faults) && this == other with { Pods = Pods, Faults = Faults };
+
+    public RecordedFacts WithoutCause() => From(ToFacts("").WithoutCause());
+}
+
+/// <param name="Name">The rec's name.</param>
+/// <param name="State">Its status.state.</param>
+/// <param name="IsRecoveryRequested">Its spec.clusterRecovery.</param>
+internal sealed record RecordedRec(string Name, string? State, bool IsRecoveryRequested);
+
+/// <param name="Name">The pod's name.</param>
+/// <param name="Ready">Its ready containers, such as 1/2.</param>
+/// <param name="Status">Its status, as kubectl shows it.</param>
+/// <param name="Revision">The revision of its StatefulSet.</param>
+internal sealed record RecordedPod(string Name, string Ready, string Status, string? Revision);

@@ -1,0 +1,79 @@
+using System.Text.Json;
+using DemoApp.Features.Audience;
+using DemoApp.Features.Live;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Kubernetes;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>
+/// Exchanges <see cref="ReplicaRecord"/>s through the ConfigMaps <c>demoapp-replica-ID</c>, if the reports are kept in the cluster. Each
+/// process writes only its own, and reads the others from the watch.
+/// </summary>
+internal sealed class ReplicaRegistry(ClusterRecords records, AudienceView audience, ReportOptions options, TimeProvider time)
+{
+    private const string Prefix = "demoapp-replica-";
+    private const string Key = "replica.v1";
+
+    private static readonly JsonSerializerOptions Json = new(LiveMessage.Options) { RespectNullableAnnotations = true };
+
+    /// <summary>The share of a replica that is gone stays for as long as its run can last.</summary>
+    private static readonly TimeSpan Retention = RunMachine.Longest + TimeSpan.FromMinutes(10);
+
+    private volatile Dictionary<(string Name, string Version), ReplicaRecord?> parsed = [];
+    private volatile ReplicaRecord own = new($"{Prefix}{Guid.NewGuid():N}", time.GetUtcNow(), default, false, []);
+
+    public bool IsSharing => options.Keep == KeepReports.ConfigMap;
+
+    /// <summary>Asks no API server.</summary>
+    public SharedRun Find(RunShare share) => new(own, share, ReadPeers(), time.GetUtcNow());
+
+    /// <summary>Writes when a run has begun, ended or was saved, and otherwise once for each heartbeat.</summary>
+    public async Task PublishAsync(IReadOnlyList<RunShare> runs, bool hasStopped, CancellationToken ct)
+    {
+        var (now, peers) = (time.GetUtcNow(), ReadPeers());
+        audience.Replicas = 1 + peers.Count(peer => peer.IsAliveAt(now));
+        var hasNews = hasStopped || !runs.Select(Milestones).SequenceEqual(own.Runs.Select(Milestones));
+        if (!hasNews && (now - own.At).Duration() < ReplicaRecord.Heartbeat)
+        {
+            return;
+        }
+
+        var next = own with { At = now, HasStopped = hasStopped, Runs = runs };
+        await records.PutAsync(own.Name, "replica", new Dictionary<string, string> { [Key] = JsonSerializer.Serialize(next, Json) }, ct);
+        own = next;
+        foreach (var gone in peers.Where(peer => now - peer.At > Retention))
+        {
+            await records.DeleteAsync(gone.Name, ct);
+        }
+
+        static object Milestones(RunShare run) => (run.Id, run.EndedAt, run.SavedAt);
+    }
+
+    private static ReplicaRecord? Parse(ClusterRecord record)
+    {
+        try
+        {
+            var replica = JsonSerializer.Deserialize<ReplicaRecord>(record.Data.GetValueOrDefault(Key, "null"), Json);
+            return replica is { Runs: not null } && replica.Name == record.Name && replica.Runs.All(IsComplete) ? replica : null;
+        }
+        catch (JsonException)
+        {
+            // Anyone with kubectl can edit a record.
+            return null;
+        }
+    }
+
+    private static bool IsComplete(RunShare run) =>
+        run is { Id: not null, Sites: not null, Findings: not null, Writes.Entries.IsDefault: false, WritesBefore.Entries.IsDefault: false }
+        && ReportJson.IsId(run.Id) && run.Sites.All(site => site is { Marks: not null, Seconds: not null }) && !run.Findings.Contains(null);
+
+    private ReplicaRecord[] ReadPeers()
+    {
+        var peers = records.Current.Where(record => IsSharing && record.Name.StartsWith(Prefix, StringComparison.Ordinal) && record.Name != own.Name);
+        parsed = peers.ToDictionary(
+            record => (record.Name, record.Version), record => parsed.GetValueOrDefault((record.Name, record.Version)) ?? Parse(record));
+        return [.. parsed.Values.OfType<ReplicaRecord>()];
+    }
+}
