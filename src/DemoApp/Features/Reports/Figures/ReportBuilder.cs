@@ -60,7 +60,9 @@ internal sealed class ReportBuilder(
 
     private ImmutableArray<Second> RowsOf(Run run, RunEnd? end)
     {
-        var last = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak } ? LastSecondAfter(end.At) : long.MaxValue;
+        var until = end?.At ?? time.GetUtcNow();
+        var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
+        var last = isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds();
         return seconds.Between(run.BeganAt.ToUnixTimeSeconds() - Before - 1, last);
     }
 

@@ -39,12 +39,16 @@ public sealed class ReportMarksTests
     {
         var values = new Dictionary<EventKind, string> { [EventKind.Rec] = "Running", [EventKind.Database] = "Unknown" };
 
-        var events = EventAnnotations.Add(
-            new([new(Site, values.ToImmutableSortedDictionary())], default),
+        var report = Samples.Report() with
+        {
+            Start = [new(Site, values.ToImmutableSortedDictionary())],
+            Events =
             [
                 Seen(1, EventKind.Database, "Silent"), Seen(2, EventKind.Database, "Serving"),
                 Seen(3, EventKind.Pods, "a-0 1/2 Running\na-rigger-6d5f7-24680 1/1 Running"), Seen(9, EventKind.Database, "Refused"),
-            ]).ToArray();
+            ],
+        };
+        var events = EventAnnotations.Add(new(report.WithFacts().Start, default), report.WithFacts().Events).ToArray();
 
         Assert.Equal(
             ["Broken", "Healthy", "Degraded", "Broken break,500 testdb Down"],
