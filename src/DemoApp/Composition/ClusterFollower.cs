@@ -45,6 +45,7 @@ internal sealed partial class ClusterFollower(
             probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);
         }
 
+        site.Describer.Endpoints = CountEndpoints(cluster);
         DeriveFederatedAddresses(options.Sites, clusters.Current);
         var awaitsAddress =
             site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
@@ -67,6 +68,14 @@ internal sealed partial class ClusterFollower(
                 site.SetFederatedAddress(address.Host, address.Port);
             }
         }
+    }
+
+    /// <summary>An empty list proves nothing if it cannot be read, or if the database is not in this cluster.</summary>
+    private static Dictionary<string, int?> CountEndpoints(ClusterSnapshot cluster)
+    {
+        var isKnown = cluster is { IsCurrent: true, IsListed: true, Rec: not null }
+            && !cluster.NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints");
+        return isKnown ? new() { [TestdbRoute.Own] = cluster.Endpoints.Length, [TestdbRoute.Federated] = cluster.Federated?.Length } : [];
     }
 
     private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)

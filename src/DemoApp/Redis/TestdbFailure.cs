@@ -39,6 +39,7 @@ internal static class TestdbFailure
             return new(kind, health.Site, health.Service, since, error)
             {
                 Explanation = $"The shop cannot reach Redis, because its port-forward to {health.Site} is broken.",
+                Database = DatabaseOutcome.Unknown,
             };
         }
 
@@ -46,6 +47,12 @@ internal static class TestdbFailure
         return new(kind, health.Site, health.Service, since, error)
         {
             Explanation = hasExplanation ? $"The service {health.Service} of {health.Site} {cause.Detail}." : null,
+            Database = cause switch
+            {
+                { Talks: true } => DatabaseOutcome.Failing,
+                { Status: TestdbStatus.Silent } => DatabaseOutcome.Silent,
+                _ => DatabaseOutcome.Refused,
+            },
         };
     }
 

@@ -39,6 +39,7 @@ internal sealed partial class TestdbSite : IAsyncDisposable
         (Config, this.options, this.monitor, this.time, this.loggers) = (config, options, monitor, time, loggers);
         this.limits = limits ?? ConcurrencyLimits.None;
         logger = loggers.CreateLogger<TestdbSite>();
+        Describer = new(config, options);
         askedAt = time.GetTimestamp();
         current = CreatePool(TestdbRoute.Own);
         localProbe = new(current.Route, config.Access, monitor, options, time, loggers.CreateLogger<LocalDatabaseProbe>());
@@ -68,6 +69,8 @@ internal sealed partial class TestdbSite : IAsyncDisposable
         [.. new[] { TestdbRoute.Own, TestdbRoute.Federated, TestdbRoute.Group }.Where(HasService)];
 
     public bool IsBreakerOpen => current.IsBreakerOpen;
+
+    public RequestDescriber Describer { get; }
 
     public AttemptCounts Attempts { get; } = new();
 
@@ -101,8 +104,14 @@ internal sealed partial class TestdbSite : IAsyncDisposable
 
     /// <inheritdoc cref="CallAsync{T}(Func{IDatabase, TestdbRoute, Task{T}}, CancellationToken)"/>
     public async Task<T> CallAsync<T>(Func<IDatabase, TestdbRoute, Task<T>> commands, bool isOrder, CancellationToken cancellationToken)
+        where T : notnull => (await CallWithFactsAsync(commands, isOrder, cancellationToken)).Reply;
+
+    /// <inheritdoc cref="CallAsync{T}(Func{IDatabase, TestdbRoute, Task{T}}, CancellationToken)"/>
+    public async Task<(T Reply, RequestFacts Facts)> CallWithFactsAsync<T>(
+        Func<IDatabase, TestdbRoute, Task<T>> commands, bool isOrder, CancellationToken cancellationToken)
         where T : notnull
     {
+        var started = time.GetTimestamp();
         await WaitForStartAsync(cancellationToken);
         var pool = current;
         Volatile.Write(ref askedAt, time.GetTimestamp());
@@ -115,12 +124,14 @@ internal sealed partial class TestdbSite : IAsyncDisposable
         Attempts.Add(selector.Attempts);
         TestdbTrace.SetSummary(span, pool, selector);
 
+        var facts = Describer.Describe(pool.Route, selector, outcome.Exception, time.GetElapsedTime(started));
         if (FindOutage(pool, outcome.Exception) is { } outage)
         {
+            outage.Request = facts with { Database = outage.Database };
             throw outage;
         }
         outcome.ThrowIfException();
-        return (T)outcome.Result!;
+        return ((T)outcome.Result!, facts);
     }
 
     /// <summary>Returns what a request would meet now, by a PING. It is not counted, and the probers stay at their idle pace.</summary>

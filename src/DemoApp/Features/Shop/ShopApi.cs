@@ -25,6 +25,7 @@ internal static class ShopApi
             writes.Acknowledge(write);
         }
         context.Response.Headers.CacheControl = "no-store";
+        state.Request.AddServerTiming(context.Response);
         return TypedResults.Ok(ShopAnswer.From(site, state));
     }
 

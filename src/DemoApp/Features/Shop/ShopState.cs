@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop;
@@ -11,6 +12,8 @@ namespace DemoApp.Features.Shop;
 /// <param name="Elapsed">The duration of the round trip.</param>
 internal sealed record ShopState(ImmutableArray<SiteVisits> Visits, ImmutableArray<Order> LatestOrders, TestdbRoute Route, TimeSpan Elapsed)
 {
+    public required RequestFacts Request { get; init; }
+
     public Cart Cart { get; init; } = Cart.Empty;
 
     /// <inheritdoc cref="CartLog.Version"/>

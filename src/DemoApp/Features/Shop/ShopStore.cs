@@ -26,11 +26,12 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
 
         // The first attempt counts the visit. So a retry writes the same total, and a request that the breaker rejects counts nothing.
         var total = isCounted ? new Lazy<SortedSetEntry>(() => visits.Increment(site.Config.Name)) : null;
-        var page = await site.CallAsync((database, route) => ReadPageAsync(database, route, total?.Value, write), cancellationToken);
+        var (page, request) = await site.CallWithFactsAsync(
+            (database, route) => ReadPageAsync(database, route, total?.Value, write), isOrder: false, cancellationToken);
 
         var log = CartLog.Read(page.Cart);
         var orders = write is null ? page.Orders : OrderList.WithoutCancelled(page.Orders, write.Id, log);
-        var state = new ShopState(VisitCounter.Sum(page.Visits), Order.Latest(orders), page.Route, page.Elapsed);
+        var state = new ShopState(VisitCounter.Sum(page.Visits), Order.Latest(orders), page.Route, page.Elapsed) { Request = request };
         if (write is null)
         {
             return state;

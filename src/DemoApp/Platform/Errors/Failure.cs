@@ -18,6 +18,8 @@ internal sealed record Failure(
     /// <summary>The route that is no service of any site.</summary>
     private const string Group = "group";
 
+    public RequestFacts? Request { get; init; }
+
     /// <summary>Redis is to blame, and the page returns when it is back.</summary>
     public bool IsOutage => Kind is FailureKind.NotReachable or FailureKind.NoAnswer;
 

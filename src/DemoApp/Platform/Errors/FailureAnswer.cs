@@ -22,6 +22,7 @@ internal static class FailureAnswer
         {
             response.Headers.TryAdd(HeaderNames.RetryAfter, "1");
         }
+        failure.Request?.AddServerTiming(response);
         if (WantsHtml(context.Request))
         {
             var page = FailurePage.Create(new(failure, sites, notice, room));
@@ -62,6 +63,7 @@ internal static class FailureAnswer
             problem.Extensions["cluster"] = failure.Site;
             problem.Extensions["service"] = failure.Service;
             problem.Extensions["since"] = failure.Since;
+            problem.Extensions["request"] = failure.Request;
             problem.Extensions["retryAfterSeconds"] = 1;
             problem.Extensions["demo"] = "This is part of the demo. Your network is fine.";
         }

@@ -17,6 +17,7 @@ internal static class FailureFacts
             Service = outage.Service,
             Since = outage.Since,
             Message = outage.Explanation,
+            Request = outage.Request,
             FormAction = FormActionOf(context.Request),
             Form = await FormAsync(context.Request),
         },

@@ -17,4 +17,8 @@ internal sealed class OutageException(FailureKind kind, string site, string serv
 
     /// <summary>Says what is wrong with a database that replies but cannot serve, such as a full one.</summary>
     public string? Explanation { get; init; }
+
+    public DatabaseOutcome Database { get; init; }
+
+    public RequestFacts? Request { get; set; }
 }

@@ -1,3 +1,4 @@
+using DemoApp.Platform.Errors;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;
@@ -17,7 +18,7 @@ internal sealed class ProblemSchemaFilter : ISchemaFilter
         ("kind", "NotReachable (500) or NoAnswer (504) if the shop's database is down, Unexpected for a bug, and otherwise Rejected."),
         ("confirm", "Is present if only a confirmation is missing. Repeat the request with this field and value."),
         ("operation", "The path of the running operation that is in the way."),
-        ("traceId", "Finds the request in the log. It is also the header X-Trace-Id."),
+        ("traceId", "Finds the request in exported traces. It is also the header X-Trace-Id."),
     ];
 
     public void Apply(IOpenApiSchema schema, SchemaFilterContext context)
@@ -26,6 +27,11 @@ internal sealed class ProblemSchemaFilter : ISchemaFilter
         {
             return;
         }
+        properties["request"] = new OpenApiSchema
+        {
+            AllOf = [context.SchemaGenerator.GenerateSchema(typeof(RequestFacts), context.SchemaRepository)],
+            Description = "What happened to the request. It is present if the shop's database is down.",
+        };
         foreach (var (name, description) in Fields)
         {
             properties.TryAdd(name, new OpenApiSchema { Type = JsonSchemaType.String });

@@ -1,5 +1,6 @@
-using System.Globalization;
 using DemoApp.Features.Shop.Carts;
+using DemoApp.Platform;
+using DemoApp.Platform.Errors.Pages;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Shop.Pages;
@@ -31,8 +32,9 @@ public sealed class ShopPageModel
     /// <summary>The idempotency key of the page's forms. They can share one, because submitting a form leaves the page.</summary>
     internal string FormRequestId { get; } = RequestId.Make();
 
-    internal string Latency => State.Elapsed.TotalMilliseconds.ToString(
-        State.Elapsed.TotalMilliseconds < 10 ? "0.0 ms" : "0 ms", CultureInfo.InvariantCulture);
+    internal string Latency => LatencyText.Format(State.Request.WaitedMs);
+
+    internal RequestLinesModel RequestLines => new(State.Request with { RepliedBy = State.Request.RepliedBy ?? DataFrom });
 
     /// <summary>The sites whose shops are failing.</summary>
     internal IReadOnlyCollection<string> DownSites { get; init; } = [];

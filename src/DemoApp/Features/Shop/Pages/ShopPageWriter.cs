@@ -17,6 +17,7 @@ internal sealed class ShopPageWriter(
     public async Task WriteAsync(HttpContext context, string site, ShopState state)
     {
         context.Response.Headers.CacheControl = "no-store";
+        state.Request.AddServerTiming(context.Response);
         var model = new ShopPageModel(site, options.Sites, state)
         {
             ProductGrid = await productGrid,

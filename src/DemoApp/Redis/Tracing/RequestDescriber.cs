@@ -1,0 +1,44 @@
+using DemoApp.Platform.Errors;
+using DemoApp.Redis.Routes;
+using Polly.CircuitBreaker;
+
+namespace DemoApp.Redis.Tracing;
+
+/// <summary>Joins a request's own attempts with the last observation of its Service. It asks neither Redis nor Kubernetes.</summary>
+internal sealed class RequestDescriber(SiteConfig site, TestdbOptions options)
+{
+    /// <summary>The number of ready endpoints by route. A route is missing while its Service cannot be seen.</summary>
+    public IReadOnlyDictionary<string, int?> Endpoints { get; set; } = new Dictionary<string, int?>();
+
+    public RequestFacts Describe(TestdbRoute route, ConnectionSelector selector, Exception? error, TimeSpan waited)
+    {
+        var isBreakerOpen = error is BrokenCircuitException;
+        var endpoints = Endpoints.GetValueOrDefault(route.Service);
+        return new(Math.Round(waited.TotalMilliseconds, 2), selector.Attempts.Count, isBreakerOpen, DatabaseOutcome.Replied)
+        {
+            Service = FindService(route),
+            // An open connection can outlive its endpoint, and the watch may be behind.
+            Endpoints = error is null && endpoints == 0 ? null : endpoints,
+            RepliedBy = error is null ? FindCluster(selector.Winner!.Member) : null,
+            TimeoutMs = (isBreakerOpen ? options.ProbeLimit : options.Deadline).TotalMilliseconds,
+        };
+    }
+
+    private string? FindService(TestdbRoute route) => route.Service switch
+    {
+        TestdbRoute.Own when site.Settings.Kubernetes => site.Settings.ServiceOrDefault,
+        TestdbRoute.Federated => TestdbRoute.Federated,
+        _ => null,
+    };
+
+    /// <summary>Behind the federated Service, only the server's id tells which database has replied.</summary>
+    private string? FindCluster(RouteMember member)
+    {
+        if (member.Route.Service != TestdbRoute.Federated)
+        {
+            return member.Route.Cluster;
+        }
+        var matches = options.Sites.Where(other => member.Identity is not null && other.Access.ServerId == member.Identity);
+        return matches.ToArray() is [var only] ? only.Name : null;
+    }
+}
