@@ -211,3 +211,9 @@ test("A tap that has failed is sent again by the timer, until none waits", async
 
   assert.deepEqual([results.length, timers.length], [0, 2]);
 });
+
+test("Order_ThatTheServerHasCancelledSince_IsNoLongerCalledPlaced", () => {
+  const outcome = { outcome: "ordered", done: true, text: "Order A1 placed.", order: "A1" };
+  const taps = [{ fields: { action: "order" }, at: 0, endedAt: 1, outcome }];
+  assert.deepEqual([[""], ["B2"], ["A1"]].map((cancelled) => summarize(taps, 2, cancelled).text), [outcome.text, outcome.text, ""]);
+});

@@ -35,7 +35,7 @@ internal static class HostingServices
         services.AddSingleton<ClusterFollower>().AddHostedService(s => s.GetRequiredService<ClusterFollower>());
         services.AddSingleton<DatabaseFollower>().AddHostedService(s => s.GetRequiredService<DatabaseFollower>());
         services.AddSingleton<DatabaseTunnels>().AddHostedService(s => s.GetRequiredService<DatabaseTunnels>());
-        services.AddHostedService<StopFollower>();
+        services.AddHostedService<NoticeFollower>();
         services.AddSingleton<IDrillLab, DrillLab>();
         services.AddSingleton<FreeMemory>(s => s.GetRequiredService<ShopCleanup>().FreeMemoryAsync);
         services.AddHostedService<RefreshFollower>();

@@ -1,6 +1,6 @@
 // @ts-check
 // What the lessons add to the guide: the lines to say in a talk, the ways on beside the filled button, and the clicker.
-import { closeLesson } from "../shared/api.js";
+import { closeLesson, showLessonResult } from "../shared/api.js";
 import { el, keyed, setNotice } from "../shared/dom.js";
 import { createLessonClicker } from "../shared/lessons.js";
 import { onSingleClick } from "./cluster-actions.js";
@@ -37,7 +37,8 @@ export function createLessonGuide({ notes, onAction, onSignedOut }) {
     if (!menu) return found;
     if (lesson !== null && ending) found.set("Back to the ending", () => void report(closeLesson()));
     for (const { id, title, played, action } of menu.offers) {
-      if (action !== null && id !== menu.next) found.set(played ? `✓ ${title}` : title, () => onAction(action));
+      if (played && id !== lesson?.id) found.set(`✓ ${title}`, () => void report(showLessonResult(id)));
+      else if (action !== null && id !== menu.next) found.set(played ? "Play it again" : title, () => onAction(action));
     }
     if (menu.next !== null) found.set(menu.startOver.label, () => onAction(menu.startOver));
     return found;

@@ -91,6 +91,11 @@ export function getReport(id = "") {
   return call(id ? `/api/v1/reports/${id}` : "/api/v1/report", {});
 }
 
+/** @param {string} id @returns {Call<Lessons>} */
+export function showLessonResult(id) {
+  return call(`/api/v1/lessons/${id}/result`, { method: "POST" });
+}
+
 /** Ends the lesson that is playing, or closes its result. @returns {Call<Lessons>} */
 export function closeLesson() {
   return call("/api/v1/lessons", { method: "DELETE" });

@@ -17,6 +17,8 @@ export const emptyFeed = Object.freeze({
 });
 
 const OPERATIONS_KEPT = 20;
+/** The result of an earlier lesson can be shown again. */
+const isKept = (operation, index) => index < OPERATIONS_KEPT || operation.lesson;
 
 /**
  * change is what the message meant: "snapshot", "cluster", "operation", "stop", "heartbeat", "ignored" (seen before, or not ours to read)
@@ -53,7 +55,7 @@ function fromSnapshot(message) {
     sequence: message.sequence ?? 0,
     mode: message.mode ?? null,
     clusters: message.clusters ?? [],
-    operations: (message.operations ?? []).slice(0, OPERATIONS_KEPT),
+    operations: (message.operations ?? []).filter(isKept),
     stop: message.stop ?? null,
     outage: message.outage ?? null,
     causes: message.causes ?? [],
@@ -78,7 +80,7 @@ function heartbeat(feed, message) {
     const database = cluster.database && "latencyMs" in word ? { ...cluster.database, latencyMs: word.latencyMs } : cluster.database;
     return { ...cluster, connected: word.connected, observedAt: word.observedAt ?? cluster.observedAt, database };
   });
-  return { feed: { ...feed, clusters, refreshSeconds: message.refreshSeconds }, change: "heartbeat" };
+  return { feed: { ...feed, clusters, refreshSeconds: message.refreshSeconds, notice: message.notice }, change: "heartbeat" };
 }
 
 function withCluster(clusters, cluster) {
@@ -93,5 +95,5 @@ function withOperation(operations, operation) {
   const plays = ({ status }) => Number(status === "playing" || status === "paused");
   return [operation, ...operations]
     .sort((a, b) => plays(b) - plays(a) || Date.parse(b.startedAt) - Date.parse(a.startedAt) || 0)
-    .slice(0, OPERATIONS_KEPT);
+    .filter(isKept);
 }

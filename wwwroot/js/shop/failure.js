@@ -2,10 +2,9 @@
 // again. It follows the feed (/js/shared/live.js), and polls GET /api/v1/live while that is unavailable.
 import { showPodsNote, showStatus } from './failure-pods.js';
 import { abortAfter, chooseFailPageAction } from './network.js';
-import { showStop } from './notice.js';
 import { guardNetwork } from './away.js';
 import { fieldsOf, followOutbox, outbox } from './outbox-view.js';
-import { checkOnReturn, isSupported } from './phone.js';
+import { checkOnReturn, isSupported, showNotice } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
 import { subscribe } from '../shared/live.js';
 import { requestReload, rooted } from '../shared/root.js';
@@ -148,12 +147,13 @@ function start() {
   const followRate = startRefreshTimer({ refresh, onFailed: suspect });
   let live = null;
   live = subscribe({
-    onSnapshot: (feed) => { showAll(feed); showStop(feed.stop); },
-    onChange: (change, feed) => { if (change.kind === 'stop') showStop(change.stop); else showAll(feed); },
+    onSnapshot: showAll,
+    onChange: (_change, feed) => showAll(feed),
     onStatus: (status) => {
       if (status.link === 'stale' && link !== 'stale') suspect();
       ({ link } = status);
       followRate(live?.feed.refreshSeconds);
+      showNotice(live?.feed.notice);
     },
   });
 }

@@ -18,7 +18,7 @@ export function followOutbox() {
 
 export function showOutbox() {
   if (!outbox) return;
-  const message = summarize(outbox.taps(), Date.now());
+  const message = summarize(outbox.taps(), Date.now(), document.getElementById("served")?.dataset.cancelled?.split(" "));
   showsServersMessage &&= message.text === "" && performance.now() < READING_MS;
   if (!showsServersMessage) showMessage(message);
 }

@@ -6,6 +6,7 @@
  * @property {string} outcome
  * @property {boolean} done Whether the attendee got what they asked for.
  * @property {string} text
+ * @property {string} [order]
  */
 /**
  * @typedef {object} Tap

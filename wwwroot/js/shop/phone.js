@@ -5,6 +5,14 @@
 export const isSupported = "replaceChildren" in Element.prototype && CSS.supports("aspect-ratio: 1");
 
 const RETRY_MS = 2000;
+/** @type {string | null | undefined} */
+let announced;
+
+/** Only a change counts, because the feed may be behind a refreshed page. @param {typeof announced} notice */
+export function showNotice(notice) {
+  if (notice === undefined || notice === announced) return;
+  /** @type {HTMLElement} */ (document.getElementById("notice")).textContent = announced = notice;
+}
 
 /**
  * Hides what a page claims from its return until it is up to date. That includes Back, where Safari restores even a no-store page.

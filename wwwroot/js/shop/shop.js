@@ -1,9 +1,8 @@
 // The shop works without this. With it the page refreshes itself where the server says so, and the status line stays true in between.
 import { sendFormsInPlace } from './forms.js';
-import { showStop } from './notice.js';
 import { guardNetwork } from './away.js';
 import { refresh } from './refresh.js';
-import { checkOnReturn, isSupported } from './phone.js';
+import { checkOnReturn, isSupported, showNotice } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
 import { subscribe } from '../shared/live.js';
 
@@ -21,8 +20,8 @@ function start() {
 
   let link = null, live = null;
   live = subscribe({
-    onSnapshot: (feed) => { show(feed, false); showStop(feed.stop); },
-    onChange: (change, feed) => { show(feed, false); if (change.kind === 'stop') showStop(change.stop); },
+    onSnapshot: (feed) => show(feed, false),
+    onChange: (_change, feed) => show(feed, false),
     onStatus: (status) => {
       if (status.link === 'stale' && link !== 'stale') suspect();
       link = status.link;
@@ -30,6 +29,7 @@ function start() {
       // A refresh that was already on its way may have restored "Serving".
       show(live.feed, link === 'stale');
       followRate(live.feed.refreshSeconds);
+      showNotice(live.feed.notice);
     },
   });
 

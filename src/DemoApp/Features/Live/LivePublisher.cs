@@ -1,10 +1,11 @@
 using DemoApp.Features.Audience;
+using DemoApp.Platform.Errors;
 
 namespace DemoApp.Features.Live;
 
 /// <summary>Turns observations into the messages of the feeds, and sends their heartbeat.</summary>
 internal sealed class LivePublisher(
-    ObservationStream observations, LiveFeeds feeds, ClusterViews views, RefreshRate refresh, HiddenStory story,
+    ObservationStream observations, LiveFeeds feeds, ClusterViews views, RefreshRate refresh, HiddenStory story, RoomNotice notice,
     IHostApplicationLifetime lifetime, TimeProvider time) : BackgroundService
 {
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
@@ -26,8 +27,8 @@ internal sealed class LivePublisher(
         using var timer = new PeriodicTimer(HeartbeatInterval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            feeds.ForEach(feed => feed.SendHeartbeat(
-                sequence => new HeartbeatMessage("heartbeat", sequence, time.GetUtcNow(), views.Pulses, refresh.Seconds)));
+            feeds.ForEach(feed => feed.SendHeartbeat(sequence =>
+                new HeartbeatMessage("heartbeat", sequence, time.GetUtcNow(), views.Pulses, refresh.Seconds) { Notice = notice.Text }));
         }
     }
 

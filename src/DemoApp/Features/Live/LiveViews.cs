@@ -146,7 +146,11 @@ internal sealed record StopMessage(string Kind, long Sequence, DateTimeOffset At
 /// <param name="Clusters">How current each cluster's data is.</param>
 /// <param name="RefreshSeconds">How often shop pages refresh themselves. With 0, they do not.</param>
 internal sealed record HeartbeatMessage(
-    string Kind, long Sequence, DateTimeOffset At, ImmutableArray<ClusterPulse> Clusters, int RefreshSeconds);
+    string Kind, long Sequence, DateTimeOffset At, ImmutableArray<ClusterPulse> Clusters, int RefreshSeconds)
+{
+    /// <summary>The line at the top of attendees' pages, about the emergency stop or a running lesson. Null if there is none.</summary>
+    public string? Notice { get; init; }
+}
 
 /// <param name="Name">The cluster's name.</param>
 /// <param name="Connected">Whether its API server answers.</param>

@@ -96,6 +96,7 @@ internal static partial class AccessTable
         new("GET", "/api/v1/lessons/", Caller.Anonymous),
         new("DELETE", "/api/v1/lessons/", Caller.Presenter),
         new("POST", "/api/v1/lessons/{id}", Caller.Presenter, "/api/v1/lessons/none"),
+        new("POST", "/api/v1/lessons/{id}/result", Caller.Presenter, "/api/v1/lessons/none/result"),
         new("POST", "/api/v1/check", Caller.Presenter),
         new("GET", "/api/v1/strategies/", Caller.Anonymous),
         new("POST", "/api/v1/strategies/{site}", Caller.Presenter, "/api/v1/strategies/none", "{}"),

@@ -150,7 +150,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
             {
                 var back = killed.Count(
                     old => world.Cluster(name).Pods.Any(pod => pod.Name == old.Key && (pod.Uid ?? "") != old.Value && pod.IsReady));
-                return back == killed.Count ? StepProgress.Seen : StepProgress.Waits($"{back} of {killed.Count} ready");
+                return back == killed.Count ? StepProgress.Seen : StepProgress.Waits(back == 0 ? "not yet" : $"{back} of {killed.Count} so far");
             },
         };
         yield return FaultAdvice.FailIfBlocked(RepairKind.WaitForResponse(cluster));

@@ -27,6 +27,9 @@ internal sealed record LessonView(string Id, string Title, string Cluster, strin
     /// <summary>Whether the presenter has gone back from its result to the ending.</summary>
     public bool IsClosed { get; init; }
 
+    /// <summary>The operation of the lesson whose result the presenter has opened again since. Null if there is none.</summary>
+    public string? Reopened { get; init; }
+
     /// <summary>The number of all visits as each cluster's database has it. Only the cut link has these.</summary>
     public ImmutableDictionary<string, long> Visits => Counts is [.., var last] ? last.Visits : [];
 

@@ -111,6 +111,9 @@ internal sealed record OperationView(
     /// <summary>Whether the presenter has dismissed its result.</summary>
     internal bool IsClosed => Lesson is { IsClosed: true };
 
+    /// <summary>The operation whose result the presenter has opened instead.</summary>
+    internal string? Reopened => Lesson?.Reopened;
+
     [JsonIgnore]
     public bool IsRunning => Status is OperationStatus.Running or OperationStatus.Playing or OperationStatus.Paused;
 
@@ -133,7 +136,8 @@ internal sealed record OperationView(
     [JsonIgnore]
     public string FailureReason => (FailedStep?.Detail ?? "no reason was given").TrimEnd('.', ' ');
 
-    public OperationView Close() => Lesson is null ? this : this with { Lesson = Lesson with { IsClosed = true } };
+    public OperationView Close(string? reopened) =>
+        Lesson is null ? this : this with { Lesson = Lesson with { IsClosed = true, Reopened = reopened } };
 
     /// <summary>Copies the properties that each replica derives from its own observations. Null clears them, as in a record.</summary>
     public OperationView WithObservationsOf(OperationView? other) => this with

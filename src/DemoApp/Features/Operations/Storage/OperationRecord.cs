@@ -21,6 +21,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
     private const string LimitKey = "timeLimit";
     private const string CancelKey = "cancel";
     private const string ClosedKey = "closed";
+    private const string ReopenedKey = "reopened";
 
     /// <summary>
     /// Characters of one text: ten times what the longest operation has. All of it goes to everyone who follows the feed.
@@ -46,7 +47,8 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 
     public static ImmutableDictionary<string, string> OfCancel(string by) => ImmutableDictionary<string, string>.Empty.Add(CancelKey, by);
 
-    public static ImmutableDictionary<string, string> OfClosedResult() => ImmutableDictionary<string, string>.Empty.Add(ClosedKey, "true");
+    public static ImmutableDictionary<string, string> OfClosedResult(string? reopened) =>
+        ImmutableDictionary<string, string>.Empty.Add(ClosedKey, "true").Add(ReopenedKey, reopened ?? "");
 
     /// <param name="error">Why the record is unreadable; null if it was read.</param>
     /// <returns>Null if a person or another version wrote something that this one cannot use.</returns>
@@ -93,7 +95,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
 
         if (record.Data.ContainsKey(ClosedKey))
         {
-            view = view.Close();
+            view = view.Close(record.Data.GetValueOrDefault(ReopenedKey) is { Length: > 0 } reopened ? reopened : null);
         }
 
         return new(LegacyOperation.Upgrade(view) with { Kept = true, TimeLimit = limit }, origin, record.Data.GetValueOrDefault(CancelKey));

@@ -192,7 +192,7 @@ internal sealed partial class OperationRegistry(
         // Another replica can close a result before the reply to its last write has arrived here.
         if (record.View.IsClosed)
         {
-            log.Note(id, known => known.Close());
+            log.Note(id, known => known.Close(record.View.Reopened));
         }
 
         log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)

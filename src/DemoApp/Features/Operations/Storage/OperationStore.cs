@@ -73,12 +73,13 @@ internal sealed partial class OperationStore(
         records.PatchAsync(OperationRecord.NameOf(id), OperationRecord.OfCancel(by), ct);
 
     /// <summary>Closes the result of an operation that has ended, here and then for every replica.</summary>
-    public async Task CloseResultAsync(string id)
+    /// <param name="reopened">The operation whose result is to be shown instead.</param>
+    public async Task CloseResultAsync(string id, string? reopened = null)
     {
-        log.Note(id, known => known.Close());
+        log.Note(id, known => known.Close(reopened));
         try
         {
-            await PatchAsync(id, OperationRecord.OfClosedResult());
+            await PatchAsync(id, OperationRecord.OfClosedResult(reopened));
         }
         catch (ApiAnswerException e)
         {

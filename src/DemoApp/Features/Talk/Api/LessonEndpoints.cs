@@ -31,6 +31,8 @@ internal static class LessonEndpoints
             .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503)
             .WithSummary("Plays a lesson: lose-one-pod, break-prepared or cut-the-link.")
             .WithDescription("It starts an operation of the kind lesson. With ?validateOnly=true, it returns that operation's plan.");
+        presenter.MapPost("/{id}/result", ShowResultAsync).Produces<LessonsView>().ProducesProblem(409).ProducesProblem(503)
+            .WithSummary("Shows the result of a lesson that was played again, on the console and the stage.");
         presenter.MapDelete("/", CloseAsync).Produces<LessonsView>().ProducesProblem(503)
             .WithSummary("Cancels the lesson that is playing, or closes its result. The screens then return to the ending.");
     }
@@ -65,6 +67,20 @@ internal static class LessonEndpoints
 
         var operation = await engine.StartAsync(request, caller, key, http.RequestAborted);
         return TypedResults.Accepted($"{http.Request.PathBase}{Address}", Read(http) with { Current = operation.Lesson });
+    }
+
+    private static async Task<IResult> ShowResultAsync(string id, HttpContext http, OperationStore store)
+    {
+        var world = WorldOf(http);
+        var played = LessonHistory.Played(world).FirstOrDefault(operation => operation.Lesson?.Id == id);
+        if (played is null || LessonHistory.FindLatest(world) is not { IsRunning: false } latest)
+        {
+            return TypedResults.Problem(
+                $"'{id}' has not been played since the last outage, or another lesson is playing.", statusCode: 409, title: "No result");
+        }
+
+        await store.CloseResultAsync(latest.Id, reopened: played.Id);
+        return TypedResults.Ok(Read(http));
     }
 
     private static async Task<IResult> CloseAsync(HttpContext http, OperationEngine engine, OperationStore store)

@@ -25,7 +25,7 @@ internal sealed record LessonMenu(ImmutableArray<LessonOffer> Offers, string? Ne
     public static LessonMenu Create(ObservedState world, OperationStop? stop, OutageStatus outage)
     {
         var cluster = world.Cluster(world.Names.FirstOrDefault(name => name == outage.Ending?.Cluster) ?? world.Clusters[0].Name);
-        var played = LessonHistory.Played(world).ToArray();
+        var played = LessonHistory.Played(world).Select(operation => operation.Lesson!.Id).ToArray();
         var offers = LessonScript.All.Select(Offer).ToImmutableArray();
         var left = LessonScript.All.Zip(offers, (script, offer) => (Script: script, Offer: offer))
             .Where(lesson => !lesson.Offer.Played && LessonKind.WhyNever(lesson.Script, cluster, world) is null).ToArray();

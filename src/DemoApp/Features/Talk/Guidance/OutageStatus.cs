@@ -32,7 +32,7 @@ internal sealed record OutageStatus(OutagePhase Phase, Act Act, string? Cluster,
     public static OutageStatus Find(ObservedState world)
     {
         var outage = FindOutage(world);
-        var lesson = LessonHistory.FindLatest(world) is { IsClosed: false } latest ? latest : null;
+        var lesson = LessonHistory.FindShown(world);
         var ending = FindEnding(outage, world);
         var status = From(outage) with { Screen = Screens.Find(lesson, ending), Ending = ending, Lesson = lesson?.Id };
         return status.Screen switch

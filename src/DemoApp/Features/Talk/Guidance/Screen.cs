@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Lessons;
 using DemoApp.Platform;
 
 namespace DemoApp.Features.Talk.Guidance;
@@ -28,7 +29,7 @@ internal enum Screen
 /// <summary>The rule of the screens. It reads only stored operations and incidents, so a restart changes nothing.</summary>
 internal static class Screens
 {
-    /// <param name="lesson">The latest lesson, unless its result was closed or something else has happened since.</param>
+    /// <param name="lesson">See <see cref="LessonHistory.FindShown"/>.</param>
     public static Screen Find(OperationView? lesson, Ending? ending)
     {
         if (lesson is { IsRunning: true })

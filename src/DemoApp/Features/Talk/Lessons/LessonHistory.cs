@@ -22,11 +22,18 @@ internal static class LessonHistory
         && FindOtherFailure(stopped, world) is { } cluster && world.Diagnose(cluster).OpenIncident?.BeganAt <= stopped.FinishedAt
             ? stopped : FindCurrent(world);
 
-    /// <summary>Returns the ids of the lessons that were played to their end since the current ending began.</summary>
-    public static IEnumerable<string> Played(ObservedState world) => FindCurrent(world) is { Lesson: { } current }
+    /// <summary>Returns the latest lesson, or once that is closed, the one that the presenter has opened again.</summary>
+    public static OperationView? FindShown(ObservedState world)
+    {
+        var latest = FindLatest(world);
+        return latest is { IsClosed: true } ? Played(world).FirstOrDefault(played => played.Id == latest.Reopened) : latest;
+    }
+
+    /// <summary>Returns the lessons that were played to their end since the current ending began.</summary>
+    public static IEnumerable<OperationView> Played(ObservedState world) => FindCurrent(world) is { Lesson: { } current }
         ? from operation in OperationOrder.Requested(world.AllOperations).TakeWhile(operation => operation.Lesson is not null)
           where operation.Status == OperationStatus.Succeeded && operation.Lesson!.Ending?.BeganAt == current.Ending?.BeganAt
-          select operation.Lesson!.Id
+          select operation
         : [];
 
     /// <summary>Says what has happened during a lesson that would enter its figures, or returns null.</summary>

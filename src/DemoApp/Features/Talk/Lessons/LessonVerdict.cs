@@ -49,7 +49,8 @@ internal static class LessonVerdict
         return view with
         {
             Headline = problem ?? "The counts drifted apart, and met again.",
-            Text = $"Replication was cut for {cutFor}, and {shops}. Visits during the cut: {counted}.",
+            Text = $"Replication was cut for {cutFor}, and {shops}. "
+                + $"Visits before the cut: {Number(atCut.Clusters.Sum(atCut.Own))}. During it: {counted}.",
             AsAnnounced = problem is null,
             Figures =
             [

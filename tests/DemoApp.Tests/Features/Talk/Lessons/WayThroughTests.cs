@@ -140,6 +140,21 @@ public sealed class WayThroughTests
         Assert.Equal((Screen.Live, "Reset everything"), (Outage.Screen, new Guide(world.Cluster("a"), world, null).Next(Outage).Action?.Label));
     }
 
+    [Fact]
+    public void Result_OfAnEarlierLesson_ShowsAgainUntilItIsClosed()
+    {
+        Talk();
+        var (first, second) = (Play("lose-one-pod"), Play("break-prepared"));
+
+        Close(reopened: first);
+        Assert.Equal((Screen.LessonResult, first), (Outage.Screen, Outage.Lesson));
+        Close(reopened: null);
+        Assert.Equal((Screen.Closing, null), (Outage.Screen, Outage.Lesson));
+
+        void Close(string? reopened) =>
+            world = world with { AllOperations = [.. world.AllOperations.Select(view => view.Id == second ? view.Close(reopened) : view)] };
+    }
+
     private static ClusterSnapshot Cluster(string name, bool isRecovering = false) => Worlds.Seen(name) with
     {
         Rec = new(name, "Running", "Valid", isRecovering) { Nodes = 3 },

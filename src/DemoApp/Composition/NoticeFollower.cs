@@ -4,14 +4,15 @@ using DemoApp.Platform.Errors;
 namespace DemoApp.Composition;
 
 /// <summary>
-/// Publishes the emergency stop as a notice for attendees, so that the shop does not depend on operations. Open pages get it through the
-/// feed.
+/// Publishes the emergency stop, or else the running lesson, as a notice for attendees, so that the shop does not depend on operations.
+/// Open pages get it with the feed's heartbeat.
 /// </summary>
-internal sealed class StopFollower(OperationLog operations, RoomNotice notice) : IHostedService
+internal sealed class NoticeFollower(OperationLog operations, RoomNotice notice) : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
         operations.StopChanged += Publish;
+        operations.Changed += OnOperation;
         Publish();
         return Task.CompletedTask;
     }
@@ -19,13 +20,16 @@ internal sealed class StopFollower(OperationLog operations, RoomNotice notice) :
     public Task StopAsync(CancellationToken cancellationToken)
     {
         operations.StopChanged -= Publish;
+        operations.Changed -= OnOperation;
         return Task.CompletedTask;
     }
 
-    /// <summary>The text must match js/shop/notice.js.</summary>
+    private void OnOperation(OperationView operation) => Publish();
+
     private void Publish() => notice.Text = operations.Stop switch
     {
-        null => null,
+        null => operations.Current.Select(view => view.Lesson).Where(lesson => lesson is { FinishedAt: null })
+            .Select(lesson => $"Lesson: {lesson!.Title}").FirstOrDefault(),
         { Reason: { Length: > 0 } reason } => $"The presenter stopped the demo: {reason}",
         _ => "The presenter stopped the demo.",
     };
