@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cellsOf } from "../../wwwroot/js/console/strategies.js";
 
-const strategy = { requests: 100, failed: 0, late: 0, servedP50Ms: 0.7, failedP50Ms: null, outageMs: null, down: false };
+const strategy = { requests: 100, failed: 0, late: 0, servedP50Ms: 0.7, failedP50Ms: null, downtimeMs: null, down: false };
 
 test("Route_WithOneFailure_NeverShows100Percent", () => {
-  assert.deepEqual(cellsOf({ ...strategy, requests: 10000, failed: 1, failedP50Ms: 0.2, outageMs: 30 }),
+  assert.deepEqual(cellsOf({ ...strategy, requests: 10000, failed: 1, failedP50Ms: 0.2, downtimeMs: 30 }),
     ["99.9 %", "0", "1 of 10000", "0.7 ms", "0.2 ms", "0.0 s", "serving"]);
 });
 

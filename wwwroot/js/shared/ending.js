@@ -1,12 +1,14 @@
 // @ts-check
 // The end of an outage, on the console and on the stage: the takeaways, and the figures from its report.
 import { getReport } from "./api.js";
-import { el, keyed } from "./dom.js";
+import { el, keyed, setNotice } from "./dom.js";
 import { endingFigures } from "./ending-figures.js";
 
 /** @import { Ending, Report } from "../../../tests/checks/types/api.js" */
 
 const POLL_MS = 1000;
+/** The place of the takeaway about calls (Takeaways.cs), which the measured wait belongs to. */
+const ABOUT_CALLS = 1;
 
 /** @param {import("./ending-figures.js").Figure} figure */
 export function drawFigure({ text, label, isMain }) {
@@ -14,7 +16,7 @@ export function drawFigure({ text, label, isMain }) {
 }
 
 export function createEnding() {
-  const takeaways = el("ol.takeaways"), figures = el("ul.closing-figures");
+  const takeaways = el("ol.takeaways"), figures = el("ul.closing-figures"), wait = el("small.measured");
   /** @type {Ending | null} */
   let ending = null;
   /** @type {Report | null} */
@@ -43,7 +45,9 @@ export function createEnding() {
         figures.replaceChildren();
       }
       ending = current;
-      keyed(takeaways, ending?.takeaways ?? [], (takeaway) => el("li", {}, takeaway));
+      const items = keyed(takeaways, ending?.takeaways ?? [], (takeaway) => el("li", {}, el("span", {}, takeaway)));
+      setNotice(wait, report?.waits?.summary);
+      items[ABOUT_CALLS]?.node.firstChild.append(wait);
       takeaways.hidden = takeaways.childElementCount === 0;
       if (ending !== null && performance.now() >= nextPoll) void poll(ending);
       return report;

@@ -63,8 +63,10 @@ internal sealed class RouteStrategy : Strategy
 }
 
 /// <summary>What an application gets that connects once and changes no setting.</summary>
-internal sealed class DefaultsStrategy(TestdbAccess access) : Strategy("library defaults", "StackExchange.Redis with default settings, via testdb")
+internal sealed class DefaultsStrategy(TestdbAccess access) : Strategy(Id, "StackExchange.Redis with default settings, via testdb")
 {
+    public const string Id = "library defaults";
+
     private readonly Task<ConnectionMultiplexer> connecting = ConnectAsync(access);
 
     public override async Task AskAsync(CancellationToken cancellationToken) =>

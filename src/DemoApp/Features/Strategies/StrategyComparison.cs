@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Redis;
 
@@ -20,10 +21,16 @@ internal sealed class StrategyComparison : IAsyncDisposable
     private readonly long began;
     private readonly ImmutableArray<(Strategy Strategy, StrategyRecord Record)> lanes;
     private readonly Task running;
+    private readonly Func<bool> isDown;
+    private readonly bool canFailOver;
 
-    public StrategyComparison(SiteConfig site, TestdbOptions options, TimeProvider time, ILoggerFactory loggers)
+    /// <summary>The requests that began while the database was down, by strategy.</summary>
+    private readonly ConcurrentDictionary<string, StrategyRecord> duringOutage = new();
+
+    /// <param name="isDown">Returns whether the site's own database is down.</param>
+    public StrategyComparison(SiteConfig site, TestdbOptions options, Func<bool> isDown, TimeProvider time, ILoggerFactory loggers)
     {
-        this.time = time;
+        (this.isDown, this.time, canFailOver) = (isDown, time, options.Sites.Length > 1);
         (Site, StartedAt, began) = (site.Name, time.GetUtcNow(), time.GetTimestamp());
         // A monitor of their own each: what they see is not what the page's probers see.
         RouteStrategy Route(string service, string what) =>
@@ -48,6 +55,13 @@ internal sealed class StrategyComparison : IAsyncDisposable
 
     public ImmutableArray<StrategyView> Views => [.. lanes.Select(lane => lane.Record.View(lane.Strategy.Name, lane.Strategy.What))];
 
+    /// <summary>When a request first began while the database was down.</summary>
+    public DateTimeOffset? OutageSince { get; private set; }
+
+    /// <summary>Null until both the shop and the default client have ended such a request.</summary>
+    public OutageWaits? Waits => (OutageSince, WaitOf(DefaultsStrategy.Id), WaitOf(TestdbRoute.Own)) is ({ } since, { } defaults, { } shop)
+        ? new(Site, since, defaults, shop, canFailOver ? WaitOf(TestdbRoute.Group) : null) : null;
+
     public async ValueTask DisposeAsync()
     {
         await stop.CancelAsync();
@@ -58,6 +72,8 @@ internal sealed class StrategyComparison : IAsyncDisposable
         }
         stop.Dispose();
     }
+
+    private OutageWait? WaitOf(string strategy) => duringOutage.GetValueOrDefault(strategy)?.ToWait();
 
     private async Task RunAsync(Strategy strategy, StrategyRecord record)
     {
@@ -82,6 +98,11 @@ internal sealed class StrategyComparison : IAsyncDisposable
     {
         await Task.Yield();
         var startedAt = time.GetElapsedTime(began);
+        var outage = isDown() ? duringOutage.GetOrAdd(strategy.Name, _ => new()) : null;
+        if (outage is not null)
+        {
+            OutageSince ??= time.GetUtcNow();
+        }
         string? error = null;
         try
         {
@@ -99,6 +120,8 @@ internal sealed class StrategyComparison : IAsyncDisposable
         {
             room.Release();
         }
-        record.Add(startedAt, time.GetElapsedTime(began) - startedAt, error);
+        var wait = time.GetElapsedTime(began) - startedAt;
+        record.Add(startedAt, wait, error);
+        outage?.Add(startedAt, wait, error);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class StrategyRecord
     private int requests, failed, late;
     private string? lastError;
     private (TimeSpan From, TimeSpan To)? spell;
-    private TimeSpan latest;
+    private TimeSpan latest, earlierSpells;
 
     /// <param name="startedAt">Since the comparison began.</param>
     /// <param name="wait">How long the caller waited, for the answer or for the error.</param>
@@ -44,9 +44,13 @@ internal sealed class StrategyRecord
             failed++;
             lastError = error;
             // Requests overlap: one that began before the spell's end belongs to it, however late it is told.
-            spell = spell is { } open && startedAt - open.To < Steady
-                ? (startedAt < open.From ? startedAt : open.From, endedAt > open.To ? endedAt : open.To)
-                : (startedAt, endedAt);
+            if (spell is { } open && startedAt - open.To < Steady)
+            {
+                spell = (startedAt < open.From ? startedAt : open.From, endedAt > open.To ? endedAt : open.To);
+                return;
+            }
+            earlierSpells += (spell?.To - spell?.From) ?? TimeSpan.Zero;
+            spell = (startedAt, endedAt);
         }
     }
 
@@ -62,9 +66,15 @@ internal sealed class StrategyRecord
                 name, what, requests, failed, requests == 0 ? null : 1.0 * (requests - failed) / requests, At(sorted, 0.50), At(
                     sorted, 0.99),
                 spell is { } told ? (told.To - told.From).TotalMilliseconds : null, down, lastError,
-                late, Median(served: true), Median(served: false));
+                late, Median(served: true), Median(served: false))
+            {
+                DowntimeMs = (earlierSpells + (spell?.To - spell?.From))?.TotalMilliseconds,
+            };
         }
     }
+
+    /// <returns>Null before the first request has ended.</returns>
+    public OutageWait? ToWait() => View("", "") is { P50Ms: { } median } view ? new(view.Requests, view.Requests - view.Failed, median) : null;
 
     private static double? At(double[] sorted, double share) =>
         sorted.Length == 0 ? null : sorted[Math.Min(sorted.Length - 1, (int)Math.Ceiling(share * sorted.Length) - 1)];
@@ -80,4 +90,8 @@ internal sealed class StrategyRecord
 /// <param name="FailedP50Ms">The median time until a failed request got its error; null if there are none.</param>
 internal sealed record StrategyView(
     string Name, string What, int Requests, int Failed, double? Success, double? P50Ms, double? P99Ms, double? OutageMs, bool Down,
-    string? LastError, int Late, double? ServedP50Ms, double? FailedP50Ms);
+    string? LastError, int Late, double? ServedP50Ms, double? FailedP50Ms)
+{
+    /// <summary>The length of all its outages together. Null if no request has failed.</summary>
+    public double? DowntimeMs { get; init; }
+}

@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Storage;
 using DemoApp.Features.Strategies;
+using DemoApp.Kubernetes;
 using DemoApp.Redis;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -30,5 +33,20 @@ public sealed class StrategyLabTests(RunningApplication program) : IClassFixture
 
         Assert.DoesNotContain(spans, span => span.TraceId == request.TraceId);
         Assert.Same(request, Activity.Current);
+    }
+
+    [Fact]
+    public async Task Break_WithoutAnOperation_IsCompared_AndItsReportHasTheWaits()
+    {
+        await using var own = new RunningApplication();
+        await own.InitializeAsync();
+        var (lab, ct) = (own.Services.GetRequiredService<StrategyLab>(), TestContext.Current.CancellationToken);
+        await Until.TrueAsync("healthy clusters", () => own.Services.GetRequiredService<RunBook>().IsVerified);
+
+        await own.Services.GetRequiredService<ClusterApis>()["demo-clusterb"].Commands.RecoverAsync(ct);
+
+        await Until.SeenAsync("a default client that waits longer", () => lab.View.Waits, waits =>
+            waits is { Site: "demo-clusterb", Failover.Served: > 0, Shop.Served: 0 } && waits.Defaults.P50Ms > waits.Shop.P50Ms);
+        Assert.Equal("demo-clusterb", (await own.Services.GetRequiredService<ReportShelf>().CurrentAsync(ct))?.Waits?.Site);
     }
 }

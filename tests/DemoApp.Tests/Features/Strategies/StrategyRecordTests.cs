@@ -38,6 +38,7 @@ public sealed class StrategyRecordTests
         Add(9, 0.1, "refused");
 
         Assert.Equal(100, Math.Round(record.View("testdb", "").OutageMs!.Value));
+        Assert.True(record.View("testdb", "").DowntimeMs > 100);
     }
 
     /// <summary>The client's default waits five seconds: what it tells last may have begun first.</summary>

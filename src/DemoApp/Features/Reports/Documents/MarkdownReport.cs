@@ -28,6 +28,11 @@ internal static class MarkdownReport
             Line(text, "\n## Figures\n");
             Table(text, ["figure", "meaning", "value"], figures.Select(figure => new[] { figure.Name, figure.Meaning, figure.Value }));
         }
+        if (report.Waits is { } waits)
+        {
+            Line(text, $"\n## How long a request waited in {Cell(waits.Site)}\n");
+            Table(text, ["client", "median wait", "served"], ReportWords.Waits(waits));
+        }
         foreach (var site in report.Sites)
         {
             Line(text, $"\n## {site.Site}\n");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Strategies;
 using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Reports.Documents;
@@ -50,6 +51,14 @@ internal static class ReportWords
     /// <summary>Returns the cells of the durations that the page and Markdown show.</summary>
     public static IEnumerable<string[]> ShownTimes(SiteReport site, bool onlyMeasured = false) => Times(site)
         .Where(time => time.IsShown && (time.Seconds is not null || !onlyMeasured)).Select(time => new[] { time.Name, time.From, time.Words });
+
+    public static IEnumerable<string[]> Waits(OutageWaits waits) =>
+        from row in new (string Name, OutageWait? Wait)[]
+        {
+            ("the client's defaults", waits.Defaults), ("this shop", waits.Shop), ("with a failover", waits.Failover),
+        }
+        where row.Wait is not null
+        select new[] { row.Name, row.Wait.Wait, $"{row.Wait.Served} of {row.Wait.Requests}" };
 
     public static IEnumerable<(string Name, int Count)> Requests(RequestsReport requests) =>
     [

@@ -7,13 +7,14 @@ using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
+using DemoApp.Features.Strategies;
 
 namespace DemoApp.Features.Reports.Figures;
 
 /// <summary>Puts a run's record together from what is remembered. Asks no cluster and no database.</summary>
 internal sealed class ReportBuilder(
     EventLog log, SecondLog seconds, RequestTallies tallies, OperationLog operations, AudienceView audience,
-    ApplicationRegistry applications, TimeProvider time, ReportOptions options)
+    ApplicationRegistry applications, TimeProvider time, ReportOptions options, StrategyLab? strategies = null)
 {
     /// <summary>Seconds before the break that are shown too: what it was like.</summary>
     private const int Before = 15;
@@ -36,6 +37,7 @@ internal sealed class ReportBuilder(
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
+            Waits = strategies?.View.Waits is { } waits && waits.Since >= run.BeganAt.AddSeconds(-1) ? waits : page.BeforeRestart?.Waits,
             Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ApplicationFigures.Of(applications.Current, run.BeganAt, until),
         };

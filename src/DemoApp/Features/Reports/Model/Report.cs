@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;
 
 namespace DemoApp.Features.Reports.Model;
@@ -58,6 +59,10 @@ internal sealed record Report(
     /// <summary>The id of the lesson that has caused the run, such as lose-one-pod. It is absent for other runs.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Lesson { get; init; }
+
+    /// <summary>How long test requests waited during the outage. It is absent if that was not measured.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OutageWaits? Waits { get; init; }
 
     /// <summary>The replicas of DemoApp whose requests and writes it has. It is absent if only one is known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
