@@ -39,7 +39,7 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
         }
     }
 
-    private static bool HasPlan(HttpRequest request) =>
+    public static bool HasPlan(HttpRequest request) =>
         HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments("/api/v1", out var rest)
         && $"{rest}".ToUpperInvariant().Split('/', StringSplitOptions.RemoveEmptyEntries)
             is ["OPERATIONS"] or ["OPERATIONS", "PLAN"] or ["OPERATIONS", _, "UNDO"] or ["OPERATIONS", _, "UNDO", "PLAN"] or ["LESSONS", _];

@@ -30,6 +30,7 @@ internal static class RequestPipeline
         app.UseRouting();
         app.UseAuthentication();
         app.UseAuthorization();
+        app.UseMiddleware<QueryValidationMiddleware>();
         app.UseMiddleware<StartupGateMiddleware>();
         app.UseOpenApiDocument();
     }

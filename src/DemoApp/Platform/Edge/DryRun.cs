@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json;
+using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Primitives;
 
 namespace DemoApp.Platform.Edge;
@@ -29,6 +30,27 @@ internal static class DryRun
     /// <summary>Returns whether a page view must write nothing: it is a HEAD request, or asks for a dry run.</summary>
     public static bool IsReadOnly(this HttpContext http) => http.IsHeadRequest() || Find(http.Request) is not null;
 
+    /// <summary>Returns the name of a query parameter that would ask for a dry run if it were spelt correctly, or null.</summary>
+    public static string? FindMisspelt(IQueryCollection query) =>
+        query.FirstOrDefault(parameter => IsMisspelt(Normalize(parameter.Key)) && parameter.Value.Any(IsOn)).Key;
+
+    /// <summary>
+    /// Most names are one letter away from an ordinary word, as plan is from play, so only swapped letters count as a typo in those.
+    /// </summary>
+    private static bool IsMisspelt(string word)
+    {
+        if (Names.Contains(word))
+        {
+            return false;
+        }
+
+        return Spelling.Distance(word, "validateonly") <= 2 || Spelling.Distance(word, "dryrun") == 1
+            || Names.Any(name => HasSwappedLetters(word, name));
+    }
+
+    private static bool HasSwappedLetters(string word, string name) =>
+        word.Length == name.Length && Spelling.Distance(word, name) == 2 && word.Order().SequenceEqual(name.Order());
+
     private static string? FindInHeaders(IHeaderDictionary headers)
     {
         foreach (var (name, value) in headers)
@@ -53,5 +75,5 @@ internal static class DryRun
 
     private static string Normalize(string name) => string.Concat(name.Where(char.IsLetter).Select(char.ToLowerInvariant));
 
-    private static bool IsOn(string? value) => !Off.Contains(value?.Trim() ?? "");
+    public static bool IsOn(string? value) => !Off.Contains(value?.Trim() ?? "");
 }

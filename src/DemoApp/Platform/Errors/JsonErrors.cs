@@ -60,7 +60,7 @@ internal static class JsonErrors
         }
     }
 
-    private static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
+    public static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
         .Where(property => !property.IsExtensionData && (property.Set is not null || property.AssociatedParameter is not null));
 
     public static string DescribeType(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
