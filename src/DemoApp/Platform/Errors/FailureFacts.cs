@@ -39,6 +39,8 @@ internal static class FailureFacts
         return failure.Status switch
         {
             400 => failure with { Message = RequestErrors.DescribeQuery(context) },
+            404 when context.GetEndpoint() is null && context.Request.Path.StartsWithSegments("/api") =>
+                failure with { Message = "The API has no such path. See /swagger for all calls." },
             >= 500 and not 503 => failure with { Kind = FailureKind.Unexpected },
             _ => failure,
         };

@@ -11,6 +11,11 @@ internal static class JsonErrors
     /// <param name="body">The type that the body was read as.</param>
     public static string Describe(JsonException error, Type body)
     {
+        // The reader has no exception type for its depth limit, so only the message tells it from a syntax error.
+        if (error.InnerException is JsonException reader && reader.Message.Contains("maximum configured depth", StringComparison.Ordinal))
+        {
+            return "The body is nested more than 64 levels deep.";
+        }
         // The serializer wraps the reader's exception, which stands for a syntax error.
         if (error.InnerException is JsonException)
         {

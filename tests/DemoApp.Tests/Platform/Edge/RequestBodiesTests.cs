@@ -81,6 +81,26 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
         Assert.Equal((expected, "The body is larger than 64 KiB."), (status, (string?)JsonNode.Parse(text)!["detail"]));
     }
 
+    [Theory]
+    [InlineData(Operations)]
+    [InlineData(CartApi)]
+    public async Task Json_NestedTooDeeply_NamesTheLimit(string path)
+    {
+        var (status, text) = await PostAsync(path, "application/json", "{\"x\":" + new string('[', 200) + new string(']', 200) + "}");
+
+        Assert.Equal(400, status);
+        Assert.Contains("more than 64 levels", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Path_UnknownBelowApi_PointsToSwagger()
+    {
+        var (status, text) = await PostAsync("/api/v1/nowhere", "application/json", "{}");
+
+        Assert.Equal(404, status);
+        Assert.Contains("/swagger", text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task QueryParameter_OfAnotherType_IsNamed()
     {
