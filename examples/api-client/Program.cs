@@ -1,4 +1,5 @@
-// Breaks a cluster, fails over and repairs it, with a client that NSwag generates at its default settings. See docs/api.md.
+// Breaks a cluster, fails over and repairs it, with a client that NSwag generates at its default settings.
+// See docs/api-reference.md.
 using ApiClient;
 using DemoApi;
 

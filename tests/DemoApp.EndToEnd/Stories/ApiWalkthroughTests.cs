@@ -4,7 +4,7 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Stories;
 
-/// <summary>Runs the fenced commands of docs/api.md. Only the port, the passcode and the lab's pace differ.</summary>
+/// <summary>Runs the fenced commands of docs/api.md and its reference. Only the port, the passcode and the lab's pace differ.</summary>
 [FullTier("It plays the whole story again, and the manual's polls need an idle machine.")]
 public sealed partial class ApiWalkthroughTests
 {
@@ -14,7 +14,7 @@ public sealed partial class ApiWalkthroughTests
         PathTools.Require("curl", "jq");
         // At this pace, the shop answers 500 for several of the walkthrough's polls.
         await using var program = await DemoProgram.Launch(pace: "0.3").WhenHealthyAsync();
-        var document = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "api.md"), TestContext.Current.CancellationToken);
+        var document = await ReadAsync("api.md") + await ReadAsync("api-reference.md");
         var blocks = Fenced().Matches(document).ToLookup(block => block.Groups[1].Value, block => block.Groups[2].Value);
         var commands = string.Concat(blocks["sh"])
             .Replace("localhost:8080", program.Address.Authority, StringComparison.Ordinal)
@@ -25,6 +25,9 @@ public sealed partial class ApiWalkthroughTests
 
         Assert.Equal(IdOrTime().Replace(string.Concat(blocks["text"]), "…"), IdOrTime().Replace(result.Succeeded().Output, "…"));
     }
+
+    private static Task<string> ReadAsync(string page) =>
+        File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", page), TestContext.Current.CancellationToken);
 
     [GeneratedRegex(@"(?ms)^```(\w+)\n(.*?)^```$")]
     private static partial Regex Fenced();

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Documents;
 
-/// <summary>Compares docs/api.md, the OpenAPI document and the program's responses.</summary>
+/// <summary>Compares docs/api-reference.md, the OpenAPI document and the program's responses.</summary>
 [CiTier]
 public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixture) : IClassFixture<ApiDocumentTests.HiddenCause>
 {
@@ -19,7 +19,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     public async Task Table_OfAllCalls_MatchesTheOpenApiDocument()
     {
         var declared = (await GetCallsAsync()).Select(call => $"{call.Method} {call.Path} {(call.NeedsPresenter ? "yes" : "no")}").ToList();
-        var written = CallRow().Matches(Read("docs/api.md")).Select(row => $"{row.Groups[1]} {row.Groups[2]}").ToList();
+        var written = CallRow().Matches(Read("docs/api-reference.md")).Select(row => $"{row.Groups[1]} {row.Groups[2]}").ToList();
 
         Assert.Empty(declared.Except(written));
         Assert.Empty(written.Except(declared));
@@ -71,7 +71,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     public void CSharp_InTheManual_IsPartOfTheExample()
     {
         var source = Unindent(Read("examples/api-client/Program.cs") + Read("examples/api-client/Feed.cs"));
-        var blocks = Read("docs/api.md").Split("```csharp\n")[1..].Select(text => Unindent(text.Split("```")[0])).ToList();
+        var blocks = Read("docs/api-reference.md").Split("```csharp\n")[1..].Select(text => Unindent(text.Split("```")[0])).ToList();
 
         Assert.NotEmpty(blocks);
         Assert.All(blocks, block => Assert.Contains(block, source, StringComparison.Ordinal));
