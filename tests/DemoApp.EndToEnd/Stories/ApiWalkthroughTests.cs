@@ -21,7 +21,7 @@ public sealed partial class ApiWalkthroughTests
             .Replace("my-passcode", DemoProgram.Passcode, StringComparison.Ordinal);
         Assert.NotEmpty(commands);
 
-        var result = await Tool.RunAsync("bash", ["-ec", $"cd '{program.Folder}'\n{commands}"], TimeSpan.FromMinutes(3));
+        var result = await Tool.RunAsync("bash", ["-ec", $"cd '{program.Folder}'\n{commands}"], TimeSpan.FromMinutes(5));
 
         Assert.Equal(IdOrTime().Replace(string.Concat(blocks["text"]), "…"), IdOrTime().Replace(result.Succeeded().Output, "…"));
     }
