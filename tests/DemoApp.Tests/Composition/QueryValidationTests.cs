@@ -39,6 +39,7 @@ public sealed class QueryValidationTests(RunningApplication program) : IClassFix
     [InlineData("operations?service=pipeline", Break)]
     [InlineData("operations?pause=20&repeat=false", Story)]
     [InlineData("operations/plan?timeLimit=5s", Break)]
+    [InlineData("sites/demo-clustera/cart?quantity=1", """{"product":"x"}""")]
     public async Task Parameter_ThatLosesNothing_IsIgnored(string path, string body) =>
         Assert.Equal(422, (await PostAsync(path, body)).Status);
 

@@ -65,4 +65,4 @@ internal sealed record SiteWritesAnswer(
 /// <param name="Product">The id of the product.</param>
 /// <param name="Quantity">How many to add, from 1 to 99. The default is 1.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record CartRequest(string? Product, int? Quantity);
+internal sealed record CartRequest(string? Product, int? Quantity = 1);
