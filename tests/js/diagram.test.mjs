@@ -13,7 +13,8 @@ test("The text alternative tells the chain from the shop to the pods", () => {
   assert.equal(describeSite(sitesAt(story, 23)[0]), "a: the shop returns 500 Error via testdb. Database: down for 12 s. "
     + "0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused.");
   assert.equal(describeSite(sitesAt(story, 55)[0]), "a: the shop returns 200 OK via testdb-federated, served by the database in b. "
-    + "Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused.");
+    + "The Service has 2 endpoints. Database: silent, needs repair. 3 of 3 pods ready, quorum. "
+    + "Redis Enterprise cluster (rec): Running. Replication: paused.");
 });
 
 test("The line moves to the other cluster at the failover, and back at the reset", () => {

@@ -2,7 +2,7 @@
 // The stage's headline and caption: what was done and observed, never what the script of the story expects. Pure.
 import { TITLES } from "./acts.js";
 import { connectionNews } from "./connection-caption.js";
-import { serversOf } from "./diagram/model.js";
+import { countEndpoints, serversOf } from "./diagram/model.js";
 import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
@@ -48,13 +48,13 @@ export function captionOf(feed) {
 }
 
 /** @param {Feed} feed @returns {News} */
-function newsOf({ clusters, operations, outage: { phase, cluster: name } }) {
+function newsOf({ clusters, operations, hiddenMode, outage: { phase, cluster: name } }) {
   if (phase === "Resetting") {
     return { headline: HEADLINES.reset, text: "Restoring the initial state: every shop goes back to the database in its own cluster." };
   }
   const cluster = clusters.find((candidate) => candidate.name === name), incident = cluster?.diagnosis.incident;
   if (cluster && (isFailing(pageState(cluster)) || isFailing(clusterState(cluster)))) {
-    const news = outage(cluster, clusters, phase);
+    const news = outage(cluster, clusters, phase, hiddenMode);
     if (!news.title && isFailing(clusterState(cluster))) news.headline ??= HEADLINES.outage;
     const more = clusters.filter((other) => other !== cluster && isFailing(clusterState(other))).map((other) => other.name);
     return more.length === 0 ? news : { ...news, text: `${news.text} Also failing: ${more.length > 1 ? `${more.length} more` : more[0]}.` };
@@ -73,8 +73,8 @@ function newsOf({ clusters, operations, outage: { phase, cluster: name } }) {
   }
 }
 
-/** @param {Cluster} cluster @param {Cluster[]} clusters @param {string} phase The outage's. @returns {News} */
-function outage(cluster, clusters, phase) {
+/** @param {Cluster} cluster @param {Cluster[]} clusters @param {string} phase The outage's. @param {boolean} isHidden @returns {News} */
+function outage(cluster, clusters, phase, isHidden) {
   const { name } = cluster, shop = pageState(cluster), service = cluster.route?.service ?? OWN, servers = serversOf(cluster, clusters);
   const target = servers.length === 1 ? servers[0] : "the other clusters", isFailedOver = shop === "Serving" && service !== OWN;
   const effect = isFailedOver ? ` The shop works via ${target}.` : EFFECTS[shop] ?? "";
@@ -91,7 +91,17 @@ function outage(cluster, clusters, phase) {
   }
   const news = (CAUSES[cluster.diagnosis.phase] ?? down)(cluster);
   // A takeover is over before the room could read what it does to the shop.
-  return news.title === POD_LOST ? news : { ...news, text: `${news.text}${effect}` };
+  if (news.title === POD_LOST) return news;
+  const reason = isHidden || news.title === FAULT ? null : endpointEffect(cluster);
+  return { ...news, text: `${news.text}${reason ?? effect}` };
+}
+
+/** Explains the shop's status by the Service's endpoints, or returns null if they do not explain it. @param {Cluster} cluster */
+function endpointEffect(cluster) {
+  const endpoints = countEndpoints(cluster), shop = pageState(cluster);
+  if (shop === "Down" && endpoints === 0) return " The Service has no endpoint, so the shop fails with 500.";
+  if (shop === "Silent" && endpoints) return " The Service has an endpoint, but nothing replies: 504.";
+  return null;
 }
 
 /** @type {Record<string, (cluster: Cluster) => News>} */

@@ -2,6 +2,7 @@
 // Draws the parts of one cluster: shop, service, database and pods.
 import { label, shape, textWidth } from "../svg.js";
 import { TEXT } from "./layout.js";
+import { describeEndpoints } from "./model.js";
 
 /** @typedef {import("./model.js").Site} Site */
 /** @typedef {import("./layout.js").Place} Place */
@@ -18,19 +19,31 @@ export function drawCluster(site, place, letter) {
     "data-cluster": site.name, "data-shop": site.shop.state, "data-database": site.database.state, "data-state": site.database.state,
     "data-served-by": site.servedBy.join(" "), "data-ready": site.pods.ready,
   };
-  const hasKind = !isRow && service.x - name.x > 130;
   return shape("g", hooks,
     shape("rect.card", { x: card.x + 2, y: card.y + 2, width: card.width - 4, height: card.height - 4, rx: isRow ? 12 : 20 }),
     drawName(site.name, isRow ? "" : letter, name, isRow ? TEXT : 32),
     (isRow ? drawShortShop : drawShop)(site.shop, place.shop),
-    hasKind ? label(site.service.kind, { x: name.x + 18, y: middle(service), size: TEXT, style: "soft" }) : null,
-    shape("rect.service", { ...service, rx: service.height / 2 }),
-    label(site.service.name, {
-      x: service.x + service.width / 2, y: middle(service), size: TEXT, width: service.width - 24, anchor: "middle", style: "code",
-    }),
+    shape(site.service.endpoints === 0 ? "rect.service.no-endpoint" : "rect.service", { ...service, rx: 22 }),
+    (isRow ? drawShortService : drawService)(site.service, service),
     panel && shape("rect.panel", { ...panel, rx: 12 }),
     drawDatabase(site.database, place.database, isRow),
     ...(site.isPlain ? [drawServer(place.pods)] : [drawPods(site, place.pods, isRow), panel && drawRec(site, panel)]));
+}
+
+/** @param {Site["service"]} service @param {Box} box */
+function drawService({ kind, name, endpoints }, box) {
+  const indent = kind ? textWidth(kind, TEXT) + 14 : 0, width = Math.min(box.width - 24 - indent, textWidth(name, TEXT, "code"));
+  const centre = box.x + box.width / 2, x = centre - (indent + width) / 2, y = middle(box) - (endpoints === null ? 0 : 17);
+  return shape("g", {},
+    label(kind, { x, y, size: TEXT, style: "soft" }),
+    label(name, { x: x + indent, y, size: TEXT, width, style: "code" }),
+    endpoints === null ? null : label(describeEndpoints(endpoints), { x: centre, y: y + 32, size: TEXT, anchor: "middle", style: "bold" }));
+}
+
+/** @param {Site["service"]} service @param {Box} box */
+function drawShortService({ name, endpoints }, box) {
+  const wordings = endpoints === null ? name : [`${name} (${endpoints})`, `${name.replace("testdb-", "…")} (${endpoints})`];
+  return label(wordings, { x: box.x + box.width / 2, y: middle(box), size: TEXT, width: box.width - 24, anchor: "middle", style: "code" });
 }
 
 /** @param {Box} box The place of the pods. */
@@ -62,7 +75,7 @@ function drawName(name, letter, box, size) {
  * @param {boolean} hasReplication
  */
 export function drawHeadings({ card, name, shop, service, database, pods }, hasReplication) {
-  const headings = { Cluster: name.x, Shop: shop.x, Service: service.x + 12, Database: database.x, "Redis pods": pods.x };
+  const headings = { Cluster: name.x, Shop: shop.x, "Service (endpoints)": service.x + 12, Database: database.x, "Redis pods": pods.x };
   const all = Object.entries(hasReplication ? { ...headings, Replication: database.x + database.width + 22 } : headings);
   return shape("g", {}, ...all.map(([text, x]) => label(text, { x, y: card.y - 22, size: TEXT, style: "soft" })));
 }
@@ -133,7 +146,7 @@ function drawDatabase({ state, status }, box, isRow) {
 function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, box, isRow) {
   const pitch = Math.min(isRow ? 42 : 76, (box.width * (isRow ? 0.44 : 0.5)) / Math.max(1, total)), radius = pitch * 0.42, y = middle(box);
   const x = box.x + total * pitch + (isRow ? 6 : 12), place = { x, size: TEXT, width: box.x + box.width - x };
-  const count = [`${ready} of ${total} Redis pods ready`, `${ready} of ${total} pods ready`, `${ready} of ${total} ready`];
+  const count = [`${ready} of ${total} Redis pods ready`, `${ready} of ${total} pods ready`, `${ready} of ${total} pods`];
   const { tone, verdict } = describeQuorum(quorum, needed, connected);
   const hasCount = !isRow && quorum !== null;
   return shape("g", { "data-tone": tone },
@@ -151,7 +164,7 @@ function drawPods({ pods: { pods, ready, total, needed, quorum }, connected }, b
 function describeQuorum(quorum, needed, connected) {
   if (quorum) return { tone: "Serving", verdict: ["quorum"] };
   if (quorum !== null) return { tone: "Down", verdict: [`no quorum (needs ${needed})`, "no quorum"] };
-  if (connected) return { tone: "Unknown", verdict: ["pods unknown", "unknown"] };
+  if (connected) return { tone: "Unknown", verdict: ["pods unknown", "pods: ?"] };
   return { tone: "Unknown", verdict: ["Kubernetes API unreachable", "API unreachable", "no API"] };
 }
 

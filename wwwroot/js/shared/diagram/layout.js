@@ -18,7 +18,7 @@
 
 export const TEXT = 28;
 const MIN_SCALE = 0.45, MAX_COLUMNS = 3, STOP_RADIUS = 17;
-const CARD = { minWidth: 540, narrowWidth: 476, maxWidth: 860, minHeight: 556, maxHeight: 680, gap: 190, padding: 20 };
+const CARD = { minWidth: 540, narrowWidth: 476, maxWidth: 860, minHeight: 572, maxHeight: 680, gap: 190, padding: 20 };
 const ROW = { minWidth: 1800, heading: 42, minHeight: 62, maxHeight: 132 };
 const STACK = { width: 600, gutter: 30, gap: 70 };
 
@@ -87,7 +87,7 @@ function stack(count, scale) {
 function card(frame) {
   const x = frame.x + CARD.padding, width = frame.width - 2 * CARD.padding, middle = x + width / 2, spare = frame.height - CARD.minHeight;
   const shop = box(x, frame.y + 58, width, 108 + 0.3 * spare);
-  const service = box(middle - 160, shop.y + shop.height + 26 + 0.2 * spare, 320, 48);
+  const service = box(middle - 218, shop.y + shop.height + 22 + 0.2 * spare, 436, 76);
   const panel = box(x, frame.y + frame.height - CARD.padding - 204, width, 204), database = box(x, panel.y, width, 68);
   return {
     card: frame, name: box(x + 2, frame.y + 8, width - 4, 46), shop, service, database, panel,

@@ -2,7 +2,7 @@
 // What the diagram shows of each cluster, as states and words. Pure.
 import { duration, listOf } from "../format.js";
 import { repairOf, sinceEnd } from "../incidents.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isForbidden, pageState } from "../words.js";
 
 /** @import { Cluster, Feed, Nodes, Operation } from "../../../../tests/checks/types/api.js" */
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
@@ -14,7 +14,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
  * @property {boolean} isPlain Whether it is a Redis server without Kubernetes, and so without pods and a rec.
  * @property {{ state: string, status: string[], note: string[] }} shop
  * @property {string[]} failure Why a request ends before the database; empty if it is served.
- * @property {{ name: string, kind: string }} service
+ * @property {{ name: string, kind: string, endpoints: number | null }} service
  * @property {string[]} servedBy The clusters whose databases get this shop's requests.
  * @property {{ kind: string, text: string } | null} fault The network fault between the clients and this database.
  * @property {{ state: string, status: string[], rejects?: boolean }} database One that rejects commands is up, and may answer others.
@@ -33,18 +33,15 @@ const BEHIND_MS = 1000, SAMPLE_MAX_AGE_MS = 5000;
  * @param {import("../history.js").History} history
  * @returns {Site[]}
  */
-export function sitesOf({ clusters, operations, outage }, now, history) {
+export function sitesOf({ clusters, operations, outage, hiddenMode }, now, history) {
   const repaired = outage.phase === "Repaired" ? outage.cluster : null;
   const replication = replicationOf(clusters, { repaired, operations }, now, history.samples);
   return clusters.map((cluster, i) => {
-    const service = cluster.route?.service ?? OWN, servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
+    const servedBy = serversOf(cluster, clusters), isPlain = cluster.kubernetes === false;
     return {
       name: cluster.name, connected: cluster.connected !== false, isPlain, servedBy,
       shop: shopOf(cluster, servedBy, now), failure: failureOf(cluster),
-      service: isPlain
-        ? { name: "Redis client", kind: "" }
-        : { name: service === OWN ? cluster.database?.name ?? OWN : service, kind: service === GROUP ? "Client" : "Service" },
-      fault: faultOf(cluster),
+      service: serviceOf(cluster, hiddenMode), fault: faultOf(cluster),
       database: databaseOf(cluster, cluster.name === repaired, now),
       pods: cluster.diagnosis.nodes, rec: cluster.rec?.state ?? null, replication: replication[i],
     };
@@ -59,7 +56,7 @@ export function sitesOf({ clusters, operations, outage }, now, history) {
 export function staleSite(site) {
   const note = site.shop.state in STATUS ? [`was ${site.shop.status[0]}`] : [];
   return {
-    ...site, servedBy: [], failure: [], fault: null, rec: null,
+    ...site, servedBy: [], failure: [], fault: null, rec: null, service: { ...site.service, endpoints: null },
     shop: { state: "Unknown", status: ["Unknown"], note }, database: { state: "Unknown", status: ["unknown"] },
     pods: { ...site.pods, quorum: null, ready: 0, pods: site.pods.pods.map((pod) => ({ ...pod, state: "unknown" })) },
     replication: site.replication && { state: "unknown", text: "unknown", cutFrom: [] },
@@ -87,6 +84,26 @@ export function serversOf(cluster, clusters) {
 }
 
 /**
+ * Counts the ready endpoints of the Service that the shop uses. Returns null if it uses none, or if they were not observed.
+ * @param {Cluster} cluster
+ */
+export function countEndpoints(cluster) {
+  const service = cluster.route?.service ?? OWN;
+  if (service === GROUP || !cluster.rec || !cluster.connected || cluster.stale?.length > 0) return null;
+  if (isForbidden(cluster, "endpointslices") || isForbidden(cluster, "endpoints")) return null;
+  const endpoints = service === OWN ? cluster.database?.endpoints : cluster.federated?.filter(({ ready }) => ready);
+  // A shop that is served has an endpoint, whether or not the watch has seen it.
+  if (endpoints?.length === 0 && pageState(cluster) === "Serving") return null;
+  return endpoints?.length ?? null;
+}
+
+/** @param {number} count */
+export function describeEndpoints(count) {
+  if (count === 0) return "no endpoint";
+  return count === 1 ? "1 endpoint" : `${count} endpoints`;
+}
+
+/**
  * The text alternative of one cluster.
  * @param {Site} site
  */
@@ -95,6 +112,7 @@ export function describeSite({ name, connected, isPlain, shop, service, servedBy
   return [
     `${name}:`,
     shop.state in STATUS ? `the shop returns ${shop.status[0]} via ${service.name}${source}.` : "the shop's state is unknown.",
+    service.endpoints !== null && `The Service has ${describeEndpoints(service.endpoints)}.`,
     `Database: ${database.status[0]}.`,
     fault && `Network fault: ${fault.text}.`,
     pods.quorum !== null && `${pods.ready} of ${pods.total} pods ready, ${pods.quorum ? "quorum" : "no quorum"}.`,
@@ -111,6 +129,15 @@ function shopOf(cluster, servedBy, now) {
   const shop = { state: state in STATUS ? state : "Unknown", status: STATUS[state] ?? [state] };
   if (isFailing(state) && age) return { ...shop, note: [`for ${age}`, age] };
   return { ...shop, note: others.length > 0 && others.length === servedBy.length ? via : [] };
+}
+
+/** @param {Cluster} cluster @param {boolean} isHidden A missing endpoint can be the cause that a drill asks for. */
+function serviceOf(cluster, isHidden) {
+  const route = cluster.route?.service ?? OWN;
+  if (cluster.kubernetes === false) return { name: "Redis client", kind: "", endpoints: null };
+  if (route === GROUP) return { name: route, kind: "Client", endpoints: null };
+  const name = route === OWN ? cluster.database?.name ?? OWN : route;
+  return { name, kind: "Service", endpoints: isHidden ? null : countEndpoints(cluster) };
 }
 
 /** @param {Cluster} cluster */
