@@ -10,6 +10,13 @@ import { controls } from "./connection.js";
 /** @param {HTMLElement} host @param {(action: Action) => void} onAction */
 export function createClusterActions(host, onAction) {
   return {
+    /** Tells the style sheet where the cards are. @param {import("../shared/diagram/layout.js").Layout} layout @param {number} scale */
+    align({ kind, width, height, places: [{ card }] }, scale) {
+      host.dataset.layout = kind;
+      host.style.setProperty("--card-left", `${(100 * card.x) / width}%`);
+      host.style.setProperty("--card-width", `${card.width * scale}px`);
+      host.style.setProperty("--below-card", `${(height - card.y - card.height) * scale}px`);
+    },
     /** @param {Feed} feed @param {boolean} isPresenter */
     show(feed, isPresenter) {
       const rows = keyed(host, feed.clusters.map(({ name }) => name), createRow);

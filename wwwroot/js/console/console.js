@@ -27,10 +27,10 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const onSignedOut = () => void setSignedIn(false);
 
 const header = createHeader(byId("head")), connection = createConnection(byId("tools"));
-const diagram = createDiagram(byId("diagram")), bands = createBands(byId("bands"), { marksSteps: true });
 const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
 const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
 const actions = createClusterActions(byId("cluster-actions"), (action) => presenter?.startAction?.(action));
+const diagram = createDiagram(byId("diagram"), actions.align), bands = createBands(byId("bands"), { marksSteps: true });
 const follow = followCaption(), head = createGuideHead(byId("caption"));
 const showLessonResult = createLessonResult(byId("lesson"));
 const reader = createReader(byId("reader")), details = createDetails(byId("details"), byId("detail"));

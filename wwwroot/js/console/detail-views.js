@@ -1,12 +1,12 @@
 // @ts-check
-// Fills the panels that details.js opens.
+// Fills the panels that details.js opens, and adds the tables that follow a recovery below the diagram.
 import { createCharts } from "../shared/charts.js";
 import { loadStyle } from "../shared/dom.js";
 import { asset } from "../shared/root.js";
 import { createTimelineClient } from "../shared/timeline-client.js";
 import { createApplications } from "./applications.js";
 import { createEvents } from "./events.js";
-import { createKubectlView } from "./kubectl-view.js";
+import { createKubectlView, createRecoveryWatch } from "./kubectl-view.js";
 import { createStrategies } from "./strategies.js";
 
 /** @import { Feed, Since } from "../../../tests/checks/types/api.js" */
@@ -16,7 +16,8 @@ const panel = (name) => /** @type {HTMLElement} */ (document.getElementById(`det
 
 export function createDetailViews() {
   void loadStyle(asset("/css/charts.css"));
-  const timeline = createTimelineClient(), kubectl = createKubectlView();
+  const timeline = createTimelineClient(), kubectl = createKubectlView(), watch = createRecoveryWatch();
+  document.getElementById("bands")?.before(watch.element);
   panel("kubectl").append(kubectl.element);
   panel("charts").append(createCharts(timeline));
   panel("apps").append(createApplications(panel("apps").dataset.address));
@@ -33,6 +34,7 @@ export function createDetailViews() {
         timeline.reset();
       }
       kubectl.show(feed, since, lost);
+      watch.show(feed, since, lost);
     },
   };
 }

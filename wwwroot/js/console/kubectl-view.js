@@ -30,6 +30,32 @@ export function createKubectlView() {
   };
 }
 
+/** The broken cluster's rec and database pods. console.css shows them where the window has room. */
+export function createRecoveryWatch() {
+  const rec = createBlock("kubectl get rec", "The broken cluster's rec"), pods = createBlock("kubectl get pods", "Its database pods");
+  const element = el("div", { id: "watch", hidden: true }, rec.element, pods.element);
+  return {
+    element,
+    /** @param {Feed} feed @param {Since} since @param {boolean} lost */
+    show(feed, since, lost) {
+      const cluster = watchedCluster(feed);
+      element.hidden = cluster === null;
+      if (cluster === null) return;
+      element.classList.toggle("is-stale", lost || clusterStaleness(cluster, since(cluster.observedAt)) !== null);
+      showRec(rec, cluster, since);
+      showPods(pods, cluster, since, "No database pods.");
+    },
+  };
+}
+
+/** Returns the cluster of the current outage with only its database pods, or null. @param {Feed} feed */
+export function watchedCluster({ clusters, outage }) {
+  const cluster = clusters.find(({ name }) => name === outage.cluster);
+  if (!cluster?.rec || cluster.diagnosis.incident?.endedAt !== null) return null;
+  const names = cluster.diagnosis.nodes.pods.map(({ name }) => name);
+  return { ...cluster, pods: cluster.pods.filter(({ name }) => names.includes(name)) };
+}
+
 /** @param {string} name */
 function createColumn(name) {
   const id = `cluster-${name}`;
@@ -67,13 +93,13 @@ function showRec(block, cluster, since) {
 }
 
 /** @param {ReturnType<typeof createBlock>} block @param {Cluster} cluster @param {Since} since */
-function showPods(block, cluster, since) {
+function showPods(block, cluster, since, emptyText = "No pods in this namespace.") {
   const rows = (cluster.pods ?? []).map((pod) => {
     const age = since(pod.createdAt);
     const cells = [pod.name, pod.ready, pod.status, String(pod.restarts), age === null ? pod.age : kubectlAge(age)];
     return { key: `${pod.name} ${pod.createdAt}`, cells };
   });
-  block.show(POD_COLUMNS, rows, isForbidden(cluster, "pods") ? FORBIDDEN : "No pods in this namespace.");
+  block.show(POD_COLUMNS, rows, isForbidden(cluster, "pods") ? FORBIDDEN : emptyText);
 }
 
 /** Lists the endpoints of testdb-federated. Kubernetes keeps sending connections to one that is ready but silent. */

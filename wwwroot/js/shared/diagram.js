@@ -14,8 +14,11 @@ import { createCanvas } from "./svg.js";
 const MAX_ZOOM = 1.15;
 let created = 0;
 
-/** @param {HTMLElement} host The diagram fills it, and sets its min-height. */
-export function createDiagram(host) {
+/**
+ * @param {HTMLElement} host The diagram fills it, and sets its min-height.
+ * @param {(layout: import("./diagram/layout.js").Layout, scale: number) => void} [onLayout] `scale` is in pixels per unit.
+ */
+export function createDiagram(host, onLayout) {
   const arrowId = `diagram-arrow-${created++}`, paint = createCanvas(host, "diagram", draw);
   /** @type {import("./diagram/model.js").Site[]} */
   let sites = [];
@@ -29,6 +32,7 @@ export function createDiagram(host) {
     // A line moves slowly when its route changes, but follows a resize at once.
     host.toggleAttribute("data-resized", size !== drawnSize);
     drawnSize = size;
+    onLayout?.(layout, host.clientWidth / layout.width);
     const letters = lettersOf(sites.map(({ name }) => name));
     paint(size, [
       drawArrowheads(arrowId),
