@@ -25,8 +25,14 @@ internal static class ConsoleScreen
     /// <summary>Opens or closes one of the views below the diagram.</summary>
     public static async Task ToggleDetailAsync(this IPage console, string name)
     {
+        var button = console.Locator("#details button", new() { HasText = name });
+        var before = await button.GetAttributeAsync("aria-expanded");
         await UnfoldAsync(console.Locator("#details"));
-        await console.Locator("#details").GetByRole(AriaRole.Button, new() { Name = name }).ClickAsync();
+        // Unfolding opens the first view.
+        if (await button.GetAttributeAsync("aria-expanded") == before)
+        {
+            await button.ClickAsync();
+        }
     }
 
     /// <summary>Opens one of the forms that the guide keeps behind one entry.</summary>

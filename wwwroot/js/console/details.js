@@ -13,6 +13,7 @@ export function createDetails(bar, host) {
   /** @type {ReturnType<typeof import("./detail-views.js").createDetailViews> | null} */
   let views = null;
   let loading = false;
+  const firstView = document.body.dataset.plain ? "charts" : "kubectl";
 
   /** @param {string | null} name the view to show; null closes the open one */
   function open(name) {
@@ -25,16 +26,15 @@ export function createDetails(bar, host) {
     if (!host.hidden) host.scrollIntoView({ block: "nearest" });
   }
 
-  for (const button of buttons) {
-    button.addEventListener("click", () => {
-      const name = button.getAttribute("aria-expanded") === "true" ? null : button.name;
-      history.replaceState(null, "", name === null ? location.pathname : `#${name}`);
-      open(name);
-    });
+  /** @param {string | null} name */
+  function choose(name) {
+    history.replaceState(null, "", name === null ? location.pathname : `#${name}`);
+    open(name);
   }
-  fold.addEventListener("toggle", () => {
-    if (!fold.open) buttons.find((button) => button.ariaExpanded === "true")?.click();
-  });
+
+  for (const button of buttons) button.addEventListener("click", () => choose(button.ariaExpanded === "true" ? null : button.name));
+  // The toggle event comes later than the click, and could undo a choice that was made in between.
+  fold.querySelector("summary")?.addEventListener("click", () => choose(fold.open ? null : firstView));
   open(location.hash.slice(1));
   fold.open ||= !host.hidden;
 
