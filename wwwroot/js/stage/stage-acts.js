@@ -57,7 +57,7 @@ export function createStageActs(head) {
 
   function currentCaption() {
     if (lesson !== null) return { act: "lesson", title: "Lesson", headline: lesson.headline, text: lesson.text };
-    if (closing) return { ...caption, headline: "Three things to take home", text: "" };
+    if (closing) return { act: "closing", title: "Takeaways", headline: "Three things to take home", text: "" };
     const shown = told === now ? caption : previewOf(told, caption);
     return { ...shown, text: `${shown.text} ${remark()}`.trim() };
   }
