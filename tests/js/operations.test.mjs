@@ -44,3 +44,10 @@ test("Stop_SaysWhoAndWhatStillWorks", () => {
   assert.match(stopSentence(stop, true), /^By presenter at .* Only repair and reset work until you lift the stop\.$/);
   assert.match(stopSentence({ ...stop, kept: false }, false), /until the presenter lifts the stop\. Not saved yet/);
 });
+
+test("Notes_WhileALessonRuns_DoNotAnnounceItsSafetyLimit", () => {
+  const part = { parent: "1", timeLimit: { at: "2026-01-01T12:10:00Z", action: "repair", status: "waiting" } };
+  const notes = (status) => operationNotes(part, [operation("1", "lesson", { lesson: {}, status })]);
+  assert.deepEqual(notes("running"), []);
+  assert.match(notes("failed")[0], /will repair/);
+});

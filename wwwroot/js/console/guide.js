@@ -83,7 +83,7 @@ export function createGuide({ onSignedOut, onAction, explanations, notes }) {
     const failed = here[0]?.status === "failed" && !here[0].outdated ? here[0] : null;
     result.show(isTold(room.story) ? null : lesson ?? running ?? failed, operations, false);
     showSteps(steps, (running?.steps ?? []).filter(({ status }) => status === "running").slice(0, MAX_STEPS));
-    setSentence(limit, limitNote(here.find(({ timeLimit }) => timeLimit?.status === "waiting" || timeLimit?.retrying)?.timeLimit));
+    setSentence(limit, limitNote(here.find(({ timeLimit }) => timeLimit?.status === "waiting" || timeLimit?.retrying), operations));
   }
 
   return {

@@ -33,16 +33,19 @@ export function operationNotes(operation, operations = []) {
   return [
     operation.by ? `by ${operation.by}` : null,
     operation.undoes ? `undoes "${undone ? undone.verbs.title : operation.undoes}"` : null,
-    limitNote(operation.timeLimit),
+    limitNote(operation, operations),
     (operation.status === "running" || isTold(operation)) && operation.kept === false ? "not saved: lost if DemoApp restarts" : null,
   ].filter(Boolean);
 }
 
-/** Says what a time limit will do, or is doing; null if there is none or it was not needed. */
-export function limitNote(limit) {
+/** Says what an operation's time limit will do, or is doing; null if there is none or it was not needed. */
+export function limitNote(operation, operations) {
+  const limit = operation?.timeLimit;
   if (limit?.cancelled) return "time limit cancelled";
   if (limit?.retrying) return `time limit reached, retrying: ${limit.retrying}`;
-  if (limit?.status === "waiting") return `time limit: will ${limit.action} at ${timeOfDay(limit.at)}`;
+  // A running lesson repairs long before its limit, which is only a safety net.
+  const isInLesson = operations.some(({ id, lesson, status }) => lesson && status === "running" && id === operation?.parent);
+  if (limit?.status === "waiting" && !isInLesson) return `time limit: will ${limit.action} at ${timeOfDay(limit.at)}`;
   return limit?.status === "started" ? "time limit reached" : null;
 }
 
