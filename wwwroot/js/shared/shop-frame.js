@@ -68,17 +68,28 @@ export function createShopFrame(host) {
   return {
     site: () => site,
     load,
-    /** Shows the home cluster's shop at first, and then the one that last began to fail. @param {Cluster[]} clusters */
+    /** @param {Cluster[]} clusters */
     show(clusters) {
-      const failingNow = clusters.filter((cluster) => isFailing(pageState(cluster)));
-      const cluster = failingNow.find(({ name }) => !failing.includes(name))
-        ?? clusters.find(({ name }) => name === site) ?? clusters.find(({ home }) => home) ?? clusters[0];
-      failing = failingNow.map(({ name }) => name);
+      const failingNow = clusters.filter((cluster) => isFailing(pageState(cluster))).map(({ name }) => name);
+      const next = chooseSite(site, failing, failingNow);
+      const cluster = clusters.find(({ name }) => name === next) ?? clusters.find(({ home }) => home) ?? clusters[0];
+      failing = failingNow;
       if (cluster && (cluster.name !== site || !frame.isConnected || needsReload(cluster))) load(cluster);
     },
     /** Unloads the page, so that it makes no more requests. */
     hide: () => frame.remove(),
   };
+}
+
+/**
+ * The frame follows the shop that last began to fail. When that one recovers, it moves to one that still fails.
+ * @param {string} shown @param {string[]} failedBefore @param {string[]} failing
+ */
+export function chooseSite(shown, failedBefore, failing) {
+  const began = failing.find((name) => !failedBefore.includes(name));
+  if (began) return began;
+  const hasRecovered = failedBefore.includes(shown) && !failing.includes(shown);
+  return hasRecovered && failing.length > 0 ? failing[0] : shown;
 }
 
 /** @param {Cluster} cluster */
