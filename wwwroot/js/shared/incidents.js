@@ -1,5 +1,5 @@
 // @ts-check
-// Reads the server's diagnosis of a cluster. docs/api.md describes its fields. Pure.
+// Reads the server's diagnosis of a cluster. /swagger describes its fields. Pure.
 
 /** @import { Incident, Operation } from "../../../tests/checks/types/api.js" */
 

@@ -21,9 +21,9 @@ internal sealed class LiveFeeds
         SnapshotMessage Snapshot(string epoch, long sequence)
         {
             var (clusters, outage) = views.Read();
-            return new(
-                "snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. operations.Current.Take(MaxOperations)],
-                operations.Stop, outage, story.IsOn)
+            // Older lessons stay, because their results can be shown again.
+            var latest = operations.Current.Where((operation, index) => index < MaxOperations || operation.Lesson is not null);
+            return new("snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. latest], operations.Stop, outage, story.IsOn)
             {
                 AssetVersion = assets.Version,
             };

@@ -27,8 +27,10 @@ internal sealed class StrategyLab(
     private volatile StrategiesView last = new(null, null, null, false, []);
 
     public StrategiesView View => current is { } under
-        ? last = new(under.Site, under.StartedAt, null, true, under.Views) { Waits = under.Waits }
+        ? new(under.Site, under.StartedAt, null, true, under.Views) { Waits = under.Waits }
         : last;
+
+    public OutageWaits? Waits => current is { } under ? under.Waits : last.Waits;
 
     /// <summary>Begins anew for a site; one that runs ends.</summary>
     public async Task<StrategiesView> BeginAsync(SiteConfig site, CancellationToken cancellationToken)
@@ -143,9 +145,8 @@ internal sealed class StrategyLab(
     {
         if (current is { } old)
         {
-            var seen = old.Views;
+            last = new(old.Site, old.StartedAt, time.GetUtcNow(), false, old.Views) { Waits = old.Waits };
             current = null;
-            last = new(old.Site, old.StartedAt, time.GetUtcNow(), false, seen) { Waits = old.Waits };
             await old.DisposeAsync();
         }
     }

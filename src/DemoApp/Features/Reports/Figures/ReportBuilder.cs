@@ -37,7 +37,7 @@ internal sealed class ReportBuilder(
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
-            Waits = strategies?.View.Waits is { } waits && waits.Since >= run.BeganAt.AddSeconds(-1) ? waits : page.BeforeRestart?.Waits,
+            Waits = strategies?.Waits is { } waits && waits.Since >= run.BeganAt.AddSeconds(-1) ? waits : page.BeforeRestart?.Waits,
             Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ApplicationFigures.Of(applications.Current, run.BeganAt, until),
         };
