@@ -6,7 +6,7 @@ namespace DemoApp.Redis.Routes;
 
 /// <summary>
 /// The connections of one route. Their probers operate the route's circuit breaker: it is open while every connection is down, and one
-/// successful probe closes it. docs/writes.md says why the library's own connection group is not enough.
+/// successful probe closes it. docs/resilience.md says why the library's own connection group is not enough.
 /// </summary>
 internal sealed class ConnectionPool : IAsyncDisposable
 {
