@@ -28,7 +28,9 @@ internal static class Presenter
     /// <summary>The token of a cluster by which the caller was let in; null: by the passcode or a sign-in.</summary>
     public static ClusterToken? Token(this ClaimsPrincipal user) => (user.Identity as ClaimsIdentity)?.BootstrapContext as ClusterToken;
 
-    /// <summary>Whether the Authorization header is meant for DemoApp. A browser adds basic authentication by itself, for a proxy.</summary>
+    /// <summary>
+    /// Whether the Authorization header is meant for DemoApp. A browser adds basic authentication by itself, for a proxy.
+    /// </summary>
     public static bool HasToken(this HttpRequest request) =>
         request.Headers.Authorization is [{ } header, ..] && !header.StartsWith("Basic ", StringComparison.OrdinalIgnoreCase);
 }

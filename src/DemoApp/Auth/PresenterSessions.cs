@@ -22,7 +22,8 @@ internal sealed class PresenterSessions(PresenterOptions options, TimeProvider t
     private const string Passcode = "passcode";
 
     /// <summary>A generated passcode changes with every start, and that must end no session.</summary>
-    private readonly string passcodeHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(options.IsOwn ? options.Passcode : "")));
+    private readonly string passcodeHash =
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(options.IsOwn ? options.Passcode : "")));
     private readonly Lock gate = new();
     private readonly Dictionary<string, DateTimeOffset> ended = [];
 

@@ -106,7 +106,8 @@ internal sealed partial class UnreliableProxy(Uri origin, int seed) : IAsyncDisp
         {
             currentAssets = assets.Value;
         }
-        await http.Response.WriteAsync(isOldReplica ? page.Replace(currentAssets[8..^1], OldAssets[8..^1], StringComparison.Ordinal) : page);
+        await http.Response.WriteAsync(
+            isOldReplica ? page.Replace(currentAssets[8..^1], OldAssets[8..^1], StringComparison.Ordinal) : page);
     }
 
     [GeneratedRegex("/assets/[0-9a-f]{10}/")]

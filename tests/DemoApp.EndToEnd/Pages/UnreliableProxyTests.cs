@@ -27,7 +27,10 @@ public sealed class UnreliableProxyTests
         foreach (var phone in phones)
         {
             await phone.EvaluateAsync("""
-                () => { const real = fetch; window.fetch = (url, how) => real(url, how).then((reply) => (how?.body ? Promise.reject() : reply)); }
+                () => {
+                  const real = fetch;
+                  window.fetch = (url, how) => real(url, how).then((reply) => (how?.body ? Promise.reject() : reply));
+                }
                 """);
             await phone.GetByRole(AriaRole.Button, new() { Name = "Add Leader Lamp" }).ClickAsync();
             await phone.GetByRole(AriaRole.Button, new() { Name = "Add Eventual Clock" }).ClickAsync();

@@ -36,7 +36,8 @@ public sealed class PasscodeChangeTests
     {
         await using var services = new ServiceCollection().AddSingleton(Sessions(passcode)).BuildServiceProvider();
         var context = new CookieValidatePrincipalContext(
-            new DefaultHttpContext { RequestServices = services }, new("test", null, typeof(CookieAuthenticationHandler)), new(), new(user, "test"));
+            new DefaultHttpContext { RequestServices = services }, new("test", null, typeof(CookieAuthenticationHandler)), new(),
+            new(user, "test"));
         await PresenterSessions.CheckAsync(context);
         return context;
     }

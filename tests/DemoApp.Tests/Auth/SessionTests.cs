@@ -80,5 +80,6 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
 
     [Fact]
     public void Session_WithoutItsMarks_DoesNotHold() =>
-        Assert.False(new PresenterSessions(new(), TimeProvider.System).Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
+        Assert.False(new PresenterSessions(new(), TimeProvider.System)
+            .Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
 }

@@ -23,7 +23,8 @@ export function endingFigures(report, { cluster, beganAt }) {
     figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}`, isMain: false });
   }
   if (report.replicas?.incomplete) {
-    figures.push({ text: count(report.replicas.incomplete), label: `of ${report.replicas.total} replicas not fully counted`, isMain: false });
+    const { incomplete, total } = report.replicas;
+    figures.push({ text: count(incomplete), label: `of ${total} replicas not fully counted`, isMain: false });
   }
   return figures;
 }

@@ -18,7 +18,8 @@ const READING_MS = 5000;
  */
 export function summarize(all, now, cancelled = []) {
   const taps = all.filter((tap) => tap.outcome || now - tap.at >= GRACE_MS);
-  const current = taps.filter((tap) => tap.outcome && !isOutdated(tap, taps, now) && !cancelled.some((order) => order === tap.outcome?.order));
+  const current = taps.filter((tap) => tap.outcome && !isOutdated(tap, taps, now)
+    && !cancelled.some((order) => order === tap.outcome?.order));
   const dropped = current.filter((tap) => tap.outcome?.outcome === "dropped");
   const answered = current.filter((tap) => !dropped.includes(tap));
   const changes = answered.filter((tap) => tap.outcome?.done && !isOrder(tap));

@@ -59,8 +59,13 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     /// <summary>Whether rladmin could help: the database is down in a cluster that runs.</summary>
     public bool CanBeRepaired => IsDatabaseDown && Rec is { IsUp: true, IsRecovering: false } && HasQuorum != false && !HasAccessProblem;
 
-    public ClusterFacts WithoutCause() =>
-        this with { Rec = Rec is null ? null : Rec with { ClusterRecovery = false }, Faults = [], IsBlocked = false, WasLeftBroken = false };
+    public ClusterFacts WithoutCause() => this with
+    {
+        Rec = Rec is null ? null : Rec with { ClusterRecovery = false },
+        Faults = [],
+        IsBlocked = false,
+        WasLeftBroken = false,
+    };
 
     public static ClusterFacts From(ClusterSnapshot cluster, TestdbHealth? database, string route, TestdbStatus shop) =>
         new(cluster.Name, cluster.Rec, Quorum.Of(cluster), database?.Status ?? TestdbStatus.Unknown, route, shop)

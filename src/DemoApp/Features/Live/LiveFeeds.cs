@@ -23,7 +23,8 @@ internal sealed class LiveFeeds
             var (clusters, outage) = views.Read();
             // Older lessons stay, because their results can be shown again.
             var latest = operations.Current.Where((operation, index) => index < MaxOperations || operation.Lesson is not null);
-            return new("snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. latest], operations.Stop, outage, story.IsOn)
+            return new(
+                "snapshot", epoch, sequence, time.GetUtcNow(), target.Mode, clusters, [.. latest], operations.Stop, outage, story.IsOn)
             {
                 AssetVersion = assets.Version,
             };

@@ -21,7 +21,9 @@ internal sealed class StrategyLab(
 
     private readonly SemaphoreSlim one = new(1);
 
-    /// <summary>The beginning of each cluster's last incident that was considered. A comparison that a presenter ends stays ended.</summary>
+    /// <summary>
+    /// The beginning of each cluster's last incident that was considered. A comparison that a presenter ends stays ended.
+    /// </summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> considered = new();
     private volatile StrategyComparison? current;
     private volatile StrategiesView last = new(null, null, null, false, []);
@@ -96,7 +98,8 @@ internal sealed class StrategyLab(
         foreach (var site in options.Sites)
         {
             if (diagnosis.Diagnoses.GetValueOrDefault(site.Name) is not { OpenIncident: { } incident } cluster
-                || !(cluster.InRecovery || cluster.IsInOutage(time.GetUtcNow())) || considered.GetValueOrDefault(site.Name) == incident.BeganAt)
+                || !(cluster.InRecovery || cluster.IsInOutage(time.GetUtcNow()))
+                || considered.GetValueOrDefault(site.Name) == incident.BeganAt)
             {
                 continue;
             }

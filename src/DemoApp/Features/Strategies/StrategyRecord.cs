@@ -74,7 +74,8 @@ internal sealed class StrategyRecord
     }
 
     /// <returns>Null before the first request has ended.</returns>
-    public OutageWait? ToWait() => View("", "") is { P50Ms: { } median } view ? new(view.Requests, view.Requests - view.Failed, median) : null;
+    public OutageWait? ToWait() =>
+        View("", "") is { P50Ms: { } median } view ? new(view.Requests, view.Requests - view.Failed, median) : null;
 
     private static double? At(double[] sorted, double share) =>
         sorted.Length == 0 ? null : sorted[Math.Min(sorted.Length - 1, (int)Math.Ceiling(share * sorted.Length) - 1)];

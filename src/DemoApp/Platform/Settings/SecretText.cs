@@ -1,6 +1,8 @@
 namespace DemoApp.Platform.Settings;
 
-/// <summary>Editors and echo end a file with a line break, and a Secret made from the file keeps it. It is never part of the value.</summary>
+/// <summary>
+/// Editors and echo end a file with a line break, and a Secret made from the file keeps it. It is never part of the value.
+/// </summary>
 internal static class SecretText
 {
     public static string? Read(string? text) => text?.TrimEnd('\r', '\n');

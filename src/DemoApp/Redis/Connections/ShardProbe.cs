@@ -5,7 +5,9 @@ using StackExchange.Redis;
 
 namespace DemoApp.Redis.Connections;
 
-/// <summary>Asks a Redis Cluster for keys all over its hash slots. PING has no key, so it succeeds even if most shards are out of reach.</summary>
+/// <summary>
+/// Asks a Redis Cluster for keys all over its hash slots. PING has no key, so it succeeds even if most shards are out of reach.
+/// </summary>
 internal static class ShardProbe
 {
     /// <summary>The keys do not exist. The prefix keeps them within the shop's ACL.</summary>
@@ -14,7 +16,9 @@ internal static class ShardProbe
     public static bool IsCluster(IDatabase database) =>
         database.Multiplexer.GetServers().Any(server => server.ServerType == ServerType.Cluster);
 
-    /// <summary>Fails as a request would that needs an unreachable shard. It sends nothing to a database that is no Redis Cluster.</summary>
+    /// <summary>
+    /// Fails as a request would that needs an unreachable shard. It sends nothing to a database that is no Redis Cluster.
+    /// </summary>
     public static Task ReadAllAsync(IDatabase database) =>
         IsCluster(database) ? Task.WhenAll(Keys.Select(key => database.HashGetAllAsync(key))) : Task.CompletedTask;
 
@@ -26,7 +30,8 @@ internal static class ShardProbe
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(settings.EndPoints[0], timeout.Token);
         await using var stream = new NetworkStream(socket);
-        byte[] request = [.. RawCommands.Auth(settings.User, settings.Password), .. Keys.SelectMany(key => RawCommands.Command("HGETALL", key))];
+        byte[] request =
+            [.. RawCommands.Auth(settings.User, settings.Password), .. Keys.SelectMany(key => RawCommands.Command("HGETALL", key))];
         await stream.WriteAsync(request, timeout.Token);
 
         // AUTH and each missing key get a reply of one line.

@@ -89,7 +89,9 @@ internal sealed partial class TestdbConnection(
             {
                 await fresh.DisposeAsync();
                 // The library takes a redirect to the node that it believes it has asked for a broken connection.
-                return !failure.Talks && now.Tunnel is GivenAddressTunnel { RuledOutBy: { } rule } ? ServerComplaint.RuledOutNode(rule) : failure;
+                return !failure.Talks && now.Tunnel is GivenAddressTunnel { RuledOutBy: { } rule }
+                    ? ServerComplaint.RuledOutNode(rule)
+                    : failure;
             }
             settings = now;
             fresh.ConnectionFailed += (_, _) => Broken?.Invoke();

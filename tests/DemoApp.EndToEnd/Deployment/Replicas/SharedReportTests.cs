@@ -50,7 +50,8 @@ public sealed class SharedReportTests
                 var own = sent.Where(request => request.Site == $"{site!["site"]}").ToLookup(request => request.Status);
                 var counted = site!["requests"]!;
                 Assert.Equal(
-                    $"{own[200].Count()} {own[500].Count()} {own[504].Count()}", $"{counted["ok"]} {counted["refused500"]} {counted["silent504"]}");
+                    $"{own[200].Count()} {own[500].Count()} {own[504].Count()}",
+                    $"{counted["ok"]} {counted["refused500"]} {counted["silent504"]}");
                 Assert.True((double)site["headline"]!["databaseDowntimeSeconds"]! > 0);
             }
             Assert.Equal(sent.Count(request => request.Status == 200), (int)report["writes"]!["acknowledged"]!);
@@ -74,12 +75,14 @@ public sealed class SharedReportTests
             for (var count = 0; count < 30; count++)
             {
                 var (replica, site) = (replicas[random.Next(replicas.Count)], Sites[random.Next(Sites.Length)]);
-                using var response = await client.GetAsync(new Uri(replica.Address, $"/sites/{site}"), TestContext.Current.CancellationToken);
+                using var response =
+                    await client.GetAsync(new Uri(replica.Address, $"/sites/{site}"), TestContext.Current.CancellationToken);
                 sent.Add((site, (int)response.StatusCode));
             }
         }
 
         Task<string[]> ReadAsync(string path, string status) => Task.WhenAll(replicas.Select(replica => Until.SeenAsync(
-            $"a report that is {status}", async () => (await replica.PageAsync(path)).Body, body => $"{JsonNode.Parse(body)!["status"]}" == status)));
+            $"a report that is {status}", async () => (await replica.PageAsync(path)).Body,
+            body => $"{JsonNode.Parse(body)!["status"]}" == status)));
     }
 }

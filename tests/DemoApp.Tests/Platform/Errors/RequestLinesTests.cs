@@ -11,7 +11,8 @@ public sealed class RequestLinesTests
     [Theory]
     [InlineData(0.2, 0, true, DatabaseOutcome.Refused, 0, "did not try", "testdb has no endpoint", "last probe: no connection.")]
     [InlineData(0.2, 0, true, DatabaseOutcome.Silent, 1, "did not try", "testdb has 1 endpoint", "last probe: no reply within 1 s.")]
-    [InlineData(400, 1, true, DatabaseOutcome.Silent, 1, "waited 400 ms, until", "testdb has 1 endpoint", "last probe: no reply within 1 s.")]
+    [InlineData(400, 1, true, DatabaseOutcome.Silent, 1, "waited 400 ms, until", "testdb has 1 endpoint",
+        "last probe: no reply within 1 s.")]
     [InlineData(1003, 1, false, DatabaseOutcome.Silent, 3, "waited 1 s, and gave up", "testdb has 3 endpoints", "no reply within 1 s.")]
     [InlineData(203, 2, false, DatabaseOutcome.Replied, 2, "got its reply in 203 ms, with 2 attempts", "testdb has 2", "b replied.")]
     internal void Lines_SayWhatHappened(

@@ -16,7 +16,8 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     public OperationDraft Draft(OperationRequest request, ObservedState world, string? parent = null)
     {
         var isSynced = registry.NotSynced is null;
-        return Draft(request, world with { AllOperations = world.AllOperations.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
+        return Draft(
+            request, world with { AllOperations = world.AllOperations.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
     }
 
     /// <param name="isSynced">Whether the stored operations and the emergency stop have been read.</param>

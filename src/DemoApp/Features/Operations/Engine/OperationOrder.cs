@@ -8,8 +8,8 @@ namespace DemoApp.Features.Operations.Engine;
 internal static class OperationOrder
 {
     /// <summary>
-    /// Returns whether no later operation has changed the same subject. A background operation that ended early owns the remaining drift until
-    /// a new one starts; one that only heals a part of it does not count.
+    /// Returns whether no later operation has changed the same subject. A background operation that ended early owns the remaining drift
+    /// until a new one starts; one that only heals a part of it does not count.
     /// </summary>
     public static bool IsLatest(OperationView view, ImmutableArray<OperationView> all)
     {

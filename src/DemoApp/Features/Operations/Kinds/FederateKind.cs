@@ -58,7 +58,9 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         }
     }
 
-    /// <summary>Returns the preferred failover of each shop. One request covers all that federate, because it locks every cluster.</summary>
+    /// <summary>
+    /// Returns the preferred failover of each shop. One request covers all that federate, because it locks every cluster.
+    /// </summary>
     public static OperationRequest[] PreferredFailovers(IEnumerable<string> shops, ObservedState world)
     {
         // A shop without a way right now gets a request all the same, because its refusal says why.

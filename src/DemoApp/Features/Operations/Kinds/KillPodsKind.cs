@@ -34,7 +34,8 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         new($"{Name}.minority", "the quorum holds")
         {
             Onset = new("The remaining pods are a majority. If a deleted pod hosted the database, another takes over within moments."),
-            Course = new("Kubernetes replaces what was deleted, and the database keeps serving. 3 nodes survive the loss of one, 5 of two."),
+            Course =
+                new("Kubernetes replaces what was deleted, and the database keeps serving. 3 nodes survive the loss of one, 5 of two."),
             Failover = new("No failover to another cluster is needed: the nodes of this cluster stand in for each other."),
             Remedy = new("Nothing needs a repair. A new pod rejoins the cluster by itself."),
         },
@@ -150,7 +151,8 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
             {
                 var back = killed.Count(
                     old => world.Cluster(name).Pods.Any(pod => pod.Name == old.Key && (pod.Uid ?? "") != old.Value && pod.IsReady));
-                return back == killed.Count ? StepProgress.Seen : StepProgress.Waits(back == 0 ? "not yet" : $"{back} of {killed.Count} so far");
+                var progress = back == 0 ? "not yet" : $"{back} of {killed.Count} so far";
+                return back == killed.Count ? StepProgress.Seen : StepProgress.Waits(progress);
             },
         };
         yield return FaultAdvice.FailIfBlocked(RepairKind.WaitForResponse(cluster));

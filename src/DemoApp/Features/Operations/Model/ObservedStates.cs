@@ -19,7 +19,9 @@ internal sealed class ObservedStates(
 
     public ObservedState Current => Read(log.Current, diagnosis.Diagnoses);
 
-    /// <summary>The facts are read last, because ones that are older than a diagnosis or an operation would look like a new incident.</summary>
+    /// <summary>
+    /// The facts are read last, because ones that are older than a diagnosis or an operation would look like a new incident.
+    /// </summary>
     private ObservedState Read(ImmutableArray<OperationView> operations, ImmutableDictionary<string, ClusterDiagnosis> diagnoses) => new(
         clusters.Current, testdb.Current, [.. sites.All.Select(RouteOf)])
     {

@@ -32,10 +32,14 @@ internal abstract record OperationKind(string Name)
     /// <summary>Whether the kind brings the clusters closer to their initial state.</summary>
     public virtual bool Reverts => Heals;
 
-    /// <summary>Whether it plays a failure and its healing over some time. Only one scenario runs at once, and it has no deadline.</summary>
+    /// <summary>
+    /// Whether it plays a failure and its healing over some time. Only one scenario runs at once, and it has no deadline.
+    /// </summary>
     public virtual bool IsScenario => false;
 
-    /// <summary>Whether it only starts other operations, perhaps for hours. It supersedes none of them, and is listed before them.</summary>
+    /// <summary>
+    /// Whether it only starts other operations, perhaps for hours. It supersedes none of them, and is listed before them.
+    /// </summary>
     public virtual bool IsBackground => false;
 
     /// <summary>Whether only operations that heal may start beside it.</summary>

@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace DemoApp.Features.Operations.Model;
 
 /// <summary>
-/// Holds the operations of all replicas (a running background operation, then the newest first) and the emergency stop. Reading never waits. Events
-/// are raised in order and under a lock, so handlers must be quick and must not throw.
+/// Holds the operations of all replicas (a running background operation, then the newest first) and the emergency stop. Reading never
+/// waits. Events are raised in order and under a lock, so handlers must be quick and must not throw.
 /// </summary>
 internal sealed class OperationLog
 {

@@ -37,7 +37,9 @@ internal sealed record OperationView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Parent { get; init; }
 
-    /// <summary>The id of the report of the run that it belongs to. It appears a moment after the start, and is null outside a run.</summary>
+    /// <summary>
+    /// The id of the report of the run that it belongs to. It appears a moment after the start, and is null outside a run.
+    /// </summary>
     public string? Report { get; init; }
 
     /// <summary>Who cancelled it; null if nobody did, and in the records of earlier releases.</summary>

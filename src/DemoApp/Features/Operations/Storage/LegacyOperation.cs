@@ -6,8 +6,8 @@ using DemoApp.Features.Operations.Model;
 namespace DemoApp.Features.Operations.Storage;
 
 /// <summary>
-/// Recovers the roles and facts of steps that releases up to dee469c9 stored only as text. The names and sentences here are theirs, and must never
-/// change.
+/// Recovers the roles and facts of steps that releases up to dee469c9 stored only as text. The names and sentences here are theirs, and
+/// must never change.
 /// </summary>
 internal static partial class LegacyOperation
 {

@@ -92,7 +92,9 @@ internal static class ReportEndpoints
     private static async Task<Report?> FindOutageAsync(ReportShelf shelf, CancellationToken ct)
     {
         var latest = await shelf.CurrentAsync(ct);
-        return latest?.Lesson is null ? latest : await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
+        return latest?.Lesson is null
+            ? latest
+            : await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
     }
 
     private static string NoRun(RunBook runs) => runs.IsVerified

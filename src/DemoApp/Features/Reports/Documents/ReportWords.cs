@@ -50,7 +50,8 @@ internal static class ReportWords
 
     /// <summary>Returns the cells of the durations that the page and Markdown show.</summary>
     public static IEnumerable<string[]> ShownTimes(SiteReport site, bool onlyMeasured = false) => Times(site)
-        .Where(time => time.IsShown && (time.Seconds is not null || !onlyMeasured)).Select(time => new[] { time.Name, time.From, time.Words });
+        .Where(time => time.IsShown && (time.Seconds is not null || !onlyMeasured))
+        .Select(time => new[] { time.Name, time.From, time.Words });
 
     public static IEnumerable<string[]> Waits(OutageWaits waits) =>
         from row in new (string Name, OutageWait? Wait)[]

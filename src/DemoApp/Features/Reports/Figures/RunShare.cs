@@ -8,7 +8,8 @@ namespace DemoApp.Features.Reports.Figures;
 /// <summary>What only one replica knows of a run. Every replica watches the same clusters, but serves other requests.</summary>
 /// <param name="EndedAt">Null until the replica has counted everything.</param>
 internal sealed record RunShare(
-    string Id, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, IReadOnlyList<SiteShare> Sites, WriteLedger WritesBefore, WriteLedger Writes,
+    string Id, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, IReadOnlyList<SiteShare> Sites,
+    WriteLedger WritesBefore, WriteLedger Writes,
     IReadOnlyList<TimelineEvent> Findings)
 {
     /// <summary>When this replica last saved the ended report, which the others then read.</summary>
@@ -26,7 +27,8 @@ internal sealed record RunShare(
             Sites = [.. report.Sites.Select(site => MergeTotals(site, [.. bySite[site.Site]]))],
             Seconds = report.Seconds with { Sites = [.. report.Seconds.Sites.Select(site => MergeSeconds(site, bySite[site.Site]))] },
             Writes = ReportBuilder.WritesBetween(
-                WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]), WriteLedger.Count([.. shares.Select(share => share.Writes)])),
+                WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]),
+                WriteLedger.Count([.. shares.Select(share => share.Writes)])),
             Events = [.. report.Events, .. findings.Select((finding, n) => finding with { Sequence = last + n + 1 })],
         };
 

@@ -35,7 +35,8 @@ internal sealed record RecordedFacts(
     public ClusterFacts ToFacts(string cluster)
     {
         var rec = Rec is null ? null : new RecSnapshot(Rec.Name, Rec.State, null, Rec.IsRecoveryRequested);
-        var pods = Pods.Select(pod => new PodSnapshot(pod.Name, pod.Ready, pod.Status, "", "", null) { IsNode = true, Revision = pod.Revision });
+        var pods =
+            Pods.Select(pod => new PodSnapshot(pod.Name, pod.Ready, pod.Status, "", "", null) { IsNode = true, Revision = pod.Revision });
         return new(cluster, rec, new(Nodes, [.. pods]), Database, Route, Shop)
         {
             HasKubernetes = HasKubernetes,

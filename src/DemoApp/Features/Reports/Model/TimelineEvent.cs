@@ -110,5 +110,6 @@ internal sealed record TimelineEvent(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Step { get; init; }
 
-    public bool ChangesValueOf(string cluster) => Cluster == cluster && Value is not null && Kind is not (EventKind.Attendees or EventKind.Finding);
+    public bool ChangesValueOf(string cluster) =>
+        Cluster == cluster && Value is not null && Kind is not (EventKind.Attendees or EventKind.Finding);
 }

@@ -34,7 +34,8 @@ internal static class LegacyFacts
             }
             clusters[changed] = clusters[changed].After(change);
             // A shop on the route group depends on the other clusters too.
-            return change with { Facts = Update([.. clusters.Keys.Where(name => name == changed || clusters[name].Facts!.Route == TestdbRoute.Group)]) };
+            var affected = clusters.Keys.Where(name => name == changed || clusters[name].Facts!.Route == TestdbRoute.Group);
+            return change with { Facts = Update([.. affected]) };
         }
 
         Dictionary<string, RecordedFacts> Update(string[] names)

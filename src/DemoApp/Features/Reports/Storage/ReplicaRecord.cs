@@ -5,7 +5,8 @@ namespace DemoApp.Features.Reports.Storage;
 /// <summary>What one process of DemoApp tells the other replicas.</summary>
 /// <param name="At">Its last heartbeat.</param>
 /// <param name="Runs">Its shares of the current run, and of those that have just ended.</param>
-internal sealed record ReplicaRecord(string Name, DateTimeOffset StartedAt, DateTimeOffset At, bool HasStopped, IReadOnlyList<RunShare> Runs)
+internal sealed record ReplicaRecord(
+    string Name, DateTimeOffset StartedAt, DateTimeOffset At, bool HasStopped, IReadOnlyList<RunShare> Runs)
 {
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(4);
 

@@ -71,7 +71,8 @@ internal sealed class ReplicaRegistry(ClusterRecords records, AudienceView audie
 
     private ReplicaRecord[] ReadPeers()
     {
-        var peers = records.Current.Where(record => IsSharing && record.Name.StartsWith(Prefix, StringComparison.Ordinal) && record.Name != own.Name);
+        var peers = records.Current.Where(
+            record => IsSharing && record.Name.StartsWith(Prefix, StringComparison.Ordinal) && record.Name != own.Name);
         parsed = peers.ToDictionary(
             record => (record.Name, record.Version), record => parsed.GetValueOrDefault((record.Name, record.Version)) ?? Parse(record));
         return [.. parsed.Values.OfType<ReplicaRecord>()];

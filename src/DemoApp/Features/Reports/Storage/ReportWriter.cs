@@ -27,7 +27,9 @@ internal sealed partial class ReportWriter(
     private volatile ImmutableList<EndedRun> recent = [];
     private DateTimeOffset nextSave;
 
-    /// <summary>The reports of the last runs that ended here, the newest first. One that waits for other replicas is still running.</summary>
+    /// <summary>
+    /// The reports of the last runs that ended here, the newest first. One that waits for other replicas is still running.
+    /// </summary>
     public IEnumerable<Report> Recent => recent.Select(run => run.Final
         ?? replicas.Find(run.Share).Merge(run.Own with { Status = "running", EndedAt = null, Ended = null, EndReason = null }));
 

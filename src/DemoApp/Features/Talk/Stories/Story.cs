@@ -97,7 +97,8 @@ internal sealed record Story(OperationView Operation, StoryView Stored)
         return this with { Steps = Steps.SetItem((int)Next, step), WaitsFor = waitsFor };
     }
 
-    public Story ClearSteps(Act from) => MapSteps((act, step) => act < from ? step : step with { Status = StepStatus.Pending, Detail = null });
+    public Story ClearSteps(Act from) =>
+        MapSteps((act, step) => act < from ? step : step with { Status = StepStatus.Pending, Detail = null });
 
     public Story SkipSteps(Act until) =>
         MapSteps((act, step) => act <= until && step.Status == StepStatus.Pending ? step with { Status = StepStatus.Skipped } : step);

@@ -155,7 +155,8 @@ internal static class StoryMachine
         }
         if (story.Next != Act.Reset)
         {
-            return story.WithStep(StepStatus.Failed, why).SkipSteps(until: Act.Repair) with { Next = Act.Reset, State = new Scheduled(now) };
+            var failed = story.WithStep(StepStatus.Failed, why).SkipSteps(until: Act.Repair);
+            return failed with { Next = Act.Reset, State = new Scheduled(now) };
         }
         if (story.Stored.Repeat)
         {

@@ -20,7 +20,8 @@ public sealed class PlanTests
     {
         Assert.Contains("a keeps serving.", Plan(BreakB, Well));
         Assert.Contains("Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, SilentA));
-        Assert.Contains("Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, Well with { AllOperations = [BreakOf(["a"])] }));
+        Assert.Contains(
+            "Warning: no cluster will be left. Everyone will see errors.", Plan(BreakB, Well with { AllOperations = [BreakOf(["a"])] }));
         Assert.Contains("Warning: no cluster will be left.", Draft(BreakB, SilentA).Refusal!.Detail, StringComparison.Ordinal);
     }
 

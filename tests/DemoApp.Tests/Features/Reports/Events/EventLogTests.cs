@@ -10,7 +10,8 @@ public sealed class EventLogTests
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
     private readonly EventLog log = new();
 
-    public EventLogTests() => log.SetBaseline(new("a", ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.Database, "Serving")));
+    public EventLogTests() =>
+        log.SetBaseline(new("a", ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.Database, "Serving")));
 
     [Fact]
     public void Baseline_AfterAnEventWasEvicted_IncludesIt()

@@ -24,7 +24,8 @@ public sealed class RecordedFactsTests
     public void StoredRun_OfAnyNumberOfNodes_ReplaysTheLiveDiagnosis(int nodes)
     {
         var random = new Random(nodes);
-        var values = ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.State, "Serving").Add(EventKind.Pods, "kafka-4 0/1 Error");
+        var values =
+            ImmutableSortedDictionary<EventKind, string>.Empty.Add(EventKind.State, "Serving").Add(EventKind.Pods, "kafka-4 0/1 Error");
         List<ClusterDiagnosis> live = [ClusterDiagnosis.Next(null, Observe("ok", nodes), Samples.Began)];
         List<TimelineEvent> events = [];
         for (var second = 1; second < 100; second++)
@@ -35,11 +36,13 @@ public sealed class RecordedFactsTests
             live.Add(next);
         }
 
-        var stored = ReportJson.Read(ReportJson.Write(Samples.Report("a") with { Start = [Record(live[0])], Events = [.. events] }), "test")!;
+        var stored =
+            ReportJson.Read(ReportJson.Write(Samples.Report("a") with { Start = [Record(live[0])], Events = [.. events] }), "test")!;
 
         Assert.All(live, (expected, second) =>
         {
-            var replay = RecordedClusters.AtEndOf(stored with { Events = stored.Events.RemoveAll(e => e.At > Samples.Began.AddSeconds(second)) });
+            var replay =
+                RecordedClusters.AtEndOf(stored with { Events = stored.Events.RemoveAll(e => e.At > Samples.Began.AddSeconds(second)) });
             Assert.Equal(JsonSerializer.Serialize(expected), JsonSerializer.Serialize(replay.Diagnoses["a"]));
         });
 

@@ -21,13 +21,15 @@ public sealed class SharedRunTests
     [InlineData(-200, 30, 0, null, true, 40, 1)] // It has died.
     [InlineData(-50, 62, -40, -10, true, 20, 1)] // It has only an earlier run.
     [InlineData(-200, -30, -40, null, true, 20, null)] // It has died in an earlier run.
-    public void OtherReplica_CountsOnceOrIsCalledMissing(int started, int seen, int began, int? ended, bool ends, int requests, int? missing)
+    public void OtherReplica_CountsOnceOrIsCalledMissing(
+        int started, int seen, int began, int? ended, bool ends, int requests, int? missing)
     {
         var run = new SharedRun(Self, Own, [new("other", At(started), At(seen), false, [Share(began, ended)])], At(63));
 
         var report = run.Merge(RunShare.Merge(Samples.Report("a"), [Own]));
 
-        Assert.Equal((ends, requests, missing, Own.Id), (run.ShouldEnd, report.Sites[0].Requests.Total, report.Replicas?.Incomplete, report.Id));
+        Assert.Equal(
+            (ends, requests, missing, Own.Id), (run.ShouldEnd, report.Sites[0].Requests.Total, report.Replicas?.Incomplete, report.Id));
         Assert.Equal(requests, report.Seconds.Sites[0].Refused.Sum());
         Assert.Equal(missing > 0, ReportHeadline.Sentence(report).Contains("A part is missing", StringComparison.Ordinal));
     }

@@ -56,7 +56,8 @@ internal sealed class Agreement
         foreach (var (at, live) in diagnoses.Where(seen => seen.Cluster is { OpenIncident: not null, Facts.IsListed: true }))
         {
             Assert.True(
-                replayed[Describe(live)].Any(period => period.From <= UnixTime.Seconds(at + Lag) && UnixTime.Seconds(at - Lag) <= period.To),
+                replayed[Describe(live)].Any(
+                    period => period.From <= UnixTime.Seconds(at + Lag) && UnixTime.Seconds(at - Lag) <= period.To),
                 $"No replay has {Describe(live)} at {at:O}:\n{text}");
         }
 

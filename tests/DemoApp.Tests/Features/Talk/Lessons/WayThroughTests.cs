@@ -116,7 +116,8 @@ public sealed class WayThroughTests
     [Fact]
     public void ClosingScreen_AfterATalkWithAButtonPress_ShowsInAnyOrderOfTheOperations()
     {
-        Add(new StoryRequest(Pause: "next"), view => view with { FinishedAt = world.Now.AddSeconds(5), Story = view.Story! with { Act = Act.Reset } });
+        Add(new StoryRequest(Pause: "next"),
+            view => view with { FinishedAt = world.Now.AddSeconds(5), Story = view.Story! with { Act = Act.Reset } });
         Add(new BreakRequest(["a"]));
         Pass(seconds: 10);
 
@@ -137,7 +138,8 @@ public sealed class WayThroughTests
             Story = view.Story! with { Act = Act.Repair },
         });
 
-        Assert.Equal((Screen.Live, "Reset everything"), (Outage.Screen, new Guide(world.Cluster("a"), world, null).Next(Outage).Action?.Label));
+        Assert.Equal(
+            (Screen.Live, "Reset everything"), (Outage.Screen, new Guide(world.Cluster("a"), world, null).Next(Outage).Action?.Label));
     }
 
     [Fact]

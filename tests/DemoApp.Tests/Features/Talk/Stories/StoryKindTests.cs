@@ -106,7 +106,8 @@ public sealed class StoryKindTests
             .Begin("story-1", new StoryKind(), "presenter", null, now) with
         { Kept = true };
         view = view with { Steps = [.. view.Steps.Select(step => step with { Status = StepStatus.Succeeded })] };
-        var open = view with { Story = view.Story! with { Stage = new(now, true, 1920, 1080), Took = [new(Act.Healthy, 0), new(Act.Break, 0.7), new(Act.Watch, 15)] } };
+        var played = view.Story! with { Took = [new(Act.Healthy, 0), new(Act.Break, 0.7), new(Act.Watch, 15)] };
+        var open = view with { Story = played with { Stage = new(now, true, 1920, 1080) } };
 
         Assert.All(StoryVerdict.Of(open, hasPasscode: true, now), check => Assert.True(check.Ok, check.Detail));
         Assert.Equal("All six acts worked: Break 0.7 s, Watch 15 s.", StoryVerdict.Of(open, hasPasscode: true, now)[^1].Detail);

@@ -68,7 +68,8 @@ public sealed class StoryScriptTests
     internal void Act_WhoseOutcomeIsSeen_EndsOnlyWithItsOperation(Act act, string status, bool isOver)
     {
         var world = Well with { Routes = [new("a", "testdb-federated", []), new("b", "testdb", [])] };
-        var started = new OperationView("1", OperationKinds.Named(act.Name()), Status(status), ["a"], Now, null, "presenter (story)", [], "");
+        var started =
+            new OperationView("1", OperationKinds.Named(act.Name()), Status(status), ["a"], Now, null, "presenter (story)", [], "");
 
         var context = StoryScript.Look(act, Order, world, started, Now);
 

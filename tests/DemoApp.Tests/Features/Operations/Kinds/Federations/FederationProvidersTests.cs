@@ -40,7 +40,9 @@ public sealed class FederationProvidersTests
 
     [Fact]
     public void Break_HealedByAFederationThatCannotBe_IsRefused() => Assert.Contains(
-        "Choose a time limit that repairs", Draft(new BreakRequest(["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail, StringComparison.Ordinal);
+        "Choose a time limit that repairs",
+        Draft(new BreakRequest(["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail,
+        StringComparison.Ordinal);
 
     [Fact]
     public void Reset_WhereNothingCanBeFederated_StillTakesAwayWhatDemoAppMadeBefore() =>
