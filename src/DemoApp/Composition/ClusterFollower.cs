@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
@@ -12,8 +13,8 @@ namespace DemoApp.Composition;
 /// services to those who look at them. Clusters and Testdb do not know each other.
 /// </summary>
 internal sealed partial class ClusterFollower(
-    ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, TestdbOptions options, ILogger<ClusterFollower> logger)
-    : IHostedService
+    ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, TestdbOptions options, HiddenStory hidden,
+    ILogger<ClusterFollower> logger) : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -45,7 +46,9 @@ internal sealed partial class ClusterFollower(
             probes.Follow(cluster.Name, [.. cluster.Endpoints.Concat(federated).Distinct()]);
         }
 
-        site.Describer.Endpoints = CountEndpoints(cluster);
+        // A missing endpoint can be the cause that a drill asks for.
+        var endpoints = CountEndpoints(cluster);
+        site.Describer.CountEndpoints = route => hidden.IsOn ? null : endpoints.GetValueOrDefault(route);
         DeriveFederatedAddresses(options.Sites, clusters.Current);
         var awaitsAddress =
             site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
@@ -75,7 +78,8 @@ internal sealed partial class ClusterFollower(
     {
         var isKnown = cluster is { IsCurrent: true, IsListed: true, Rec: not null }
             && !cluster.NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints");
-        return isKnown ? new() { [TestdbRoute.Own] = cluster.Endpoints.Length, [TestdbRoute.Federated] = cluster.Federated?.Length } : [];
+        var federated = cluster.Federated?.Count(endpoint => endpoint.Ready);
+        return isKnown ? new() { [TestdbRoute.Own] = cluster.Endpoints.Length, [TestdbRoute.Federated] = federated } : [];
     }
 
     private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)

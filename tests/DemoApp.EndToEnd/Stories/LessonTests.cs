@@ -51,6 +51,12 @@ public sealed class LessonTests
         await axe.CheckAsync(stage, "a lesson's result");
         await axe.CheckAsync(console, "a lesson's result");
 
+        var operations = (await GetAsync(lab, "operations")).AsArray().Count;
+        await console.GetByRole(AriaRole.Button, new() { Name = "Break it again, prepared" }).ClickAsync();
+        await Expect(stage.Locator("#lesson b").Last).ToHaveTextAsync("0 s");
+        await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Play it again" })).ToBeVisibleAsync();
+        Assert.Equal(operations, (await GetAsync(lab, "operations")).AsArray().Count);
+
         await Expect(console.Locator(".button:visible")).ToHaveTextAsync("Start over");
         await console.GetByRole(AriaRole.Button, new() { Name = "Back to the ending" }).ClickAsync();
         await Expect(console.Locator(".takeaways")).ToBeVisibleAsync();

@@ -208,6 +208,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/lessons/{id}/result": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["postLessonsResult"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/live": {
         parameters: {
             query?: never;
@@ -834,6 +850,7 @@ export interface components {
                 [key: string]: number;
             };
         };
+        DatabaseOutcome: "Replied" | "Refused" | "Silent" | "Failing" | "Unknown";
         DatabaseView: {
             detail?: string | null;
             endpoints: string[];
@@ -993,6 +1010,7 @@ export interface components {
             at: string;
             clusters: components["schemas"]["ClusterPulse"][];
             kind: string;
+            notice?: string | null;
             refreshSeconds: number;
             sequence: number;
         };
@@ -1052,6 +1070,7 @@ export interface components {
             operation: string;
             ownVisits: number;
             ownVisitsFailed: number;
+            reopened?: string | null;
             text: string;
             timelines: components["schemas"]["LessonTimeline"][];
             title: string;
@@ -1224,6 +1243,20 @@ export interface components {
             phase: components["schemas"]["OutagePhase"];
             screen: components["schemas"]["Screen"];
         };
+        OutageWait: {
+            p50Ms: number;
+            requests: number;
+            served: number;
+            readonly wait: string;
+        };
+        OutageWaits: {
+            defaults: components["schemas"]["OutageWait"];
+            failover?: components["schemas"]["OutageWait"] | null;
+            shop: components["schemas"]["OutageWait"];
+            since: string;
+            site: string;
+            readonly summary: string;
+        };
         Outcome: "Ok" | "Refused" | "Silent" | "Other";
         OutcomeCounts: {
             ok: number;
@@ -1251,6 +1284,7 @@ export interface components {
             instance?: string | null;
             kind?: string;
             operation?: string;
+            request?: components["schemas"]["RequestFacts"];
             status?: number | null;
             title?: string | null;
             traceId?: string;
@@ -1331,6 +1365,7 @@ export interface components {
             sites: components["schemas"]["SiteReport"][];
             start: components["schemas"]["ClusterStart"][];
             status: string;
+            waits?: components["schemas"]["OutageWaits"] | null;
             writes?: components["schemas"]["WritesReport"] | null;
         };
         ReportSummary: {
@@ -1345,6 +1380,16 @@ export interface components {
             id: string;
             mode: string;
             status: string;
+        };
+        RequestFacts: {
+            attempts: number;
+            breakerOpen: boolean;
+            database: components["schemas"]["DatabaseOutcome"];
+            endpoints?: number | null;
+            repliedBy?: string | null;
+            service?: string | null;
+            timeoutMs: number;
+            waitedMs: number;
         };
         RequestsReport: {
             busy429: number;
@@ -1549,9 +1594,11 @@ export interface components {
             site?: string | null;
             startedAt?: string | null;
             strategies: components["schemas"]["StrategyView"][];
+            waits?: components["schemas"]["OutageWaits"] | null;
         };
         StrategyView: {
             down: boolean;
+            downtimeMs?: number | null;
             failed: number;
             failedP50Ms?: number | null;
             lastError?: string | null;
@@ -2354,6 +2401,75 @@ export interface operations {
                 };
             };
             422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+        };
+    };
+    postLessonsResult: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LessonsView"];
+                };
+            };
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            409: {
                 headers: {
                     [name: string]: unknown;
                 };

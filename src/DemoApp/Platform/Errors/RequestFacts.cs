@@ -13,7 +13,7 @@ internal sealed record RequestFacts(double WaitedMs, int Attempts, bool BreakerO
     /// <summary>The Kubernetes Service that the request went through. Null with --redis, and on the route group.</summary>
     public string? Service { get; init; }
 
-    /// <summary>The ready endpoints of that Service when they were last observed. Null if they cannot be seen.</summary>
+    /// <summary>The ready endpoints of that Service when they were last observed. Null if they are unknown or hidden.</summary>
     public int? Endpoints { get; init; }
 
     /// <summary>The cluster whose database replied. Null if none did, or if that is not known.</summary>

@@ -7,13 +7,13 @@ namespace DemoApp.Redis.Tracing;
 /// <summary>Joins a request's own attempts with the last observation of its Service. It asks neither Redis nor Kubernetes.</summary>
 internal sealed class RequestDescriber(SiteConfig site, TestdbOptions options)
 {
-    /// <summary>The number of ready endpoints by route. A route is missing while its Service cannot be seen.</summary>
-    public IReadOnlyDictionary<string, int?> Endpoints { get; set; } = new Dictionary<string, int?>();
+    /// <summary>Returns the number of ready endpoints of a route's Service, or null if that is unknown or hidden.</summary>
+    public Func<string, int?> CountEndpoints { get; set; } = _ => null;
 
     public RequestFacts Describe(TestdbRoute route, ConnectionSelector selector, Exception? error, TimeSpan waited)
     {
         var isBreakerOpen = error is BrokenCircuitException;
-        var endpoints = Endpoints.GetValueOrDefault(route.Service);
+        var endpoints = CountEndpoints(route.Service);
         return new(Math.Round(waited.TotalMilliseconds, 2), selector.Attempts.Count, isBreakerOpen, DatabaseOutcome.Replied)
         {
             Service = FindService(route),

@@ -85,4 +85,24 @@ public sealed class SharedReportTests
             $"a report that is {status}", async () => (await replica.PageAsync(path)).Body,
             body => $"{JsonNode.Parse(body)!["status"]}" == status)));
     }
+
+    [Fact]
+    [FullTier("It waits until a killed replica counts as dead.")]
+    public async Task Report_OfReplicasOfWhichOneIsKilled_EndsAndSaysThatAPartIsMissing()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.05", "--Report:Keep=none");
+        string[] settings = [.. lab.AsClusters(), "--Report:Keep=configmap"];
+        await using var survivor = await DemoProgram.StartAsync("1", settings);
+        await using var killed = await DemoProgram.Launch("1", settings).WhenHealthyAsync();
+        await Task.WhenAll(survivor.ReadyToReportAsync(), killed.ReadyToReportAsync());
+
+        await survivor.DoAsync("""{"kind":"break","cluster":"demo-clustera"}""");
+        killed.Process.Kill();
+        await survivor.DoAsync(Requests.Reset);
+
+        var report = await Until.SeenAsync(
+            "the run's end", async () => JsonNode.Parse((await survivor.PageAsync("/api/v1/report?format=json")).Body)!,
+            run => $"{run["status"]}" == "ended");
+        Assert.Equal("2 1", $"{report["replicas"]!["total"]} {report["replicas"]!["incomplete"]}");
+    }
 }

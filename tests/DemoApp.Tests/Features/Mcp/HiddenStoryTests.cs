@@ -44,6 +44,7 @@ public sealed class HiddenStoryTests : IAsyncLifetime
         await presenter.DoAsync(new { kind = "break", clusters = Broken });
 
         Assert.Empty(await LeaksAsync((string)(await presenter.ReadAsync("list_operations"))[0]!["id"]!, reader));
+        Assert.Null(JsonNode.Parse(await TextAsync("/api/v1/sites/demo-clustera/shop"))!["request"]!["endpoints"]);
         Assert.Contains("fails", (string)(await reader.ReadAsync("get_clusters"))[0]!["page"]!, StringComparison.Ordinal);
         await reader.ReadAsync("submit_finding", new { cluster = "demo-clustera", cause = "It was ordered to recover.", kind = "break", by = "first" });
         using (var client = program.Client())

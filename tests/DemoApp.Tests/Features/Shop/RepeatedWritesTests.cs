@@ -198,7 +198,7 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         Assert.Contains($"Order <code>{number}</code> was cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
 
         await host.PostAsync("/sites/site-a/cart", ("action", "order"));
-        Assert.DoesNotContain("cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
+        Assert.DoesNotContain("was cancelled", (await host.GetAsync("/")).Body, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,8 +31,9 @@ internal static class LessonEndpoints
             .ProducesProblem(400).ProducesProblem(404).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503)
             .WithSummary("Plays a lesson: lose-one-pod, break-prepared or cut-the-link.")
             .WithDescription("It starts an operation of the kind lesson. With ?validateOnly=true, it returns that operation's plan.");
-        presenter.MapPost("/{id}/result", ShowResultAsync).Produces<LessonsView>().ProducesProblem(409).ProducesProblem(503)
-            .WithSummary("Shows the result of a lesson that was played again, on the console and the stage.");
+        presenter.MapPost("/{id}/result", ShowResultAsync).Produces<LessonsView>()
+            .ProducesProblem(404).ProducesProblem(409).ProducesProblem(503)
+            .WithSummary("Shows a played lesson's result again, on the console and the stage.");
         presenter.MapDelete("/", CloseAsync).Produces<LessonsView>().ProducesProblem(503)
             .WithSummary("Cancels the lesson that is playing, or closes its result. The screens then return to the ending.");
     }
@@ -54,8 +55,7 @@ internal static class LessonEndpoints
     {
         if (LessonScript.Find(id) is null)
         {
-            return TypedResults.Problem(
-                $"There is no lesson '{id}'. Use one of {LessonScript.Ids}.", statusCode: 404, title: "No such lesson");
+            return NoSuchLesson(id);
         }
 
         var request = new LessonRequest(id, (await http.Request.OptionalBodyAsync<LessonBody>())?.Cluster);
@@ -71,6 +71,11 @@ internal static class LessonEndpoints
 
     private static async Task<IResult> ShowResultAsync(string id, HttpContext http, OperationStore store)
     {
+        if (LessonScript.Find(id) is null)
+        {
+            return NoSuchLesson(id);
+        }
+
         var world = WorldOf(http);
         var played = LessonHistory.Played(world).FirstOrDefault(operation => operation.Lesson?.Id == id);
         if (played is null || LessonHistory.FindLatest(world) is not { IsRunning: false } latest)
@@ -94,6 +99,9 @@ internal static class LessonEndpoints
 
         return TypedResults.Ok(Read(http));
     }
+
+    private static IResult NoSuchLesson(string id) =>
+        Results.Problem($"There is no lesson '{id}'. Use one of {LessonScript.Ids}.", statusCode: 404, title: "No such lesson");
 
     private static ObservedState WorldOf(HttpContext http) => http.RequestServices.GetRequiredService<ObservedStates>().Current;
 }
