@@ -68,7 +68,8 @@ public sealed class TalkTests
         await Until.SeenAsync("the notice", PressOnStageAsync, text => text.Contains("Sign in at /admin", StringComparison.Ordinal));
         Assert.DoesNotContain(await program.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
         var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
-        await Expect(stage.Locator(".takeaways li")).ToHaveTextAsync(notes.Skip(1));
+        await Expect(stage.Locator(".takeaways li")).ToContainTextAsync(notes.Skip(1));
+        await Expect(stage.Locator(".takeaways li").Nth(1)).ToContainTextAsync("A request waited");
         await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 

@@ -10,7 +10,8 @@ import { pollWhileVisible } from "../shared/visible-poll.js";
 const POLL_MS = 1000, MIN_BAR = 0.005;
 const COLUMNS = ["Served within 1\u00a0s", "Served late", "Failed", "Latency (p50)", "Time to fail (p50)", "Downtime", "Now"];
 const EMPTY = "No comparison yet. The next break starts one: the same requests via each route, and via a client with default settings.";
-const NOTE = "The default client queues requests until they time out. The shop has a timeout, and its circuit breaker then fails at once.";
+const NOTE = "The default client queues requests until they time out. The shop has a timeout, and its circuit breaker then fails at once. "
+  + "The failover above is the route group. The table below also counts the time around the outage.";
 
 export function createStrategies() {
   const body = el("tbody"), about = el("p.soft.small", {}, EMPTY);

@@ -1,5 +1,6 @@
 // @ts-check
 // The shop's real page in a frame the size of a phone, for the console and the stage.
+import { countEndpoints } from "./diagram/model.js";
 import { el } from "./dom.js";
 import { isForClicker } from "./keys.js";
 import { rooted } from "./root.js";
@@ -22,7 +23,7 @@ export function createShopFrame(host) {
   const frame = el("iframe", { title: "The shop, as on an attendee's phone", width: PHONE_WIDTH, onload });
   /** @type {string[]} */
   let failing = [];
-  let site = "", loadedState = "", loadedAt = 0;
+  let site = "", loadedState = "", loadedAt = 0, hadEndpoint = false;
 
   new ResizeObserver(() => host.style.setProperty("--scale", String(host.clientWidth / PHONE_WIDTH))).observe(host);
 
@@ -30,6 +31,7 @@ export function createShopFrame(host) {
   function load(cluster) {
     site = cluster.name;
     loadedState = stateOf(cluster);
+    hadEndpoint = Boolean(countEndpoints(cluster));
     loadedAt = Infinity;
     // A frame that navigates while it is attached adds an entry to the browser's history.
     frame.remove();
@@ -60,7 +62,8 @@ export function createShopFrame(host) {
     if (!body?.dataset.site) return true;
     if (body.classList.contains("failure")) {
       loadedState = stateOf(cluster);
-      return false;
+      // The page tells of its own request, which would contradict the diagram once the last endpoint is gone.
+      return hadEndpoint && countEndpoints(cluster) === 0;
     }
     return isFailing(pageState(cluster)) || stateOf(cluster) !== loadedState;
   }
