@@ -16,7 +16,6 @@ using DemoApp.Features.Stage;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
-using DemoApp.Platform;
 using DemoApp.Platform.Assets;
 using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;

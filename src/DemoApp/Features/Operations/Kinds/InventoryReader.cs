@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
-using DemoApp.Kubernetes.Chaos;
 
 namespace DemoApp.Features.Operations.Kinds;
 

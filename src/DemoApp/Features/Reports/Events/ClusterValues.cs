@@ -2,8 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Kubernetes;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Events;
 

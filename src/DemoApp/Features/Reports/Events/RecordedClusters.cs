@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Model;
-using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Events;
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Applications;
-using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using DemoApp.Features.Audience;
-using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Requests;
 

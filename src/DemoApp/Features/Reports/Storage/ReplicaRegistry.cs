@@ -26,6 +26,9 @@ internal sealed class ReplicaRegistry(ClusterRecords records, AudienceView audie
 
     public bool IsSharing => options.Keep == KeepReports.ConfigMap;
 
+    /// <summary>Until the watch has listed the records, a new replica would take itself for the only one.</summary>
+    public bool KnowsPeers => !IsSharing || records.Listed.IsCompleted;
+
     /// <summary>Asks no API server.</summary>
     public SharedRun Find(RunShare share) => new(own, share, ReadPeers(), time.GetUtcNow());
 

@@ -104,7 +104,7 @@ internal sealed partial class ReportWriter(
         var (now, shared) = (time.GetUtcNow(), replicas.Find(builder.BuildShare(page, null)));
         runs.Rename(page.Run.Id, shared.Id);
         var isDue = now >= nextSave || nextSave - now > MaxSaveInterval;
-        if (isDue && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
+        if (isDue && replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
         {
             // A long run is saved less often, because its report is larger and its last seconds matter less.
             var pause = (now - page.Run.BeganAt) / 60;

@@ -6,7 +6,7 @@ namespace DemoApp.Features.Reports.Storage;
 /// <summary>Decides which shares belong to a run, which replica saves its report, and when that report is complete. It is pure.</summary>
 internal sealed class SharedRun
 {
-    /// <summary>The replicas see a failure begin within this time of each other.</summary>
+    /// <summary>The replicas usually see a failure begin within this time of each other.</summary>
     private static readonly TimeSpan SameBeginning = TimeSpan.FromSeconds(3);
 
     /// <summary>A report ends after this time, whatever the other replicas do.</summary>
@@ -54,9 +54,6 @@ internal sealed class SharedRun
         return RunShare.Merge(report, Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
     }
 
-    private static bool HasJoined(ReplicaRecord late, RunShare joined, RunShare run) =>
-        late.StartedAt > run.BeganAt && joined.BeganAt < (run.EndedAt ?? DateTimeOffset.MaxValue);
-
     private bool IsOlder(ReplicaRecord other) => (other.StartedAt, other.Name).CompareTo((self.StartedAt, self.Name)) < 0;
 
     /// <summary>A replica that has sent a heartbeat after the run, but no share, has not seen the failure.</summary>
@@ -65,11 +62,16 @@ internal sealed class SharedRun
 
     private RunShare? FindShare(ReplicaRecord other)
     {
-        return other.Runs.Where(IsSameRun).MinBy(Distance);
+        var lastSeen = other.IsAliveAt(now) ? DateTimeOffset.MaxValue : other.At;
+        var earlierRuns = self.Runs.Where(run => run.BeganAt < own.BeganAt);
+        return other.Runs.FirstOrDefault(share => share.Id == own.Id) ?? other.Runs.Where(IsSameRun).MinBy(Distance);
 
+        // A replica that is starting or stalled sees a run late. Its share belongs to the first run that it overlaps.
         bool IsSameRun(RunShare share) =>
-            share.Id == own.Id || Distance(share) < SameBeginning
-            || (other.IsAliveAt(now) && HasJoined(self, own, share)) || HasJoined(other, share, own);
+            Distance(share) < SameBeginning || (Overlaps(share, own) && !earlierRuns.Any(run => Overlaps(share, run)));
+
+        bool Overlaps(RunShare share, RunShare run) =>
+            share.BeganAt < (run.EndedAt ?? DateTimeOffset.MaxValue) && run.BeganAt < (share.EndedAt ?? lastSeen);
 
         TimeSpan Distance(RunShare share) => (share.BeganAt - own.BeganAt).Duration();
     }

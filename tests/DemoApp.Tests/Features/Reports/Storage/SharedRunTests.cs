@@ -15,6 +15,7 @@ public sealed class SharedRunTests
 
     [Theory]
     [InlineData(-50, 62, 1, 61, true, 40, 0)] // It has seen the break a second later.
+    [InlineData(-1, 62, 20, 61, true, 40, 0)] // It was still starting at the break.
     [InlineData(20, 62, 25, 61, true, 40, 0)] // It has started during the run.
     [InlineData(-50, 58, 0, null, false, 40, 1)] // It is still counting.
     [InlineData(-200, 62, 0, 60, false, 40, 0)] // It is older, and so saves the report.
@@ -32,6 +33,14 @@ public sealed class SharedRunTests
             (ends, requests, missing, Own.Id), (run.ShouldEnd, report.Sites[0].Requests.Total, report.Replicas?.Incomplete, report.Id));
         Assert.Equal(requests, report.Seconds.Sites[0].Refused.Sum());
         Assert.Equal(missing > 0, ReportHeadline.Sentence(report).Contains("A part is missing", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void NextRun_WhileAnotherReplicaHasNotEndedTheLast_KeepsItsOwnId()
+    {
+        var next = Share(began: 61, ended: null);
+
+        Assert.Equal(next.Id, new SharedRun(Self, next, [new("other", At(40), At(62), false, [Share(50, null)])], At(63)).Id);
     }
 
     [Fact]
