@@ -65,10 +65,11 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddTalk<ModelMeter>();
+        services.AddSingleton(new CauseOptions()).AddSingleton<HiddenStory>();
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
-            services.AddSingleton(new CauseOptions()).AddSingleton<HiddenStory>().AddSingleton<ClusterViews>().AddAudience(settings);
+            services.AddSingleton<ClusterViews>().AddAudience(settings);
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
             services.AddTimeline(settings, reports);
         }
