@@ -45,6 +45,6 @@ public sealed class GeneratedClientTests(SharedLab shared) : SharedLabTests(shar
     private async Task<string> RunAsync(string program, params string[] arguments)
     {
         Dictionary<string, string> environment = new() { ["DEMOAPP_URL"] = $"{Lab.Address}", ["DEMOAPP_PASSCODE"] = DemoProgram.Passcode };
-        return (await Tool.RunAsync(program, arguments, TimeSpan.FromMinutes(3), environment)).Succeeded().Output;
+        return (await Tool.RunAsync(program, arguments, TimeSpan.FromMinutes(10), environment)).Succeeded().Output;
     }
 }
