@@ -22,7 +22,7 @@ public sealed class YourRequestTests
         Assert.Equal(
             "0 true testdb 1 Silent",
             $"{request["attempts"]} {request["breakerOpen"]} {request["service"]} {request["endpoints"]} {request["database"]}");
-        var waits = (await Until.SeenAsync("the waits", () => GetAsync("report?format=json"), run => run["waits"] is not null))["waits"]!;
+        var waits = (await Until.SeenAsync("the waits", () => GetAsync("report"), run => run["waits"] is not null))["waits"]!;
         Assert.Equal("demo-clustera 0 0", $"{waits["site"]} {waits["defaults"]!["served"]} {waits["shop"]!["served"]}");
 
         await lab.DoAsync("""{"kind":"federate","cluster":"demo-clustera"}""");
@@ -30,6 +30,10 @@ public sealed class YourRequestTests
         Assert.Matches(@"^redis;dur=[\d.]+$", Assert.Single(response.Headers.GetValues("Server-Timing")));
         Assert.Contains("demo-clusterb replied", (await lab.PageAsync("/")).Body, StringComparison.Ordinal);
 
-        async Task<JsonNode> GetAsync(string path) => JsonNode.Parse((await lab.PageAsync($"/api/v1/{path}")).Body)!;
+        async Task<JsonNode> GetAsync(string path)
+        {
+            using var reply = await lab.Http.GetAsync(new Uri($"/api/v1/{path}", UriKind.Relative), TestContext.Current.CancellationToken);
+            return JsonNode.Parse(await reply.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!;
+        }
     }
 }

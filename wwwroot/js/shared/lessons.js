@@ -68,9 +68,14 @@ export function createLessonClicker() {
       return event.timeStamp - shownAt < HOLD_MS ? "wait" : command;
     },
     /** @param {Command} command */
-    send(command) {
+    async send(command) {
       const action = feed && nextLesson(feed)?.action;
-      return command === "start" && action ? startOperation(action.request) : closeLesson();
+      if (command !== "start" || !action) return closeLesson();
+      // A second press before the screen changes would be refused, because the lesson is already playing.
+      shownAt = Infinity;
+      const response = await startOperation(action.request);
+      shownAt = performance.now();
+      return response;
     },
   };
 }
