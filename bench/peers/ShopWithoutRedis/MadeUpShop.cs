@@ -5,6 +5,7 @@ using DemoApp.Features.Shop.Catalog;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Pages;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
 namespace ShopWithoutRedis;
@@ -16,6 +17,7 @@ namespace ShopWithoutRedis;
 internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopPageWriter page)
 {
     private static readonly TimeSpan Elapsed = TimeSpan.FromMilliseconds(0.4);
+    private static readonly RequestFacts Request = new(Elapsed.TotalMilliseconds, 1, false, DatabaseOutcome.Replied);
     private static readonly Cart Filled = new([.. Catalogue.Products.Take(3).Select(product => new CartLine(product, 7))]);
     private static readonly ImmutableArray<Order> Orders = [.. Enumerable.Range(0, 5).Select(
         n => new Order($"A1B2C3D{n}", "bench", 3, 116))];
@@ -24,7 +26,7 @@ internal sealed class MadeUpShop(TestdbSites sites, AttendeeWrites writes, ShopP
     {
         var site = sites.Home;
         var write = writes.Begin(context, site);
-        var state = new ShopState([new SiteVisits(site.Config.Name, 123_456)], Orders, site.Route, Elapsed);
+        var state = new ShopState([new SiteVisits(site.Config.Name, 123_456)], Orders, site.Route, Elapsed) { Request = Request };
         if (write is null)
         {
             CartCookie.Give(context);
