@@ -1,4 +1,5 @@
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
@@ -25,7 +26,6 @@ internal sealed class Agreement
     {
         foreach (var cluster in world.Clusters)
         {
-            diagnoses.Add((world.Now, world.Diagnoses[cluster.Name]));
             CheckRepair(cluster.Name, cluster.Rec?.Generation, world);
             if (world.Diagnoses[cluster.Name].Incident is { } incident)
             {
@@ -35,6 +35,10 @@ internal sealed class Agreement
         CheckStory(world);
         CheckStarts(world);
     }
+
+    /// <summary>A replay must have what the screens got. Two changes in the same instant reach both as one.</summary>
+    public void NotePublished(ObservationStream stream, DateTimeOffset now) =>
+        diagnoses.AddRange(stream.Clusters.Select(cluster => (now, cluster.Diagnosis)));
 
     public void CheckReports(IReadOnlyList<Report> reports)
     {

@@ -1,4 +1,5 @@
 using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
@@ -96,6 +97,7 @@ public sealed class GuideWalkTests
     {
         var world = World;
         agreement.Check(world);
+        agreement.NotePublished(lab.Replica.Get<ObservationStream>(), world.Now);
         var outage = OutageStatus.Find(world);
         var down = world.Names.Where(name => world.Health(name)!.IsDown).ToArray();
         var failing = world.Routes.Where(route => !route.Answers).Select(route => route.Site);
