@@ -136,7 +136,7 @@ internal sealed class QueryValidationMiddleware(RequestDelegate next)
             }
 
             string[] effective = sent ?? [IsSwitch ? "false" : $"{Default}"];
-            return Parse(text).Except(effective, StringComparer.OrdinalIgnoreCase).Any();
+            return Parse(text).Select(InSeconds).Except(effective.Select(InSeconds), StringComparer.OrdinalIgnoreCase).Any();
         }
 
         public string ToJson(string text)
@@ -151,6 +151,10 @@ internal sealed class QueryValidationMiddleware(RequestDelegate next)
             var value = isLiteral ? values[0] : JsonSerializer.Serialize(text);
             return $"\"{Name}\":{value}";
         }
+
+        /// <summary>A duration has several spellings, such as 120 and 2m. Any other text stays as it is.</summary>
+        private static string InSeconds(string text) =>
+            Durations.Read(text, TimeSpan.FromDays(365)) is { } duration ? $"{duration.TotalSeconds}" : text;
 
         private string[] Parse(string text)
         {

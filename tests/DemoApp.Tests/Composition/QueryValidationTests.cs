@@ -37,6 +37,7 @@ public sealed class QueryValidationTests(RunningApplication program) : IClassFix
     [InlineData("operations?validateOnyl=false&dryRun=none", Break)]
     [InlineData("operations?kind=break&cluster=x&clusters=x,y&confirm=", Break)]
     [InlineData("operations?service=pipeline", Break)]
+    [InlineData("operations?pause=PT20S", Story)]
     [InlineData("operations?pause=20&repeat=false", Story)]
     [InlineData("operations/plan?timeLimit=5s", Break)]
     [InlineData("sites/demo-clustera/cart?quantity=1", """{"product":"x"}""")]

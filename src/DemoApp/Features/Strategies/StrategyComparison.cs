@@ -60,7 +60,10 @@ internal sealed class StrategyComparison : IAsyncDisposable
 
     /// <summary>Null until both the shop and the default client have ended such a request.</summary>
     public OutageWaits? Waits => (OutageSince, WaitOf(DefaultsStrategy.Id), WaitOf(TestdbRoute.Own)) is ({ } since, { } defaults, { } shop)
-        ? new(Site, since, defaults, shop, canFailOver ? WaitOf(TestdbRoute.Group) : null) : null;
+        ? new(Site, since, defaults, shop, FailoverWait)
+        : null;
+
+    private OutageWait? FailoverWait => canFailOver ? WaitOf(TestdbRoute.Group) : null;
 
     public async ValueTask DisposeAsync()
     {
