@@ -29,7 +29,12 @@ internal sealed class ShopPageWriter(
         await new HtmlResult(ShopPage.Create(model)).ExecuteAsync(context);
     }
 
-    private static async Task<byte[]> RenderProductGridAsync() => Encoding.UTF8.GetBytes(await ProductGrid.Create().RenderAsync());
+    /// <summary>Drops the indentation, which every refresh would have to compress.</summary>
+    private static async Task<byte[]> RenderProductGridAsync()
+    {
+        var html = await ProductGrid.Create().RenderAsync();
+        return Encoding.UTF8.GetBytes(string.Join('\n', html.Split('\n', StringSplitOptions.TrimEntries)));
+    }
 
     /// <summary>The federated service does not say which database answered, so that is known only from which ones are down.</summary>
     /// <returns>Null unless another cluster's database is known to have answered.</returns>
