@@ -4,7 +4,7 @@ using System.Globalization;
 namespace DemoApp.Features.Applications;
 
 /// <summary>A connection, parsed from a line of CLIENT LIST.</summary>
-/// <param name="Application">The client name, or else the library name, or else the host; empty for a new unnamed connection.</param>
+/// <param name="Application">The client name, or else the library name, or else the host; empty for a health check.</param>
 /// <param name="Library">The library and version from CLIENT SETINFO; null if the client sent none.</param>
 /// <param name="Age">The time since the client connected.</param>
 /// <param name="Commands">The number of commands sent; null before Redis 8.</param>
@@ -26,8 +26,10 @@ internal sealed record ClientListEntry(string Application, string? Library, Time
         var fields = line.Split(' ').Select(field => field.Split('=', 2)).Where(field => field.Length == 2).ToLookup(field => field[0], field => field[1]);
         var (library, version) = (Text("lib-name"), Text("lib-ver"));
         var (host, age) = (HostOf(Text("addr") ?? ""), TimeSpan.FromSeconds(Number("age") ?? 0));
+        // A stall keeps a health check open for longer, but it still sends no more than AUTH and one PING.
+        var isHealthCheck = age < MinUnnamedAge || (Text("cmd") is "NULL" or "ping" && Number("tot-cmds") <= 2);
         return new(
-            Text("name") ?? library ?? (age >= MinUnnamedAge ? host : ""),
+            Text("name") ?? library ?? (isHealthCheck ? "" : host),
             library is null ? null : $"{library} {version}".TrimEnd(), age,
             Number("tot-cmds"))
         {
