@@ -21,9 +21,14 @@ internal static partial class LegacyOperation
         Steps = [.. view.Steps.Select((step, index) => step with { Role = RoleOf(step, view), Facts = FactsOf(step, index, view) })],
     };
 
-    private static StepRole RoleOf(OperationStepView step, OperationView view) =>
-        step.Command is null && !step.Name.EndsWith("free memory if the database is full", StringComparison.Ordinal) ? StepRole.Wait
-        : view.Kind.Name == "reset" ? StepRole.Conditional : StepRole.Write;
+    private static StepRole RoleOf(OperationStepView step, OperationView view)
+    {
+        if (step.Command is null && !step.Name.EndsWith("free memory if the database is full", StringComparison.Ordinal))
+        {
+            return StepRole.Wait;
+        }
+        return view.Kind.Name == "reset" ? StepRole.Conditional : StepRole.Write;
+    }
 
     private static ImmutableDictionary<string, JsonElement>? FactsOf(OperationStepView step, int index, OperationView view) =>
         step.Detail switch
