@@ -47,8 +47,7 @@ internal sealed partial class ClusterFollower(
         }
 
         // A missing endpoint can be the cause that a drill asks for.
-        var endpoints = CountEndpoints(cluster);
-        site.Describer.CountEndpoints = route => hidden.IsOn ? null : endpoints.GetValueOrDefault(route);
+        site.Describer.CountEndpoints = route => hidden.IsOn ? null : cluster.CountEndpoints(route);
         DeriveFederatedAddresses(options.Sites, clusters.Current);
         var awaitsAddress =
             site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
@@ -71,15 +70,6 @@ internal sealed partial class ClusterFollower(
                 site.SetFederatedAddress(address.Host, address.Port);
             }
         }
-    }
-
-    /// <summary>An empty list proves nothing if it cannot be read, or if the database is not in this cluster.</summary>
-    private static Dictionary<string, int?> CountEndpoints(ClusterSnapshot cluster)
-    {
-        var isKnown = cluster is { IsCurrent: true, IsListed: true, Rec: not null }
-            && !cluster.NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints");
-        var federated = cluster.Federated?.Count(endpoint => endpoint.Ready);
-        return isKnown ? new() { [TestdbRoute.Own] = cluster.Endpoints.Length, [TestdbRoute.Federated] = federated } : [];
     }
 
     private void CarryRoute(ClusterSnapshot cluster, TestdbSite site)

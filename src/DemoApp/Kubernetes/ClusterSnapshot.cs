@@ -108,6 +108,22 @@ internal sealed record ClusterSnapshot(
     /// <summary>Whether the federated service has a ready endpoint besides this cluster's own database.</summary>
     public bool HasFederatedPeer => Federated?.Any(endpoint => endpoint.Ready && !Endpoints.Contains(endpoint.Address)) == true;
 
+    /// <summary>Counts the ready endpoints of a route's Service. Returns null if it has no Service, or they were not observed.</summary>
+    public int? CountEndpoints(string route)
+    {
+        // An empty list proves nothing if it cannot be read, or if the database is not in this cluster.
+        if (!IsCurrent || !IsListed || Rec is null || NotAllowed.Any(answer => answer.Need.Resource is "endpointslices" or "endpoints"))
+        {
+            return null;
+        }
+        return route switch
+        {
+            ClusterConfig.Own => Endpoints.Length,
+            ClusterConfig.Federated => Federated?.Count(endpoint => endpoint.Ready),
+            _ => null,
+        };
+    }
+
     /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
     public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
 

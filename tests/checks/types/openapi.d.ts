@@ -750,6 +750,7 @@ export interface components {
         };
         CheckStatus: "Pass" | "Warn" | "Fail";
         ClusterDiagnosis: {
+            endpoints?: number | null;
             failure?: string | null;
             incident?: components["schemas"]["ClusterIncident"] | null;
             readonly inRecovery: boolean;
@@ -1300,6 +1301,7 @@ export interface components {
         RecordedFacts: {
             arePodsVisible: boolean;
             database: components["schemas"]["TestdbStatus"];
+            endpoints?: number | null;
             faults: string[];
             hasAccessProblem: boolean;
             hasKubernetes: boolean;

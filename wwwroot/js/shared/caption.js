@@ -2,7 +2,7 @@
 // The stage's headline and caption: what was done and observed, never what the script of the story expects. Pure.
 import { TITLES } from "./acts.js";
 import { connectionNews } from "./connection-caption.js";
-import { countEndpoints, serversOf } from "./diagram/model.js";
+import { serversOf } from "./diagram/model.js";
 import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
@@ -98,7 +98,7 @@ function outage(cluster, clusters, phase, isHidden) {
 
 /** Explains the shop's status by the Service's endpoints, or returns null if they do not explain it. @param {Cluster} cluster */
 function endpointEffect(cluster) {
-  const endpoints = countEndpoints(cluster), shop = pageState(cluster);
+  const { endpoints } = cluster.diagnosis, shop = pageState(cluster);
   if (shop === "Down" && endpoints === 0) return " The Service has no endpoint, so the shop fails with 500.";
   if (shop === "Silent" && endpoints) return " The Service has an endpoint, but nothing replies: 504.";
   return null;

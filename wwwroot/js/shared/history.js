@@ -93,13 +93,12 @@ function frameOf(values, at, outage, previous) {
 function clusterOf(name, values, at, previous) {
   const { diagnosis, lesson, Route: service = OWN, Database: status = "Unknown" } = values;
   const federated = rows(values.Federated).map(([target, health]) => ({ target, status: health, ready: true }));
-  const endpoints = values.Endpoints === undefined ? undefined : rows(values.Endpoints).flat();
   /** @param {Observed | undefined} before @param {string} now */
   const since = (before, now) => (before?.status === now ? before.since : new Date(at).toISOString());
   return {
     name, diagnosis, lesson, connected: values.Reach !== "no", kubernetes: values.Reach !== "none",
     rec: (values.Rec ?? "none") === "none" ? null : { state: values.Rec },
-    database: { name: OWN, status, endpoints, since: since(previous?.database, status) },
+    database: { name: OWN, status, since: since(previous?.database, status) },
     route: { service, status: diagnosis.shop, since: since(previous?.route, diagnosis.shop) },
     federated: federated.length > 0 ? federated : null,
     faults: values.Faults && values.Faults !== "none" ? JSON.parse(values.Faults) : [],

@@ -1,6 +1,5 @@
 // @ts-check
 // The shop's real page in a frame the size of a phone, for the console and the stage.
-import { countEndpoints } from "./diagram/model.js";
 import { el } from "./dom.js";
 import { isForClicker } from "./keys.js";
 import { rooted } from "./root.js";
@@ -31,7 +30,7 @@ export function createShopFrame(host) {
   function load(cluster) {
     site = cluster.name;
     loadedState = stateOf(cluster);
-    hadEndpoint = Boolean(countEndpoints(cluster));
+    hadEndpoint = Boolean(cluster.diagnosis.endpoints);
     loadedAt = Infinity;
     // A frame that navigates while it is attached adds an entry to the browser's history.
     frame.remove();
@@ -63,7 +62,7 @@ export function createShopFrame(host) {
     if (body.classList.contains("failure")) {
       loadedState = stateOf(cluster);
       // The page tells of its own request, which would contradict the diagram once the last endpoint is gone.
-      return hadEndpoint && countEndpoints(cluster) === 0;
+      return hadEndpoint && cluster.diagnosis.endpoints === 0;
     }
     return isFailing(pageState(cluster)) || stateOf(cluster) !== loadedState;
   }

@@ -13,6 +13,9 @@ internal sealed record ClusterDiagnosis(
     /// <summary>Whether the phase is Recovering.</summary>
     public bool InRecovery => Phase == ClusterPhase.Recovering;
 
+    /// <summary>The number of ready endpoints of the Service that the shop uses. Null without one, or if unknown or hidden.</summary>
+    public int? Endpoints { get; init; }
+
     internal ClusterFacts Facts { get; private init; } = null!;
 
     internal ClusterHistory History { get; init; } = ClusterHistory.Unknown;
@@ -52,6 +55,8 @@ internal sealed record ClusterDiagnosis(
         var next = new ClusterDiagnosis(phase, nodes, facts.Shop, Projections.RepairNeedOf(phase, facts), previous?.Incident)
         {
             Facts = facts,
+            // A shop that is served has an endpoint, whether or not the watch has seen it.
+            Endpoints = facts is { Endpoints: 0, Shop: TestdbStatus.Serving } ? null : facts.Endpoints,
             History = previous?.History ?? ClusterHistory.Unknown,
             IsUnrepaired = isUnrepaired,
             HasLostNodes = isUnrepaired || facts is { HasQuorum: false } or { Rec.IsUp: false }

@@ -22,6 +22,9 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
 
     public bool IsFederated { get; init; }
 
+    /// <summary>The number of ready endpoints of the route's Service, if it is known.</summary>
+    public int? Endpoints { get; init; }
+
     /// <summary>The kinds of the active network faults. One of no known kind may be another team's, and is left out.</summary>
     public ImmutableArray<string> Faults { get; init => field = value.RemoveAll(kind => kind == NetworkFaults.Other); } = [];
 
@@ -62,6 +65,7 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
     public ClusterFacts WithoutCause() => this with
     {
         Rec = Rec is null ? null : Rec with { ClusterRecovery = false },
+        Endpoints = null,
         Faults = [],
         IsBlocked = false,
         WasLeftBroken = false,
@@ -75,6 +79,7 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
             IsListed = cluster.IsListed || !cluster.HasKubernetes,
             ArePodsVisible = cluster.Connected && cluster.Stale.All(stale => stale.Resource != "pods") && Quorum.IsKnown(cluster),
             IsFederated = cluster.Federated is not null,
+            Endpoints = cluster.CountEndpoints(route),
             Faults = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected).Select(NetworkFaults.KindOf)],
             IsBlocked = NetworkFaults.FindBlocking(cluster) is not null,
             HasAccessProblem = database is { Talks: true } or { TunnelError: not null },

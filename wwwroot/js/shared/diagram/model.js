@@ -2,7 +2,7 @@
 // What the diagram shows of each cluster, as states and words. Pure.
 import { duration, listOf } from "../format.js";
 import { repairOf, sinceEnd } from "../incidents.js";
-import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, isForbidden, pageState } from "../words.js";
+import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "../words.js";
 
 /** @import { Cluster, Feed, Nodes, Operation } from "../../../../tests/checks/types/api.js" */
 /** @typedef {{ state: "active" | "resynced" | "behind" | "paused" | "cut" | "unknown", text: string, cutFrom: string[] }} Replication */
@@ -83,20 +83,6 @@ export function serversOf(cluster, clusters) {
   return known.length > 0 ? known : serving;
 }
 
-/**
- * Counts the ready endpoints of the Service that the shop uses. Returns null if it uses none, or if they were not observed.
- * @param {Cluster} cluster
- */
-export function countEndpoints(cluster) {
-  const service = cluster.route?.service ?? OWN;
-  if (service === GROUP || !cluster.rec || !cluster.connected || cluster.stale?.length > 0) return null;
-  if (isForbidden(cluster, "endpointslices") || isForbidden(cluster, "endpoints")) return null;
-  const endpoints = service === OWN ? cluster.database?.endpoints : cluster.federated?.filter(({ ready }) => ready);
-  // A shop that is served has an endpoint, whether or not the watch has seen it.
-  if (endpoints?.length === 0 && pageState(cluster) === "Serving") return null;
-  return endpoints?.length ?? null;
-}
-
 /** @param {number} count */
 export function describeEndpoints(count) {
   if (count === 0) return "no endpoint";
@@ -137,7 +123,7 @@ function serviceOf(cluster, isHidden) {
   if (cluster.kubernetes === false) return { name: "Redis client", kind: "", endpoints: null };
   if (route === GROUP) return { name: route, kind: "Client", endpoints: null };
   const name = route === OWN ? cluster.database?.name ?? OWN : route;
-  return { name, kind: "Service", endpoints: isHidden ? null : countEndpoints(cluster) };
+  return { name, kind: "Service", endpoints: isHidden ? null : cluster.diagnosis.endpoints ?? null };
 }
 
 /** @param {Cluster} cluster */

@@ -21,16 +21,17 @@ namespace DemoApp.Features.Reports.Model;
 /// <param name="IsBlocked">Whether a network fault held back the database's responses.</param>
 /// <param name="HasAccessProblem">Whether the database replied with errors, or its port-forward was broken.</param>
 /// <param name="WasLeftBroken">Whether DemoApp found the database unrepaired when it started.</param>
+/// <param name="Endpoints">The number of ready endpoints of its shop's Service. Null if that was not known.</param>
 internal sealed record RecordedFacts(
     RecordedRec? Rec, int Nodes, ImmutableArray<RecordedPod> Pods, TestdbStatus Database, string Route, TestdbStatus Shop,
     bool HasKubernetes, bool IsCurrent, bool IsListed, bool ArePodsVisible, bool IsFederated, ImmutableArray<string> Faults,
-    bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken)
+    bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken, int? Endpoints = null)
 {
     public static RecordedFacts From(ClusterFacts facts) => new(
         facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery) : null, facts.Quorum.Desired,
         [.. facts.Quorum.Pods.Select(pod => new RecordedPod(pod.Name, pod.Ready, pod.Status, pod.Revision))],
         facts.Database, facts.Route, facts.Shop, facts.HasKubernetes, facts.IsCurrent, facts.IsListed, facts.ArePodsVisible,
-        facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken);
+        facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints);
 
     public ClusterFacts ToFacts(string cluster)
     {
@@ -44,6 +45,7 @@ internal sealed record RecordedFacts(
             IsListed = IsListed,
             ArePodsVisible = ArePodsVisible,
             IsFederated = IsFederated,
+            Endpoints = Endpoints,
             Faults = Faults,
             IsBlocked = IsBlocked,
             HasAccessProblem = HasAccessProblem,
