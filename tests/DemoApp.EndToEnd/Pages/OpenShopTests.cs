@@ -22,6 +22,7 @@ public sealed class OpenShopTests(SharedLab shared) : SharedLabTests(shared)
 
         await Expect(phone.Locator("#served")).ToContainTextAsync("demo-clustera via testdb ");
         await Expect(phone.Locator(".failed-over")).ToHaveCountAsync(0);
+        await Expect(phone.Locator(".your-request b")).ToHaveTextAsync("Your request, before the route changed");
     }
 
     [Fact]

@@ -53,7 +53,10 @@ function show({ clusters }, isStale) {
 /** The state is that of the current route, so the line must name that route. */
 function showRoute(service, isDown) {
   const via = document.querySelector('#served code:last-of-type');
-  if (via.textContent !== service) via.textContent = service;
+  if (via.textContent !== service) {
+    via.textContent = service;
+    document.querySelector('.your-request b').textContent = 'Your request, before the route changed';
+  }
   if (isDown || service === 'testdb') document.querySelector('#served .failed-over')?.remove();
 }
 
