@@ -83,6 +83,7 @@ test("Sample_HasTheWholeStory_AndStopsAtBothTakeaways", () => {
   const stops = stopsWithCaptions(sample);
   assert.deepEqual([...new Set(stops.map(({ title }) => title))], ["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"]);
   assert.match(stops.map(({ text }) => text).join(), /lost all 3 Redis pods.*are back/);
+  assert.match(stops.map(({ text }) => text).join(), /has no endpoint.*has an endpoint/);
 });
 
 test("Replay_Stops_NeverRepeatACaption", () => {
