@@ -41,7 +41,7 @@ public sealed class ResourceWatchTests
         using var api = new ClusterApi(new("a", kubeconfig, "a", "redis", "a", "testdb"), TimeProvider.System);
         File.Delete(kubeconfig);
         var clock = new RecordingClock(TimeSpan.FromSeconds(2));
-        using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var stop = new CancellationTokenSource(Until.Timeout);
         var status = new WatchStatus();
         var watch = new ResourceWatch<PartialObject>(api, ResourceQuery.Pods, clock, NullLogger.Instance, (_, next) => status = next);
 

@@ -148,13 +148,13 @@ public sealed class TestdbPipelineTests : IDisposable
             sent.TrySetResult();
             return reply.Task;
         }, Ct);
-        await sent.Task.WaitAsync(TimeSpan.FromSeconds(30), Ct);
+        await sent.Task.WaitAsync(Until.Timeout, Ct);
 
         clock.Advance(TimeSpan.FromMilliseconds(999));
         Assert.False(call.IsCompleted);
         clock.Advance(TimeSpan.FromMilliseconds(1));
 
-        var outage = await Assert.ThrowsAsync<OutageException>(() => call.WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        var outage = await Assert.ThrowsAsync<OutageException>(() => call.WaitAsync(Until.Timeout, Ct));
         Assert.Equal(FailureKind.NoAnswer, outage.Kind);
         await sites.StopAsync(Ct);
     }

@@ -11,7 +11,7 @@ public sealed class InformerTests
     [Fact]
     public async Task ApiServer_ThatIsGone_IsRetriedWithBackoff_AndTheExceptionIsLogged()
     {
-        using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var stop = new CancellationTokenSource(Until.Timeout);
         using var log = new LogLines();
         var clock = new RecordingClock(TimeSpan.FromSeconds(2));
         var api = await RunningApi.StartAsync();

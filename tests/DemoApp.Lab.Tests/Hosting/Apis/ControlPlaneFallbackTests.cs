@@ -25,7 +25,7 @@ public sealed class ControlPlaneFallbackTests
             },
             end.Token);
 
-        await began.Task.WaitAsync(TimeSpan.FromSeconds(30), ct);
+        await began.Task.WaitAsync(Until.Timeout, ct);
         await end.CancelAsync();
         await standIn;
     }

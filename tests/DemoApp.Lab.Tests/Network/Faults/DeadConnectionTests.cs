@@ -83,7 +83,7 @@ public sealed class DeadConnectionTests
         client.SetRawSocketOption(IpProtoTcp, TcpRepair, BitConverter.GetBytes(1));
         client.Dispose();
 
-        await AssertNewConnectionWorksAsync(way, port).WaitAsync(TimeSpan.FromSeconds(20), Ct);
+        await AssertNewConnectionWorksAsync(way, port).WaitAsync(Until.Timeout, Ct);
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class DeadConnectionTests
     private static bool HearsAnything(Socket client) => client.Poll(TimeSpan.FromMilliseconds(100), SelectMode.SelectRead);
 
     private static async Task<SocketError> ErrorAsync(Socket client) => (await Assert.ThrowsAsync<SocketException>(
-        () => client.ReceiveAsync(new byte[1], Ct).AsTask().WaitAsync(TimeSpan.FromSeconds(30), Ct))).SocketErrorCode;
+        () => client.ReceiveAsync(new byte[1], Ct).AsTask().WaitAsync(Until.Timeout, Ct))).SocketErrorCode;
 
     private static async Task AssertNewConnectionWorksAsync(FaultyWay way, EndPoint? from = null)
     {

@@ -203,7 +203,7 @@ public sealed class LiveFeedTests
         {
             var next = first ?? messages.MoveNextAsync().AsTask();
             first = null;
-            return await next.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+            return await next.WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
         }
 
         public ValueTask DisposeAsync() => messages.DisposeAsync();

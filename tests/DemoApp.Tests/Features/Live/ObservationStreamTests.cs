@@ -55,7 +55,7 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
 
         var started = observations.OfType<OperationChanged>().First();
         Assert.Equal((OperationStatus.Running, null), (started.Operation.Status, started.PreviousStatus));
-        Assert.DoesNotContain(started.Operation.Id, await feed.ReadToEndAsync(Ct).WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        Assert.DoesNotContain(started.Operation.Id, await feed.ReadToEndAsync(Ct).WaitAsync(Until.Timeout, Ct));
         var snapshot = (await attendee.GetFromJsonAsync<JsonNode>("/api/v1/live", Ct))!;
         Assert.Equal((true, 0), ((bool)snapshot["causeHidden"]!, snapshot["operations"]!.AsArray().Count));
 

@@ -21,7 +21,7 @@ public sealed class OperationReconcilerTests
             log, [controller], () => Worlds.Of(), TimeProvider.System, NullLogger<OperationReconciler>.Instance);
 
         await reconciler.StartAsync(ct);
-        await controller.WorkedTwice.Task.WaitAsync(TimeSpan.FromSeconds(30), ct);
+        await controller.WorkedTwice.Task.WaitAsync(Until.Timeout, ct);
         await reconciler.StopAsync(ct);
 
         Assert.True(reconciler.ExecuteTask!.IsCompletedSuccessfully);

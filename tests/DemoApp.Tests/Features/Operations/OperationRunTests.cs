@@ -93,7 +93,7 @@ public sealed class OperationRunTests
             steps, [.. steps.Select(step => step.Pending)], again: false, states,
             (index, status, progress) => reports[index] = $"{steps[index].Name}: {status.Name()}, {progress.Detail}", time);
 
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var timeout = new CancellationTokenSource(Until.Timeout);
         var running = run.RunAsync(timeout.Token);
         while (await Task.WhenAny(running, Task.Delay(10, TestContext.Current.CancellationToken)) != running)
         {

@@ -41,7 +41,7 @@ public sealed class FloodTests(RunningApplication program) : IClassFixture<Runni
         var slow = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => ConnectAsync()));
         await Task.WhenAll(slow.Select(socket => socket.SendAsync(Encoding.ASCII.GetBytes("GET / HTTP/1.1\r\nHost: x\r\nX-Slow: "))));
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(40));
+        patience.CancelAfter(Until.Timeout);
         var closed = slow.Select(socket => UntilClosedAsync(socket, patience.Token)).ToArray();
         await Task.WhenAny(closed);
         // A busy machine can only make it later, so the lower bound is safe. Kestrel checks its timeouts once a second.

@@ -83,7 +83,7 @@ public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<Run
             for (var n = 0; n < 10_000; n++)
             {
                 await socket.SendAsync(chunk, WebSocketMessageType.Text, false, TestContext.Current.CancellationToken)
-                    .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+                    .WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
                 taken += chunk.Length;
             }
         });
@@ -114,7 +114,7 @@ public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<Run
     private static async Task ReadAsync(ClientWebSocket socket, Func<string, bool> enough)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(30));
+        patience.CancelAfter(Until.Timeout);
         var (buffer, text) = (new byte[256 * 1024], new StringBuilder());
         while (true)
         {
