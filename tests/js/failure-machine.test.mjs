@@ -12,7 +12,7 @@ function openPage(shown, { holdsForm = false, autoRefreshes = false, random = ()
     page.state = state;
     if (action) page.log.push(`${action} ${page.now / 1000}`);
     if (action !== "request" && action !== "check") return;
-    const { status } = page.shop, passes = page.sender === "replaced" && (state.wrapsErrors || status === 200);
+    const { status } = page.shop, passes = page.replacesErrors && (state.wrapsErrors || status === 200);
     const sender = passes ? "demoApp" : page.sender, hasPage = sender === "demoApp" && action === "request" && status >= 500;
     page.send({ type: "response", sender, status, failure: hasPage ? page.shop : null, isCheck: action === "check" });
   };
@@ -95,10 +95,19 @@ test("Form_IsCalledResendable_OnlyWhileTheShopWorks", () => {
 
 test("Request_ThatSomebodyElseAnswers_WrapsErrorsOnlyForAReplacedPage", () => {
   for (const sender of ["none", "noBackend", "signIn", "replaced"]) {
-    const page = Object.assign(openPage(facts(500)), { sender, shop: facts(504) });
+    const page = Object.assign(openPage(facts(500)), { sender, replacesErrors: sender === "replaced", shop: facts(504) });
     page.send({ type: "roomRefresh" });
     assert.deepEqual(page.log.slice(1), sender === "replaced" ? ["request 0", "show 0"] : ["checkNetwork 0"]);
     assert.equal(page.state.wrapsErrors, sender === "replaced");
+  }
+});
+
+test("Page_BehindAProxyThatChangesTheStatusOrRedirects_StillTurnsIntoThe504", () => {
+  for (const sender of ["none", "noBackend", "signIn"]) {
+    const page = Object.assign(openPage(facts(500)), { sender, replacesErrors: true });
+    page.change(facts(504));
+    page.wait(6);
+    assert.equal(page.state.shown.status, 504, sender);
   }
 });
 
@@ -111,6 +120,7 @@ test("Page_AfterAnyEvents_EndsAtTheTruth_AndNeverReloadsAForm", () => {
     const moves = [
       () => page.feed(pick([...WORLDS, facts(null, null)])), () => { page.shop = pick([...WORLDS, facts(429)]); },
       () => { page.sender = pick(["demoApp", "demoApp", "replaced", "none", "noBackend", "signIn"]); },
+      () => { page.replacesErrors = pick([true, false]); },
       () => page.send({ type: pick(["roomRefresh", "feedRefused"]) }), () => page.wait(pick([0.1, 1, 10])),
     ];
     for (let move = 0; move < 20; move++) pick(moves)();

@@ -53,6 +53,14 @@ test("Reload_AfterALostCheckOrARestart_SuspectsNoProxy", async (t) => {
   }
 });
 
+test("Reload_WhileOneReplicaIsMissing_SuspectsNoProxy", async (t) => {
+  let requests = 0;
+  const page = openShop(t, () => (requests++ % 2 === 0 ? "<h1>502</h1>" : "ok"), { status: 502 });
+  page.on.reloadrequest({ detail: "changed" });
+  await page.wait(9);
+  assert.deepEqual([page.reloads.length, page.url], [1, "http://shop/demo/"]);
+});
+
 test("Reload_WaitsForDemoApp_AndAvoidsTheErrorPageOfAProxy", async (t) => {
   const bodies = { "/demo/proxy-check": "<h1>504</h1>", "/demo/livez": "<h1>502</h1>" };
   const page = openShop(t, (path) => bodies[path]);

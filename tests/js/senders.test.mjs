@@ -51,8 +51,8 @@ test("WorkerAndInlineScript_ForEveryResponse_AgreeWithTheTable", async (t) => {
     assert.equal(page.reloads.length, Number(sender === "demoApp"), where);
     isLive = true;
     await page.wait(9);
-    // A sign-in would also answer /livez, so here a redirect or a 200 leads to an error page.
-    const isReplaced = sender === "replaced" || (sender === "signIn" && response.status < 400);
+    // A sign-in or a missing backend would also affect /livez, so whoever keeps responding here replaces error pages.
+    const isReplaced = sender !== "demoApp" && sender !== "none";
     assert.deepEqual([page.reloads.length, page.url.includes("errors=200")], [1, isReplaced], where);
   }
 });

@@ -4,7 +4,7 @@
 {
   const root = document.currentScript?.dataset.root;
   const MAX_PAUSE_MS = 16000, TIMEOUT_MS = 10000, SETTLED_MS = 30000;
-  let timer = 0, dueAt = Infinity, leftAt = -Infinity, lostChecks = 0;
+  let timer = 0, dueAt = Infinity, leftAt = -Infinity, failedChecks = 0;
 
   // The history keeps the counts across reloads, and a page that has lived for a while begins again.
   const counts = () => (performance.now() < SETTLED_MS && history.state) || {};
@@ -34,8 +34,8 @@
   const saysOk = (path) => Promise.race([
     fetch(root + path, { cache: "no-store", redirect: "manual" }).then(async (response) => {
       if (await response.text() === "ok") return true;
-      // A proxy may also send its error page with status 200, or redirect to it.
-      return response.status < 400 || [500, 504].includes(response.status) ? false : null;
+      // A proxy may also redirect to its error page, or change the status. Other errors count only if they persist.
+      return response.status < 400 || [500, 504].includes(response.status) || failedChecks > 1 ? false : null;
     }).catch(() => null),
     new Promise((done) => { setTimeout(done, TIMEOUT_MS, null); }),
   ]);
@@ -51,7 +51,7 @@
     const isDirect = !isAtRisk || await saysOk("/proxy-check");
     if (isDirect === false) url.searchParams.set("errors", "200");
     // A network that always drops the check must not keep the page for good.
-    return isDirect === null && ++lostChecks < 3 ? null : url;
+    return isDirect === null && ++failedChecks < 3 ? null : url;
   };
 
   /** @param {object} next The counts for the next page. */

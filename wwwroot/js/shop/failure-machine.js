@@ -22,7 +22,7 @@
  * @property {Facts | null} feed
  * @property {number | null} dueAt When the event "due" is to come.
  * @property {number} attempts The requests that have not settled the disagreement with the feed.
- * @property {boolean} wrapsErrors Whether a proxy replaces fail pages, so that they must travel with status 200.
+ * @property {boolean} wrapsErrors Whether this page asks for fail pages with status 200, because a proxy seems to replace them.
  */
 /**
  * @typedef {{ type: "feed", facts: Facts, autoRefreshes: boolean }
@@ -80,7 +80,11 @@ function onFeed(before, feed, moment) {
 /** @param {State} state @param {Event & { type: "response" }} response @param {Moment} moment @returns {Step} */
 function onResponse(state, { sender, status, failure, isCheck }, moment) {
   if (sender === "replaced" && !state.wrapsErrors) return { state: { ...state, wrapsErrors: true }, action: "request" };
-  if (sender !== "demoApp") return { state: backOff(state, moment), action: "checkNetwork" };
+  if (sender !== "demoApp") {
+    // One such failure says nothing. If it repeats, a proxy may be redirecting to its error page, or giving it another status.
+    const wrapsErrors = state.wrapsErrors || state.attempts > 0;
+    return { state: backOff({ ...state, wrapsErrors }, moment), action: "checkNetwork" };
+  }
   if (status === 200) return state.holdsForm ? offerResend(state, moment) : leave(state, moment);
   // A check has no body, so another failure needs a request.
   if (isCheck && [500, 504].includes(status) && status !== state.shown.status) return { state, action: "request" };
