@@ -112,7 +112,7 @@ public sealed class MissingShardTests
         {
             shop.Client.DefaultRequestHeaders.Remove("Cookie");
             shop.Client.DefaultRequestHeaders.Add("Cookie", $"cart={attendee:x32}");
-            await Until.TrueAsync($"the page of attendee {attendee}", async () => (await shop.GetAsync("/")).Status == HttpStatusCode.OK);
+            Assert.Equal(HttpStatusCode.OK, (await shop.GetAsync("/")).Status);
         }
     }
 
