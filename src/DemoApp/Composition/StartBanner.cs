@@ -3,7 +3,6 @@ using DemoApp.Auth;
 using DemoApp.Cli;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Stage;
-using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;

@@ -5,6 +5,7 @@ using DemoApp.Kubernetes.Chaos;
 using DemoApp.Kubernetes.Discovery;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Tunnels;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Kubernetes;
 

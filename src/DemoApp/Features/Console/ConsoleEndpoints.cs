@@ -2,7 +2,6 @@ using System.Text.Json;
 using DemoApp.Auth;
 using DemoApp.Features.Console.Pages;
 using DemoApp.Features.Operations.Model;
-using DemoApp.Kubernetes;
 using DemoApp.Platform.Html;
 using DemoApp.Platform.Targets;
 using DemoApp.Redis;
@@ -25,8 +24,7 @@ internal static class ConsoleEndpoints
         {
             http.Response.Headers.CacheControl = "no-store";
             var address = testdb.Sites.FirstOrDefault()?.Access.Endpoint;
-            var kubeconfig = http.User.IsPresenter() && target is { IsLab: true, Clusters: [{ Kubeconfig: { } path }, ..] }
-                ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
+            var kubeconfig = http.User.IsPresenter() ? target.LabKubeconfigCommand : null;
             return new HtmlResult(ConsolePage.Create(new(address, Explanations, Notes, kubeconfig) { Target = target }));
         }).ExcludeFromDescription();
 }

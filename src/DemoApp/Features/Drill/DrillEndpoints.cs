@@ -2,7 +2,6 @@ using DemoApp.Auth;
 using DemoApp.Features.Drill.Pages;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Engine;
-using DemoApp.Kubernetes;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Html;
@@ -48,8 +47,7 @@ internal static class DrillEndpoints
     private static HtmlResult ShowPage(HttpContext http, Target target)
     {
         var mayControl = MayControl(http);
-        var kubeconfig = mayControl && target.Clusters is [{ Kubeconfig: { } path }, ..]
-            ? ShellCommand.SetKubeconfig(path, OperatingSystem.IsWindows()) : null;
+        var kubeconfig = mayControl ? target.LabKubeconfigCommand : null;
         return new(DrillPage.Create(new(mayControl, kubeconfig)));
     }
 

@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace DemoApp.Kubernetes;
+namespace DemoApp.Platform.Targets;
 
 /// <summary>Builds command lines for users to copy. Each argument is quoted so that a POSIX shell reads it as one literal word.</summary>
 internal static class ShellCommand

@@ -6,9 +6,10 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Stories;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using Xunit;
 
-namespace DemoApp.Tests.Kubernetes;
+namespace DemoApp.Tests.Platform;
 
 /// <summary>A line that is pasted into a shell means what it shows.</summary>
 [CiTier]
