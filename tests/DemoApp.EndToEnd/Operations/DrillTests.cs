@@ -138,7 +138,9 @@ public sealed class DrillTests
         Assert.Equal(
             ["one right", "one (2) incomplete"],
             debrief["findings"]!.AsArray().Select(finding => $"{finding!["team"]} {finding["verdict"]}"));
-        Assert.Equal("succeeded", (await lab.EndedAsync(drill.Id)).Status());
+        var operation = await lab.EndedAsync(drill.Id);
+        Assert.Equal("succeeded", operation.Status());
+        Assert.StartsWith("# ", (await lab.PageAsync($"/api/v1/reports/{operation["report"]}?format=md")).Body, StringComparison.Ordinal);
         Assert.Empty(await drill.RunAsync("broken get events --field-selector reason=DatabaseLost -o name"));
     }
 

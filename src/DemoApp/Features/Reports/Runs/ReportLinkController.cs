@@ -15,7 +15,7 @@ internal sealed class ReportLinkController(RunBook runs, OperationLog log, Opera
             return;
         }
         // A story or a lesson starts before its run, and belongs to it through the operations that it starts.
-        if (world.AllOperations.Any(part => (part.Id == view.Id || part.Parent == view.Id) && part.StartedAt >= run.BeganAt))
+        if (world.AllOperations.Any(part => (part.Id == view.Id || part.Parent == view.Id) && run.Includes(part)))
         {
             log.Note(view.Id, known => known with { Report = run.Id });
             await store.SaveAsync(view.Id);

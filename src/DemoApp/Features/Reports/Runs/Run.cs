@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Model;
 
@@ -18,6 +19,19 @@ internal sealed record Run(
 
     /// <summary>The kind of the operation that was started last.</summary>
     public OperationKind? LastOperation { get; init; }
+
+    /// <summary>Returns whether the operation has started during the run, or may have caused it.</summary>
+    public bool Includes(OperationView operation)
+    {
+        if (operation.StartedAt >= BeganAt)
+        {
+            return true;
+        }
+        // A slow network or a scaling begins its run only with the first symptom, which may be recorded just after the operation's end.
+        var grace = operation.Kind.Intent == Intent.Fail ? RunMachine.Hold : TimeSpan.Zero;
+        var wasUnderWay = operation.FinishedAt is not { } finished || finished + grace >= BeganAt;
+        return By is null && wasUnderWay;
+    }
 
     public Run With(string site, Func<SiteMarks, SiteMarks> change) =>
         this with { Sites = Sites.SetItem(site, change(Sites.GetValueOrDefault(site) ?? new SiteMarks())) };

@@ -1,0 +1,53 @@
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Faults;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Storage;
+using DemoApp.Tests.Features.Operations.FailureMatrix;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Runs;
+
+[CiTier]
+public sealed class ReportLinkTests
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Operation_OfEveryKindAndFault_NamesTheReportOfTheRunThatItCauses()
+    {
+        await using var lab = await TestLab.StartAsync(recordsRuns: true);
+        var (runs, shelf) = (lab.Replica.Get<RunBook>(), lab.Replica.Get<ReportShelf>());
+        // A drill needs the whole program, so DrillTests checks that kind.
+        var kinds = OperationKinds.All.Where(kind => kind.Name is not ("drill" or "fault"));
+        OperationRequest[] requests =
+        [
+            .. FaultTypes.All.Select(fault => new FaultRequest([Scenario.A], fault.Kind)),
+            .. kinds.Select(kind => kind.Example([.. lab.Replica.State.Names])),
+        ];
+
+        await UntilBetweenRunsAsync();
+        foreach (var request in requests)
+        {
+            var id = (await lab.WaitAsync(lab.Replica.Engine.StartAsync(request, TestLab.Presenter, null, Ct))).Id;
+            string? expected = null;
+            if (request.Kind is { CausesFailure: true } or ScaleKind)
+            {
+                await lab.UntilAsync($"the run of {request}", () => runs.Current is { Run.Hurt: true });
+                expected = runs.Current!.Run.Id;
+            }
+            await lab.UntilAsync($"the end of {request}", () => lab.Replica.Log.Find(id) is { IsRunning: false });
+            await lab.RunAsync(ResetKind.Request);
+            await UntilBetweenRunsAsync();
+
+            Assert.Equal($"{request} {expected}", $"{request} {lab.Replica.Log.Find(id)!.Report}");
+            Assert.True(expected is null || await shelf.FindAsync(expected, Ct) is { Status: "ended" });
+        }
+
+        async Task UntilBetweenRunsAsync()
+        {
+            await lab.UntilHealthyAsync();
+            await lab.UntilAsync("the end of the run", () => runs is { Current: null, IsVerified: true });
+        }
+    }
+}
