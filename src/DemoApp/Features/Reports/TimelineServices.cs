@@ -46,7 +46,7 @@ internal static class TimelineServices
             KeepReports.ConfigMap => ActivatorUtilities.CreateInstance<ConfigMapKeeper>(s),
             _ => new NoKeeper(),
         });
-        services.AddSingleton<ReportShelf>();
+        services.AddSingleton(CreateShelf);
         services.AddSingleton<ReplicaRegistry>();
         services.AddSingleton<ReportWriter>();
         services.AddSingleton<IOperationController, ReportLinkController>();
@@ -66,6 +66,17 @@ internal static class TimelineServices
         app.MapTimelineAnswers();
         app.MapFindings();
         app.MapGroup("").AddEndpointFilter(HideAsync).MapReports();
+    }
+
+    /// <summary>Only viewers read through the cache. The writer must see what another replica has just saved.</summary>
+    private static ReportShelf CreateShelf(IServiceProvider services)
+    {
+        var store = services.GetRequiredService<IReportKeeper>();
+        if (store is ConfigMapKeeper)
+        {
+            store = new CachedReportStore(store, services.GetRequiredService<TimeProvider>());
+        }
+        return ActivatorUtilities.CreateInstance<ReportShelf>(services, store);
     }
 
     /// <summary>Whoever may not know the cause gets another shelf: the same reports, as far as they are theirs to read.</summary>
