@@ -24,16 +24,17 @@ internal sealed partial class ReportWriter(
 
     private readonly Channel<bool> wakes = Channel.CreateBounded<bool>(1);
     private readonly HashSet<string> failing = [];
-    private volatile ImmutableList<EndedRun> recent = [];
+    private ImmutableList<EndedRun> recent = [];
     private DateTimeOffset nextSave;
 
     /// <summary>
     /// The reports of the last runs that ended here, the newest first. One that waits for other replicas is still running.
     /// </summary>
-    public IEnumerable<Report> Recent => recent.Select(run => run.Final
-        ?? replicas.Find(run.Share).Merge(run.Own with { Status = "running", EndedAt = null, Ended = null, EndReason = null }));
+    public IEnumerable<Report> Recent => recent.Select(run => run.State == SaveState.Waiting
+        ? replicas.Find(run.Share).Merge(run.Report with { Status = "running", EndedAt = null, Ended = null, EndReason = null })
+        : run.Report);
 
-    public bool IsWaitingForReplicas => recent.Any(run => run.Final is null);
+    public bool IsWaitingForReplicas => recent.Any(run => run.State == SaveState.Waiting);
 
     /// <summary>Builds the current run's report, with what the other replicas have shared so far.</summary>
     public Report BuildCurrent(RunPage page) =>
@@ -68,8 +69,11 @@ internal sealed partial class ReportWriter(
     private void OnEnded(RunPage page, RunEnd end)
     {
         var run = new EndedRun(builder.Build(page, end), builder.BuildShare(page, end));
-        run.Final = replicas.Find(run.Share).IsAlone ? run.Own : null;
-        recent = [run, .. recent.Take(MaxRecent - 1)];
+        if (replicas.Find(run.Share) is { IsAlone: true } shared)
+        {
+            run = run.WithUnsaved(shared.Merge(run.Report));
+        }
+        ImmutableInterlocked.Update(ref recent, all => [run, .. all.Take(MaxRecent - 1)]);
         wakes.Writer.TryWrite(true);
     }
 
@@ -83,7 +87,7 @@ internal sealed partial class ReportWriter(
         }
         foreach (var run in recent.Reverse())
         {
-            await TryAsync($"report {run.Own.Id}", () => SaveEndedAsync(run, isStopping, ct));
+            await TryAsync($"report {run.Share.Id}", () => SaveEndedAsync(run, isStopping, ct));
         }
         if (replicas.IsSharing)
         {
@@ -116,29 +120,32 @@ internal sealed partial class ReportWriter(
     private async Task SaveEndedAsync(EndedRun run, bool isStopping, CancellationToken ct)
     {
         var shared = replicas.Find(run.Share);
-        // A leader whose run lasted longer has the whole outage, so it saves its own report once.
-        var hasMore = run.Final is null && shared.IsLeader && shared.SavedByPeerAt < run.Own.EndedAt;
-        if (shared.SavedByPeerAt > run.StoredAt && !hasMore && await store.FindAsync(shared.Id, ct) is { Status: "ended" } saved)
+        if (run.ChooseStep(shared, isStopping) == SaveStep.Adopt && await store.FindAsync(shared.Id, ct) is { Status: "ended" } saved)
         {
-            (run.Final, run.Stored, run.StoredAt) = (saved, saved, shared.SavedByPeerAt.Value);
-        }
-        else if (run.Final is null && (shared.ShouldEnd || (isStopping && shared.IsLeader)))
-        {
-            run.Final = shared.Merge(run.Own);
-        }
-        else if (run == recent[0] && run.Final is not null && shared.IsLeader)
-        {
-            // Applications may reconnect after the run has ended.
-            run.Final = builder.Follow(run.Final) ?? run.Final;
+            Replace(run.WithAdopted(saved, shared.SavedByPeerAt!.Value));
+            return;
         }
 
-        if (run.Final is { } report && !ReferenceEquals(report, run.Stored))
+        var report = run.ChooseStep(shared, isStopping, canAdopt: false) switch
         {
+            SaveStep.Complete => shared.Merge(run.Report),
+            SaveStep.Save => run.Report,
+            // The applications' figures are those of the last outage.
+            SaveStep.Follow when run.Share.Id == recent[0].Share.Id => builder.Follow(run.Report),
+            _ => null,
+        };
+        if (report is not null)
+        {
+            // Viewers get the report even if the store fails.
+            var unsaved = run.WithUnsaved(report);
+            Replace(unsaved);
             await store.KeepAsync(report, ct);
-            (run.Stored, run.StoredAt) = (report, time.GetUtcNow());
-            run.Share = run.Share with { SavedAt = report.Status == "ended" ? run.StoredAt : null };
+            Replace(unsaved.AsSaved(time.GetUtcNow()));
         }
     }
+
+    private void Replace(EndedRun next) =>
+        ImmutableInterlocked.Update(ref recent, all => all.ConvertAll(run => run.Share.BeganAt == next.Share.BeganAt ? next : run));
 
     /// <summary>No error ends the saving. It is repeated, so a failure is logged only the first time.</summary>
     private async Task TryAsync(string what, Func<Task> save)
@@ -155,21 +162,6 @@ internal sealed partial class ReportWriter(
                 Log.NotKept(logger, what, e.Message);
             }
         }
-    }
-
-    /// <param name="own">The report as this replica alone has recorded it.</param>
-    private sealed class EndedRun(Report own, RunShare share)
-    {
-        public Report Own => own;
-
-        public RunShare Share { get; set; } = share;
-
-        /// <summary>Null while it waits for other replicas.</summary>
-        public Report? Final { get; set; }
-
-        public Report? Stored { get; set; }
-
-        public DateTimeOffset StoredAt { get; set; }
     }
 
     private static partial class Log
