@@ -41,9 +41,10 @@ internal static class ShopApi
         var change = CartChange.Demand("add", body.Product, body.Quantity?.ToString(CultureInfo.InvariantCulture));
         var requestId = RequestId.Demand(request);
         var write = writes.BeginOrGive(context, site);
-        var cart = await store.ChangeAsync(site, write, change, requestId, needsCart: true, context.RequestAborted);
+        var (cart, facts) = await store.ChangeAsync(site, write, change, requestId, needsCart: true, context.RequestAborted);
         writes.Acknowledge(write);
         context.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(CartAnswer.From(cart!));
+        facts.AddServerTiming(context.Response);
+        return TypedResults.Ok(CartAnswer.From(cart!) with { Request = facts });
     }
 }

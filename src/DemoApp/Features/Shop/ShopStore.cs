@@ -1,6 +1,7 @@
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Features.Shop.Orders;
 using DemoApp.Features.Shop.Writes;
+using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 using StackExchange.Redis;
 using Order = DemoApp.Features.Shop.Orders.Order;
@@ -50,23 +51,24 @@ internal sealed class ShopStore(AttendeeWrites writes, CartMaintenance maintenan
 
     /// <summary>Changes the cart.</summary>
     /// <param name="needsCart">A plain form does not need it, because it redirects to the page.</param>
-    /// <returns>The cart after the change, or null if it was not read.</returns>
+    /// <returns>The cart after the change, which is null if it was not read, and what happened to the request.</returns>
     /// <exception cref="BadHttpRequestException">429: the cart has too many changes that cannot be compacted yet.</exception>
-    public async Task<Cart?> ChangeAsync(
+    public async Task<(Cart? Cart, RequestFacts Request)> ChangeAsync(
         TestdbSite site, AttendeeWrite write, CartChange change, string requestId, bool needsCart, CancellationToken cancellationToken)
     {
         maintenance.BeforeChange(site, write);
         var at = write.Session.NextTime(time.GetUtcNow());
         var field = CartEntry.ForChange(requestId, change, at);
-        var fields = await site.CallAsync((database, _) => WriteChangeAsync(database, write, field, needsCart), cancellationToken);
+        var (fields, request) = await site.CallWithFactsAsync(
+            (database, _) => WriteChangeAsync(database, write, field, needsCart), isOrder: false, cancellationToken);
         write.History.AddChange(new(write.Number, at));
         if (!needsCart)
         {
-            return null;
+            return (null, request);
         }
         var log = CartLog.Read(fields);
         maintenance.AfterRead(site, write, log);
-        return log.Cart;
+        return (log.Cart, request);
     }
 
     /// <summary>Sends a page's kinds of writes to a key that it deletes at once.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Redis.Connections;
 using Microsoft.Extensions.Hosting;
@@ -24,6 +25,9 @@ internal sealed partial class ReplicationWatch(
     private readonly ProbePace pace = new(
         options with { ProbeInterval = options.EndpointProbeInterval, QuietProbeInterval = options.QuietEndpointProbeInterval }, time);
     private ImmutableArray<ReplicationSight> current = [.. options.Sites.Select(site => ReplicationSight.Unknown(site.Name))];
+
+    /// <summary>A database that returns has a new id, so this holds the beginning of the status in which each id was read.</summary>
+    private readonly ConcurrentDictionary<string, DateTimeOffset> identified = new();
 
     /// <summary>One entry a site, in the order of the configuration.</summary>
     public ImmutableArray<ReplicationSight> Current => current;
@@ -85,10 +89,11 @@ internal sealed partial class ReplicationWatch(
         }
         try
         {
-            if (isFirst && options.Sites.Length > 1)
+            if (options.Sites.Length > 1 && identified.GetValueOrDefault(before.Site) != health.Since)
             {
                 connection.Access.ServerId =
                     await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+                identified[before.Site] = health.Since;
             }
 
             // One that answers with errors is no use to replication, but its applications are still there, and get them.

@@ -52,7 +52,7 @@ internal sealed class CartForm(TestdbSites sites, ShopStore store, Checkout chec
         CartOutcome? outcome;
         if (change.Product is { } product)
         {
-            var cart = await store.ChangeAsync(site, write, change, requestId, needsCart: wantsOutcome, context.RequestAborted);
+            var (cart, _) = await store.ChangeAsync(site, write, change, requestId, needsCart: wantsOutcome, context.RequestAborted);
             writes.Acknowledge(write);
             outcome = cart is null ? null : CartOutcome.OfChange(change.Action == CartAction.Add, product, change.Quantity, cart);
         }

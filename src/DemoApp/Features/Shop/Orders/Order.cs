@@ -8,6 +8,9 @@ using StackExchange.Redis;
 namespace DemoApp.Features.Shop.Orders;
 
 /// <param name="Number">Short, for people; made from the cart that it sells, so that an order sent twice has one number.</param>
+/// <param name="Site">The cluster whose shop took the order.</param>
+/// <param name="Quantity">The number of all items.</param>
+/// <param name="Total">The price of all items, in dollars.</param>
 internal sealed record Order(string Number, string Site, int Quantity, int Total)
 {
     /// <summary>Orders the page shows.</summary>
