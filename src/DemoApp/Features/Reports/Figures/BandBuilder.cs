@@ -22,8 +22,15 @@ internal static class BandBuilder
             _ => TestdbStatus.Refused,
         }).ToArray();
         var database = Sample(i => site.Database?[i] ?? TestdbStatus.Unknown).ToArray();
+        var observed = Observe(seconds, periods, cluster => WordOf(cluster.Shop));
+        // A visit stands for its whole second, so the shop would seem to fail before its database. The probes know the moment.
+        var untilFailure =
+            from visits in Merge(shop)
+            from probes in observed
+            where visits.State == WordOf(TestdbStatus.Serving) && probes.State == visits.State && probes.To - visits.To is > 0 and < 1
+            select probes with { From = visits.To };
         return new(
-            site.Site, Overlay(shop, Observe(seconds, periods, cluster => WordOf(cluster.Shop))),
+            site.Site, Overlay(untilFailure, shop, observed),
             Overlay(
                 database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
                 Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database));

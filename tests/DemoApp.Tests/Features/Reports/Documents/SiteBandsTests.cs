@@ -19,6 +19,10 @@ public sealed class SiteBandsTests
     }
 
     [Fact]
+    public void Shop_WhoseVisitFailsLateInASecond_FailsNoEarlierThanItsDatabase() =>
+        Assert.Equal("Serving 0-1.6, Down 1.6-10", Describe(Compute([(0, 200), (1, 500)], (0, "ok"), (1.6, "refused")).Shop));
+
+    [Fact]
     public void Start_OfDemoApp_IsNoOutage() => Assert.Equal("Serving 5-10", Describe(Compute([], (0, "silent"), (5, "ok")).Database));
 
     [Fact]
