@@ -59,7 +59,7 @@ public sealed class ConsoleLayoutTests
         await console.RunAndWaitForRequestAsync(() => Button("Refresh").ClickAsync(), request => request.IsNavigationRequest);
         await console.OpenViewAsync("Routes");
         await console.ReloadAsync();
-        await Expect(console.GetByRole(AriaRole.Tabpanel)).ToContainTextAsync("Routes compared");
+        await Expect(console.GetByRole(AriaRole.Tabpanel)).ToContainTextAsync("Test clients");
         Assert.Empty(axe.Violations);
         browsers.AssertNoComplaints();
 

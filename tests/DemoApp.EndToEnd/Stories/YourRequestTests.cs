@@ -29,6 +29,17 @@ public sealed class YourRequestTests
         using var response = await lab.Http.GetAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
         Assert.Matches(@"^redis;dur=[\d.]+$", Assert.Single(response.Headers.GetValues("Server-Timing")));
         Assert.Contains("demo-clusterb replied", (await lab.PageAsync("/")).Body, StringComparison.Ordinal);
+        var shop = await GetAsync("sites/demo-clustera/shop");
+        Assert.Equal("demo-clustera demo-clusterb", $"{shop["servedBy"]!["cluster"]} {shop["request"]!["repliedBy"]}");
+
+        await lab.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
+        waits = (await Until.SeenAsync("the run's end", () => GetAsync("report"), run => $"{run["status"]}" == "ended"))["waits"]!;
+        Assert.Equal($"0 {waits["shop"]!["requests"]}", $"{waits["defaults"]!["served"]} {waits["defaults"]!["requests"]}");
+
+        // The repaired database has a new id, and is now the only one behind the federated Service.
+        await lab.DoAsync("""{"kind":"break","cluster":"demo-clusterb","confirm":"demo-clusterb"}""");
+        await Until.SeenAsync(
+            "its reply", () => GetAsync("sites/demo-clustera/shop"), page => $"{page["request"]!["repliedBy"]}" == "demo-clustera");
 
         async Task<JsonNode> GetAsync(string path)
         {

@@ -22,6 +22,7 @@ export function endingFigures(report, { cluster, beganAt }) {
     const missing = writes.notHere > 0 ? `, ${count(writes.notHere)} still missing` : "";
     figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}`, isMain: false });
   }
+  if (writes?.uncounted) figures.push({ text: count(writes.uncounted), label: "more missing, according to cookies", isMain: false });
   if (report.replicas?.incomplete) {
     const { incomplete, total } = report.replicas;
     figures.push({ text: count(incomplete), label: `of ${total} replicas not fully counted`, isMain: false });

@@ -46,7 +46,7 @@ export function createEnding() {
       }
       ending = current;
       const items = keyed(takeaways, ending?.takeaways ?? [], (takeaway) => el("li", {}, el("span", {}, takeaway)));
-      setNotice(wait, report?.waits?.summary);
+      setNotice(wait, report?.waits?.site === ending?.cluster ? report?.waits?.summary : "");
       items[ABOUT_CALLS]?.node.firstChild.append(wait);
       takeaways.hidden = takeaways.childElementCount === 0;
       if (ending !== null && performance.now() >= nextPoll) void poll(ending);

@@ -61,12 +61,13 @@ internal sealed class Attendee
         lock (gate)
         {
             var index = IndexOf(site);
-            var (claim, count) = sites[index];
-            if (claim.Contains(new(number, number)))
+            var known = sites[index];
+            if (known.Claim.Contains(new(number, number)))
             {
                 return false;
             }
-            sites = sites.SetItem(index, new(claim.Add(new(number, number)), isCounted ? count + 1 : count));
+            known = isCounted ? known with { Count = known.Count + 1 } : known with { FromFrame = known.FromFrame + 1 };
+            sites = sites.SetItem(index, known with { Claim = known.Claim.Add(new(number, number)) });
             return true;
         }
     }
@@ -110,7 +111,11 @@ internal sealed class Attendee
 }
 
 /// <param name="Count">Acknowledged by this process; the others are known from the attendee's cookie.</param>
-internal readonly record struct Acknowledgements(Claim Claim, long Count);
+internal readonly record struct Acknowledgements(Claim Claim, long Count)
+{
+    /// <summary>The writes of the shop in the console's frame, which count nowhere.</summary>
+    public long FromFrame { get; init; }
+}
 
 internal sealed record AttendeeOutcome(Outcome Outcome, string Site, DateTimeOffset At)
 {

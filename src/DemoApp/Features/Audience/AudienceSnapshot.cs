@@ -9,6 +9,10 @@ namespace DemoApp.Features.Audience;
 internal sealed record AudienceSnapshot(
     DateTimeOffset At, int Attendees, OutcomeCounts Outcomes, ImmutableArray<SiteOutcomes> Sites, WriteCounts Writes);
 
+/// <param name="Ok">How many attendees got the shop.</param>
+/// <param name="Refused">How many got 500.</param>
+/// <param name="Silent">How many got 504.</param>
+/// <param name="Other">How many got another error.</param>
 internal readonly record struct OutcomeCounts(int Ok, int Refused, int Silent, int Other)
 {
     public OutcomeCounts With(Outcome outcome) => outcome switch
@@ -20,6 +24,8 @@ internal readonly record struct OutcomeCounts(int Ok, int Refused, int Silent, i
     };
 }
 
+/// <param name="Site">The shop's cluster.</param>
+/// <param name="Outcomes">What the attendees got whose last request went there.</param>
 internal sealed record SiteOutcomes(string Site, OutcomeCounts Outcomes);
 
 /// <param name="Acknowledged">Writes this process has answered with success.</param>
@@ -29,5 +35,9 @@ internal sealed record SiteOutcomes(string Site, OutcomeCounts Outcomes);
 /// <param name="Lost">Missing in the database of their own site for longer than <see cref="AudienceOptions.LostAfter"/>.</param>
 internal readonly record struct WriteCounts(long Acknowledged, long NotHere, long Late, long Lost)
 {
+    /// <summary>The acknowledged writes that are neither missing nor lost.</summary>
     public long Here => Math.Max(0, Acknowledged - NotHere - Lost);
+
+    /// <summary>Further writes that are missing according to cookies. A process that has gone may have acknowledged them.</summary>
+    internal long Uncounted { get; init; }
 }

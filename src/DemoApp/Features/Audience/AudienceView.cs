@@ -41,7 +41,8 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
         from record in attendee.Records
         group record by record.MadeAt into site
         let deciding = site.FirstOrDefault(record => record.Own && record.SeenAt == site.Key) ?? site.MinBy(record => record.Missing)
+        let acknowledged = attendee.Acknowledged(site.Key)
         select new LedgerEntry(
-            $"{attendee.Id} {site.Key}", attendee.Acknowledged(site.Key).Count, deciding.Issued, deciding.Missing, deciding.Lost,
-            site.Max(record => record.Late));
+            $"{attendee.Id} {site.Key}", acknowledged.Count, deciding.Issued, deciding.Missing, deciding.Lost,
+            site.Max(record => record.Late)) { FromFrame = acknowledged.FromFrame };
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 
 namespace DemoApp.Features.Audience;
 
@@ -19,17 +20,19 @@ internal sealed record WriteLedger(long Acknowledged, ImmutableArray<LedgerEntry
     /// </summary>
     public static WriteCounts Count(params IReadOnlyCollection<WriteLedger> ledgers)
     {
-        var (notHere, late, lost) = (0L, 0L, 0L);
+        var (notHere, late, lost, uncounted) = (0L, 0L, 0L, 0L);
         foreach (var entries in ledgers.SelectMany(ledger => ledger.Entries).GroupBy(entry => entry.Key))
         {
             var acknowledged = entries.Sum(entry => entry.Acknowledged);
-            var missing = Math.Min(entries.MaxBy(entry => (entry.Issued, -entry.Missing)).Missing, acknowledged);
+            var claimed = entries.MaxBy(entry => (entry.Issued, -entry.Missing)).Missing;
+            var missing = Math.Min(claimed, acknowledged);
+            uncounted += Math.Max(0, claimed - missing - entries.Sum(entry => entry.FromFrame));
             var gone = Math.Min(entries.Max(entry => entry.Lost), missing);
             lost += gone;
             notHere += missing - gone;
             late += Math.Min(entries.Max(entry => entry.Late), acknowledged);
         }
-        return new(ledgers.Sum(ledger => ledger.Acknowledged), notHere, late, lost);
+        return new(ledgers.Sum(ledger => ledger.Acknowledged), notHere, late, lost) { Uncounted = uncounted };
     }
 
     /// <summary>Hashes the keys, because an attendee's id opens their cart.</summary>
@@ -44,4 +47,9 @@ internal sealed record WriteLedger(long Acknowledged, ImmutableArray<LedgerEntry
 }
 
 /// <summary>One attendee's writes at one site. <see cref="WriteRecord"/> describes the counts.</summary>
-internal readonly record struct LedgerEntry(string Key, long Acknowledged, long Issued, long Missing, long Lost, long Late);
+internal readonly record struct LedgerEntry(string Key, long Acknowledged, long Issued, long Missing, long Lost, long Late)
+{
+    /// <inheritdoc cref="Acknowledgements.FromFrame"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long FromFrame { get; init; }
+}

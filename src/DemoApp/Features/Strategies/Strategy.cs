@@ -13,7 +13,7 @@ internal abstract class Strategy(string name, string what) : IAsyncDisposable
     public string What => what;
 
     /// <summary>One light request: writes a field of its own and reads it back.</summary>
-    public abstract Task AskAsync(CancellationToken cancellationToken);
+    public abstract Task<TestOutcome> AskAsync(CancellationToken cancellationToken);
 
     public abstract ValueTask DisposeAsync();
 
@@ -45,11 +45,11 @@ internal sealed class RouteStrategy : Strategy
         running = Task.Run(() => site.RunAsync(stop.Token));
     }
 
-    public override Task AskAsync(CancellationToken cancellationToken) => site.CallAsync(
-        async (database, _) =>
+    public override Task<TestOutcome> AskAsync(CancellationToken cancellationToken) => site.CallAsync(
+        async (database, route) =>
         {
             await WriteAndReadAsync(database, Name);
-            return true;
+            return route.Cluster == route.Site ? TestOutcome.OwnReply : TestOutcome.FailoverReply;
         },
         cancellationToken);
 
@@ -69,8 +69,11 @@ internal sealed class DefaultsStrategy(TestdbAccess access) : Strategy(Id, "Stac
 
     private readonly Task<ConnectionMultiplexer> connecting = ConnectAsync(access);
 
-    public override async Task AskAsync(CancellationToken cancellationToken) =>
+    public override async Task<TestOutcome> AskAsync(CancellationToken cancellationToken)
+    {
         await WriteAndReadAsync((await connecting).GetDatabase(), Name);
+        return TestOutcome.OwnReply;
+    }
 
     public override async ValueTask DisposeAsync()
     {

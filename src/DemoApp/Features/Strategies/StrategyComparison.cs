@@ -1,130 +1,134 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Strategies;
 
 /// <summary>
-/// One comparison under way: every strategy is asked at the same pace, whether the last answer has come or not. The pace slows down with the
-/// minutes, since an outage may last as long as the talk.
+/// Sends the same requests from one site through every strategy, whether the last reply has come or not. The pace slows down with the
+/// minutes, because an outage may last as long as the talk.
 /// </summary>
 internal sealed class StrategyComparison : IAsyncDisposable
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Slowest = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan QuickAtFirst = TimeSpan.FromMinutes(2);
-    private const int MostOnTheWay = 100;
-    private const int LongestError = 160;
+    private const int MaxPending = 100;
+    private const int MaxErrorLength = 160;
+
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SlowsDownAfter = TimeSpan.FromMinutes(2);
+
+    private static readonly (string Service, string What)[] Routes =
+    [
+        (TestdbRoute.Own, "the cluster's own service: no failover"),
+        (TestdbRoute.Federated, "Kubernetes fails over, once the database is federated"),
+        (TestdbRoute.Group, "the client knows every cluster's database and fails over itself"),
+    ];
 
     private readonly CancellationTokenSource stop = new();
     private readonly TimeProvider time;
-    private readonly long began;
-    private readonly ImmutableArray<(Strategy Strategy, StrategyRecord Record)> lanes;
+    private readonly ImmutableArray<Lane> lanes;
     private readonly Task running;
-    private readonly Func<bool> isDown;
-    private readonly bool canFailOver;
+    private long began;
 
-    /// <summary>The requests that began while the database was down, by strategy.</summary>
-    private readonly ConcurrentDictionary<string, StrategyRecord> duringOutage = new();
-
-    /// <param name="isDown">Returns whether the site's own database is down.</param>
-    public StrategyComparison(SiteConfig site, TestdbOptions options, Func<bool> isDown, TimeProvider time, ILoggerFactory loggers)
+    public StrategyComparison(
+        SiteConfig site, TestdbOptions options, TestdbMonitor testdb, OutageHistory history, TimeProvider time, ILoggerFactory loggers)
     {
-        (this.isDown, this.time, canFailOver) = (isDown, time, options.Sites.Length > 1);
-        (Site, StartedAt, began) = (site.Name, time.GetUtcNow(), time.GetTimestamp());
-        // A monitor of their own each: what they see is not what the page's probers see.
-        RouteStrategy Route(string service, string what) =>
-            new(service, what, site, options, new TestdbMonitor(options, time, loggers.CreateLogger<TestdbMonitor>()), time, loggers);
-        lanes =
-        [
-            .. new (string Service, string What)[]
-            {
-                (TestdbRoute.Own, "the cluster's own service: no failover"),
-                (TestdbRoute.Federated, "Kubernetes fails over, once the database is federated"),
-                (TestdbRoute.Group, "the client knows every cluster's database and fails over itself"),
-            }.Where(route => !site.TargetsOf(route.Service, options.Sites).IsEmpty).Select(
-                route => ((Strategy)Route(route.Service, route.What), new StrategyRecord())),
-            (new DefaultsStrategy(site.Access), new StrategyRecord()),
-        ];
-        running = Task.WhenAll(lanes.Select(lane => RunAsync(lane.Strategy, lane.Record)));
+        (Site, this.time) = (site.Name, time);
+        // Each route has a monitor of its own, so that its probes do not change what the shop knows.
+        var routes = Routes.Where(route => !site.TargetsOf(route.Service, options.Sites).IsEmpty).Select(route => new RouteStrategy(
+            route.Service, route.What, site, options, new(options, time, loggers.CreateLogger<TestdbMonitor>()), time, loggers));
+        lanes = [.. routes.Select(route => new Lane(route)), new(new DefaultsStrategy(site.Access))];
+        ResetCounts();
+        running = RunAsync(testdb, history, canFailOver: options.Sites.Length > 1);
     }
 
     public string Site { get; }
 
-    public DateTimeOffset StartedAt { get; }
+    public DateTimeOffset StartedAt { get; private set; }
+
+    /// <summary>When a request was first sent while the database was down, since the counts were reset.</summary>
+    public DateTimeOffset? OutageSince { get; private set; }
 
     public ImmutableArray<StrategyView> Views => [.. lanes.Select(lane => lane.Record.View(lane.Strategy.Name, lane.Strategy.What))];
 
-    /// <summary>When a request first began while the database was down.</summary>
-    public DateTimeOffset? OutageSince { get; private set; }
-
-    /// <summary>Null until both the shop and the default client have ended such a request.</summary>
-    public OutageWaits? Waits => (OutageSince, WaitOf(DefaultsStrategy.Id), WaitOf(TestdbRoute.Own)) is ({ } since, { } defaults, { } shop)
-        ? new(Site, since, defaults, shop, FailoverWait)
-        : null;
-
-    private OutageWait? FailoverWait => canFailOver ? WaitOf(TestdbRoute.Group) : null;
+    /// <summary>The clients stay connected, as an application's do between two outages.</summary>
+    public void ResetCounts()
+    {
+        (StartedAt, began, OutageSince) = (time.GetUtcNow(), time.GetTimestamp(), null);
+        foreach (var lane in lanes)
+        {
+            lane.Record = new();
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {
         await stop.CancelAsync();
         await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (var (strategy, _) in lanes)
-        {
-            await strategy.DisposeAsync();
-        }
+        await Task.WhenAll(lanes.Select(lane => lane.Strategy.DisposeAsync().AsTask()));
         stop.Dispose();
     }
 
-    private OutageWait? WaitOf(string strategy) => duringOutage.GetValueOrDefault(strategy)?.ToWait();
-
-    private async Task RunAsync(Strategy strategy, StrategyRecord record)
+    private async Task RunAsync(TestdbMonitor testdb, OutageHistory history, bool canFailOver)
     {
-        using var timer = new PeriodicTimer(Every, time);
-        var room = new SemaphoreSlim(MostOnTheWay);
+        using var timer = new PeriodicTimer(MinInterval, time);
+        OutageRecord? outage = null;
         while (await timer.WaitForNextTickAsync(stop.Token))
         {
-            var grown = Every * (time.GetElapsedTime(began) / QuickAtFirst);
-            timer.Period = grown < Every ? Every : grown < Slowest ? grown : Slowest;
-            if (room.Wait(0, CancellationToken.None))
+            timer.Period = MinInterval * Math.Clamp(time.GetElapsedTime(began) / SlowsDownAfter, 1, MaxInterval / MinInterval);
+            if (!testdb[Site].IsDown)
             {
-                _ = AskAsync(strategy, record, room);
+                outage?.HasReturned = true;
+                outage = null;
             }
-            else
+            else if (outage is null)
             {
-                record.Add(time.GetElapsedTime(began), TimeSpan.Zero, $"{MostOnTheWay} requests are already waiting");
+                outage = new(Site, time.GetUtcNow(), canFailOver);
+                history.Add(outage);
+            }
+            OutageSince ??= outage?.Since;
+            foreach (var lane in lanes)
+            {
+                _ = AskAsync(lane, outage, stop.Token);
             }
         }
     }
 
-    private async Task AskAsync(Strategy strategy, StrategyRecord record, SemaphoreSlim room)
+    private async Task AskAsync(Lane lane, OutageRecord? outage, CancellationToken ct)
     {
-        await Task.Yield();
-        var startedAt = time.GetElapsedTime(began);
-        var outage = isDown() ? duringOutage.GetOrAdd(strategy.Name, _ => new()) : null;
-        if (outage is not null)
+        var (record, offset, sentAt) = (lane.Record, time.GetElapsedTime(began), time.GetUtcNow());
+        if (!lane.Slots.Wait(0, CancellationToken.None))
         {
-            OutageSince ??= time.GetUtcNow();
+            record.Add(offset, TimeSpan.Zero, $"{MaxPending} requests are already waiting");
+            return;
         }
-        string? error = null;
+        outage?.AddRequest(lane.Strategy.Name, sentAt);
+
+        await Task.Yield();
+        var started = time.GetTimestamp();
+        var (outcome, error) = await TryAsync(lane.Strategy, ct);
+        var wait = time.GetElapsedTime(started);
+        lane.Slots.Release();
+        record.Add(offset, wait, error);
+        outage?.EndRequest(lane.Strategy.Name, sentAt, wait, outcome);
+    }
+
+    private static async Task<(TestOutcome Outcome, string? Error)> TryAsync(Strategy strategy, CancellationToken ct)
+    {
         try
         {
-            await strategy.AskAsync(stop.Token);
+            return (await strategy.AskAsync(ct), null);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            if (stop.IsCancellationRequested)
-            {
-                return;
-            }
-            error = e.Message.Length > LongestError ? string.Concat(e.Message.AsSpan(0, LongestError), "…") : e.Message;
+            var error = e.Message.Length > MaxErrorLength ? $"{e.Message[..MaxErrorLength]}…" : e.Message;
+            return (ct.IsCancellationRequested ? TestOutcome.Abandoned : TestOutcome.Error, error);
         }
-        finally
-        {
-            room.Release();
-        }
-        var wait = time.GetElapsedTime(began) - startedAt;
-        record.Add(startedAt, wait, error);
-        outage?.Add(startedAt, wait, error);
+    }
+
+    private sealed record Lane(Strategy Strategy)
+    {
+        public SemaphoreSlim Slots { get; } = new(MaxPending);
+
+        public StrategyRecord Record { get; set; } = new();
     }
 }

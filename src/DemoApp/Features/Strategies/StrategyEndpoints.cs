@@ -9,6 +9,7 @@ internal static class StrategyEndpoints
 {
     public static IServiceCollection AddStrategies(this IServiceCollection services)
     {
+        services.AddSingleton<OutageHistory>();
         services.AddSingleton<StrategyLab>();
         services.AddHostedService(s => s.GetRequiredService<StrategyLab>());
         return services;
@@ -23,16 +24,15 @@ internal static class StrategyEndpoints
             return TypedResults.Ok(lab.View);
         }).ProducesProblem(403).WithSummary(
             "Returns the current or last comparison of the three routes and the client's defaults under the same light traffic.");
-        group.MapPost("/{site}", StartAsync).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
+        group.MapPost("/{site}", Start).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
             .WithSummary("Starts a comparison for a site, and ends the current one. A break starts one automatically.");
         // For a bare return value, the generated handler would prepare its JSON contract at startup.
-        group.MapDelete("/", async (StrategyLab lab) => TypedResults.Ok(await lab.EndAsync())).RequireAuthorization(Presenter.Policy)
+        group.MapDelete("/", (StrategyLab lab) => TypedResults.Ok(lab.EndAll())).RequireAuthorization(Presenter.Policy)
             .WithSummary("Ends the current comparison.");
     }
 
-    private static async Task<Results<Ok<StrategiesView>, ProblemHttpResult>> StartAsync(
-        string site, StrategyLab lab, TestdbSites sites, CancellationToken ct) =>
+    private static Results<Ok<StrategiesView>, ProblemHttpResult> Start(string site, StrategyLab lab, TestdbSites sites) =>
         sites.Find(site) is { } found
-            ? TypedResults.Ok(await lab.BeginAsync(found.Config, ct))
+            ? TypedResults.Ok(lab.Begin(found.Config))
             : TypedResults.Problem(sites.DescribeUnknown(site), statusCode: 404, title: "No such site");
 }

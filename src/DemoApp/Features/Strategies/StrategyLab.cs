@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Diagnostics;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Redis;
@@ -8,63 +7,55 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Strategies;
 
 /// <summary>
-/// Compares the ways to reach a site's database while it is broken. Begins with a break, so that every strategy is connected when the
-/// outage comes, or else with the incident. It ends some time after the outage. Costs nothing while there is none.
+/// Runs a comparison for each site that is broken. It begins with a break, so that every strategy is connected when the outage comes, or
+/// else with the incident. It ends some time after the outage, and costs nothing while there is none.
 /// </summary>
 internal sealed class StrategyLab(
-    TestdbOptions options, TestdbMonitor testdb, OperationLog operations, DiagnosisService diagnosis, TimeProvider time,
-    ILoggerFactory loggers) : IHostedService, IDisposable
+    TestdbOptions options, TestdbMonitor testdb, OperationLog operations, DiagnosisService diagnosis, OutageHistory history,
+    TimeProvider time, ILoggerFactory loggers) : IHostedService
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Afterwards = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(2);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(2);
 
-    private readonly SemaphoreSlim one = new(1);
+    private readonly Lock gate = new();
+    private readonly ConcurrentDictionary<string, StrategyComparison> running = new();
 
     /// <summary>
     /// The beginning of each cluster's last incident that was considered. A comparison that a presenter ends stays ended.
     /// </summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> considered = new();
-    private volatile StrategyComparison? current;
     private volatile StrategiesView last = new(null, null, null, false, []);
+    private Task closing = Task.CompletedTask;
 
-    public StrategiesView View => current is { } under
-        ? new(under.Site, under.StartedAt, null, true, under.Views) { Waits = under.Waits }
-        : last;
-
-    public OutageWaits? Waits => current is { } under ? under.Waits : last.Waits;
-
-    /// <summary>Begins anew for a site; one that runs ends.</summary>
-    public async Task<StrategiesView> BeginAsync(SiteConfig site, CancellationToken cancellationToken)
+    /// <summary>Shows the comparison of the first site whose database is down, or else the latest one.</summary>
+    public StrategiesView View
     {
-        await one.WaitAsync(cancellationToken);
-        try
+        get
         {
-            await CloseAsync();
-            // The comparison outlives the request, and its calls fail by design, so they stay out of that trace.
-            Activity.Current = null;
-            current = new(site, options, () => testdb[site.Name].IsDown, time, loggers);
-            return View;
-        }
-        finally
-        {
-            one.Release();
+            var all = running.Values.OrderBy(comparison => comparison.StartedAt).ToArray();
+            var shown = all.FirstOrDefault(comparison => testdb[comparison.Site].IsDown) ?? all.LastOrDefault();
+            var view = shown is null ? last : new(shown.Site, shown.StartedAt, null, true, shown.Views);
+            return view.Site is null ? view : view with { Waits = history.FindLatest(view.Site) };
         }
     }
 
-    /// <summary>Ends the one that runs; what it saw stays to be read.</summary>
-    public async Task<StrategiesView> EndAsync()
+    /// <summary>Ends the running comparisons, and begins one that runs until the presenter ends it.</summary>
+    public StrategiesView Begin(SiteConfig site)
     {
-        await one.WaitAsync(CancellationToken.None);
-        try
+        EndAll();
+        BeginOrReset(site);
+        return View;
+    }
+
+    /// <summary>Ends the running comparisons. The last one's figures stay readable.</summary>
+    public StrategiesView EndAll()
+    {
+        foreach (var comparison in running.Values.OrderBy(comparison => comparison.StartedAt))
         {
-            await CloseAsync();
-            return View;
+            End(comparison);
         }
-        finally
-        {
-            one.Release();
-        }
+        return View;
     }
 
     public Task StartAsync(CancellationToken cancellationToken)
@@ -74,21 +65,27 @@ internal sealed class StrategyLab(
         return Task.CompletedTask;
     }
 
-    public Task StopAsync(CancellationToken cancellationToken)
+    public async Task StopAsync(CancellationToken cancellationToken)
     {
         operations.Changed -= OnOperation;
         diagnosis.Changed -= OnDiagnosis;
-        return EndAsync();
+        EndAll();
+        await closing.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
-
-    public void Dispose() => one.Dispose();
 
     private void OnOperation(OperationView operation)
     {
-        if (operation.IsNew && operation.Kind.Disrupts(operation)
-            && options.Sites.FirstOrDefault(site => operation.Clusters.Contains(site.Name)) is { } site)
+        if (!operation.IsNew || !operation.Kind.Disrupts(operation))
         {
-            Follow(site);
+            return;
+        }
+        foreach (var site in options.Sites.Where(site => operation.Clusters.Contains(site.Name)))
+        {
+            var isMeasuringOutage = running.ContainsKey(site.Name) && testdb[site.Name].IsDown;
+            if (!isMeasuringOutage)
+            {
+                Follow(site);
+            }
         }
     }
 
@@ -103,62 +100,72 @@ internal sealed class StrategyLab(
             {
                 continue;
             }
-            // There is one comparison, and it stays with its cluster while that is down.
-            if (current is { } other && other.Site != site.Name && diagnosis.Diagnoses[other.Site].OpenIncident is not null)
-            {
-                continue;
-            }
 
             considered[site.Name] = incident.BeganAt;
-            if (current is not { } running || running.Site != site.Name || running.OutageSince < incident.BeganAt - Look)
+            if (!running.TryGetValue(site.Name, out var comparison) || comparison.OutageSince < incident.BeganAt - PollInterval)
             {
                 Follow(site);
             }
         }
     }
 
-    private void Follow(SiteConfig site) => _ = Task.Run(async () =>
-    {
-        await BeginAsync(site, CancellationToken.None);
-        // If a presenter has ended it or begun another meanwhile, that one is theirs to end.
-        if (current is { } mine && mine.Site == site.Name)
-        {
-            await EndWhenHealedAsync(mine);
-        }
-    });
+    private void Follow(SiteConfig site) => _ = Task.Run(() => EndWhenHealedAsync(BeginOrReset(site)));
 
-    private async Task EndWhenHealedAsync(StrategyComparison mine)
+    private StrategyComparison BeginOrReset(SiteConfig site)
     {
-        var (began, well) = (time.GetTimestamp(), time.GetTimestamp());
-        using var timer = new PeriodicTimer(Look, time);
-        while (current == mine && time.GetElapsedTime(began) < Longest && time.GetElapsedTime(well) < Afterwards
-            && await timer.WaitForNextTickAsync())
+        // The comparison outlives the request, and its calls fail by design, so they stay out of that trace.
+        using var detached = ExecutionContext.SuppressFlow();
+        lock (gate)
         {
-            var faulty = testdb[mine.Site].Status != TestdbStatus.Serving
-                || operations.Current.Any(o => o.Status == OperationStatus.Running && o.Clusters.Contains(mine.Site));
-            well = faulty ? time.GetTimestamp() : well;
-        }
-        if (current == mine)
-        {
-            await EndAsync();
+            var comparison = running.GetOrAdd(site.Name, _ => new(site, options, testdb, history, time, loggers));
+            comparison.ResetCounts();
+            return comparison;
         }
     }
 
-    private async Task CloseAsync()
+    /// <summary>Gives up if the presenter ends the comparison, or another failure resets it.</summary>
+    private async Task EndWhenHealedAsync(StrategyComparison comparison)
     {
-        if (current is { } old)
+        var (site, startedAt) = (comparison.Site, comparison.StartedAt);
+        var (began, lastFaulty) = (time.GetTimestamp(), time.GetTimestamp());
+        using var timer = new PeriodicTimer(PollInterval, time);
+        while (await timer.WaitForNextTickAsync() && running.GetValueOrDefault(site)?.StartedAt == startedAt)
         {
-            last = new(old.Site, old.StartedAt, time.GetUtcNow(), false, old.Views) { Waits = old.Waits };
-            current = null;
-            await old.DisposeAsync();
+            if (testdb[site].Status != TestdbStatus.Serving
+                || operations.Current.Any(operation => operation.Status == OperationStatus.Running && operation.Clusters.Contains(site)))
+            {
+                lastFaulty = time.GetTimestamp();
+            }
+            if (time.GetElapsedTime(began) >= MaxDuration || time.GetElapsedTime(lastFaulty) >= Afterwards)
+            {
+                End(comparison);
+            }
+        }
+    }
+
+    /// <summary>Closing a connection to a hanging server takes many seconds, so only the shutdown waits for that.</summary>
+    private void End(StrategyComparison comparison)
+    {
+        lock (gate)
+        {
+            if (running.TryRemove(KeyValuePair.Create(comparison.Site, comparison)))
+            {
+                last = new(comparison.Site, comparison.StartedAt, time.GetUtcNow(), false, comparison.Views);
+                closing = Task.WhenAll(closing, Task.Run(() => comparison.DisposeAsync().AsTask()));
+            }
         }
     }
 }
 
 /// <summary>The comparison that runs, or the last one.</summary>
+/// <param name="Site">The cluster from which the requests are sent. Null before the first comparison.</param>
+/// <param name="StartedAt">When the counts began.</param>
+/// <param name="EndedAt">When it ended. Null while it runs.</param>
+/// <param name="Running">Whether it still sends requests.</param>
+/// <param name="Strategies">The counts of each test client, which include the time around the outage.</param>
 internal sealed record StrategiesView(
     string? Site, DateTimeOffset? StartedAt, DateTimeOffset? EndedAt, bool Running, ImmutableArray<StrategyView> Strategies)
 {
-    /// <summary>Null until requests have met an outage.</summary>
+    /// <summary>The site's present outage, or else its last one that was long enough for a figure. Null before any.</summary>
     public OutageWaits? Waits { get; init; }
 }

@@ -73,19 +73,20 @@ internal sealed class StrategyRecord
         }
     }
 
-    /// <returns>Null before the first request has ended.</returns>
-    public OutageWait? ToWait() =>
-        View("", "") is { P50Ms: { } median } view ? new(view.Requests, view.Requests - view.Failed, median) : null;
-
-    private static double? At(double[] sorted, double share) =>
+    public static double? At(double[] sorted, double share) =>
         sorted.Length == 0 ? null : sorted[Math.Min(sorted.Length - 1, (int)Math.Ceiling(share * sorted.Length) - 1)];
 }
 
+/// <param name="Name">The route, or "library defaults".</param>
 /// <param name="What">What it is, in a few words.</param>
+/// <param name="Requests">How many requests have ended.</param>
+/// <param name="Failed">How many of them got an error.</param>
 /// <param name="Success">From 0 to 1; null before the first request.</param>
 /// <param name="P50Ms">What half of the callers waited at most, in milliseconds; failed requests count too.</param>
+/// <param name="P99Ms">The 99th percentile of the same waits.</param>
 /// <param name="OutageMs">From the first failed request of the last outage to the end of its last one; null: none has failed.</param>
 /// <param name="Down">That outage goes on.</param>
+/// <param name="LastError">The beginning of the last error's message. Null if none has failed.</param>
 /// <param name="Late">The number of requests that succeeded, but took more than a second.</param>
 /// <param name="ServedP50Ms">The median latency of the successful requests; null if there are none.</param>
 /// <param name="FailedP50Ms">The median time until a failed request got its error; null if there are none.</param>

@@ -7,48 +7,51 @@ import { pollWhileVisible } from "../../shared/visible-poll.js";
 
 /** @import { Strategies, Strategy } from "../../../../tests/checks/types/api.js" */
 
-const POLL_MS = 1000, MIN_BAR = 0.005;
+const POLL_MS = 1000;
 const COLUMNS = ["Served within 1\u00a0s", "Served late", "Failed", "Latency (p50)", "Time to fail (p50)", "Downtime", "Now"];
-const EMPTY = "No comparison yet. The next break starts one: the same requests via each route, and via a client with default settings.";
-const NOTE = "The default client queues requests until they time out. The shop has a timeout, and its circuit breaker then fails at once. "
-  + "The failover above is the route group. The table below also counts the time around the outage.";
+const EMPTY = "Nothing is measured yet. While a database is down for more than a few seconds, this view compares three kinds of client.";
 
 export function createStrategies() {
-  const body = el("tbody"), about = el("p.soft.small", {}, EMPTY);
-  const bars = el("tbody"), columns = ["How long a request waited in this outage", "median", "served"];
-  const titles = el("tr", {}, ...columns.map((title, i) => el("th", { scope: "col", colspan: i === 0 ? 2 : 1 }, title)));
+  const title = el("h2", { id: "strategies-title" }), bars = el("tbody"), summary = el("p", {}, EMPTY), since = el("th", { scope: "col" });
+  const titles = el("tr", {}, since,
+    el("th", { scope: "col" }, "mostly got"), el("th", { scope: "col", colspan: 2 }, "median wait"), el("th", { scope: "col" }, "served"));
   const picture = el("table.waits", { hidden: true }, el("thead", {}, titles), bars);
+  const body = el("tbody"), about = el("p.soft.small");
   const head = el("tr", {}, el("th", { scope: "col" }, "Route"), ...COLUMNS.map((column) => el("th.number", { scope: "col" }, column)));
-  const table = el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "Routes to testdb, compared", hidden: true },
-    el("table.routes-table", {}, el("thead", {}, head), body));
-  const element = el("section.record", { "aria-labelledby": "strategies-title" },
-    el("h2", { id: "strategies-title" }, "Routes compared"), picture, about, table);
+  const table = el("details.chart-details", { hidden: true }, el("summary", {}, "All test requests, by route"), about,
+    el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "Routes to testdb, compared" },
+      el("table.routes-table", {}, el("thead", {}, head), body)));
+  const element = el("section.record", { "aria-labelledby": "strategies-title" }, title, picture, summary, table);
 
+  /** @param {Strategies["waits"]} waits */
+  function showWaits(waits) {
+    picture.hidden = !waits?.rows.length;
+    setText(title, picture.hidden ? "Test clients" : `Test clients, while the database in ${waits?.site} was down`);
+    setText(summary, waits?.summary || EMPTY);
+    if (!waits) return;
+    setText(since, `test client, from ${timeOfDay(waits.since)}`);
+    const longest = Math.max(...waits.rows.map(({ result }) => result.p50Ms));
+    bars.replaceChildren(...waits.rows.map(({ client, result }) => el("tr", {},
+      el("th", { scope: "row" }, client), el("td", {}, result.got), el("td", {}, result.wait),
+      el("td", {}, drawBar(result.p50Ms / longest)), el("td", {}, `${result.served} of ${result.requests}`))));
+  }
+
+  showWaits(null);
   pollWhileVisible(element, async () => {
     const comparison = await getJson("/api/v1/strategies");
-    if (comparison === null) return; // The last table stays.
+    if (comparison === null) return; // The last figures stay.
     const { strategies, waits, running } = comparison;
-    picture.hidden = !waits;
-    bars.replaceChildren(...barsOf(waits).map(({ name, share, wait, served }) => el("tr", {},
-      el("th", { scope: "row" }, name), el("td", {}, drawBar(share)), el("td", {}, wait), el("td", {}, served))));
-    setText(head.lastChild, running ? "Now" : "At the end");
+    showWaits(waits);
     table.hidden = strategies.length === 0;
-    setText(about, table.hidden ? EMPTY : `${describe(comparison)} ${NOTE}`);
+    if (table.hidden) return;
+    setText(head.lastChild, running ? "Now" : "At the end");
+    setText(about, describe(comparison));
     keyed(body, strategies.map(({ name }) => name), createRow).forEach(({ node }, i) => {
       setText(node.cells[0].lastChild, strategies[i].what);
       cellsOf(strategies[i]).forEach((text, column) => setText(node.cells[column + 1], text));
     });
   }, POLL_MS);
   return element;
-}
-
-/** @param {Strategies["waits"]} waits */
-function barsOf(waits) {
-  const rows = Object.entries({ "the client's defaults": waits?.defaults, "this shop": waits?.shop, "with a failover": waits?.failover })
-    .flatMap(([name, row]) => (row ? [{ name, ...row }] : []));
-  const longest = Math.max(...rows.map(({ p50Ms }) => p50Ms));
-  return rows.map(({ name, p50Ms, wait, served, requests }) =>
-    ({ name, share: Math.max(MIN_BAR, p50Ms / longest), wait, served: `${served} of ${requests}` }));
 }
 
 /** @param {number} share */
@@ -66,7 +69,7 @@ function createRow(name) {
 /** @param {Strategies} comparison */
 function describe({ site, startedAt, endedAt, running }) {
   const period = running ? `since ${timeOfDay(startedAt)}` : `from ${timeOfDay(startedAt)} to ${timeOfDay(endedAt)}`;
-  return `Test requests from ${site} ${period}, at the same rate on each route.`;
+  return `These were sent from ${site} ${period}, so they include the time around the outage.`;
 }
 
 /**

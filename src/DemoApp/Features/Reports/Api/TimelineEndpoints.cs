@@ -103,6 +103,8 @@ internal sealed class TimelineAnswers(EventLog events, SecondLog seconds, Reques
     private sealed record Written((long, long, long, long, bool, bool) Key, byte[] Bytes);
 }
 
+/// <param name="At">The server's time.</param>
+/// <param name="Events">What happened, in order.</param>
 /// <param name="LastEvent">Number of the last event; smaller than one the caller has: the application has started anew.</param>
 internal sealed record TimelineAnswer(DateTimeOffset At, SecondColumns Seconds, ImmutableArray<TimelineEvent> Events, long LastEvent)
 {

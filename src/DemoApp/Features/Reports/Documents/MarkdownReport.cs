@@ -28,10 +28,10 @@ internal static class MarkdownReport
             Line(text, "\n## Figures\n");
             Table(text, ["figure", "meaning", "value"], figures.Select(figure => new[] { figure.Name, figure.Meaning, figure.Value }));
         }
-        if (report.Waits is { } waits)
+        if (report.Waits is { HasEnoughRequests: true } waits)
         {
-            Line(text, $"\n## How long a request waited in {Cell(waits.Site)}\n");
-            Table(text, ["client", "median wait", "served"], ReportWords.Waits(waits));
+            Line(text, $"\n## Test clients, while the database in {Cell(waits.Site)} was down\n");
+            Table(text, ReportWords.WaitColumns, ReportWords.Waits(waits));
         }
         foreach (var site in report.Sites)
         {

@@ -23,7 +23,9 @@ internal static class ReportHeadline
         var lostContact = HasLostContact(report) ? " DemoApp also lost every API server, so its own network may have failed." : "";
         var incomplete = report.Replicas is { Incomplete: > 0 } replicas
             ? $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes." : "";
-        return $"{Impact(report)}; {Writes(report)}.{lostContact}{incomplete}";
+        var uncounted = report.Writes is { Uncounted: > 0 and var more }
+            ? $", counting only as many as the replicas of this run acknowledged. Attendees' cookies show {more} more as missing" : "";
+        return $"{Impact(report)}; {Writes(report)}{uncounted}.{lostContact}{incomplete}";
     }
 
     /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>
@@ -39,9 +41,13 @@ internal static class ReportHeadline
         }
         if (subjects.Length > 0)
         {
-            yield return new(
-                "Acknowledged writes lost", report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes",
-                IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run", report.Writes is not null);
+            var meaning = IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run";
+            if (report.Writes is { Uncounted: > 0 and var more })
+            {
+                meaning = $"incomplete: cookies show {more} more as missing";
+            }
+            var lost = report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes";
+            yield return new("Acknowledged writes lost", lost, meaning, report.Writes is not null);
         }
     }
 

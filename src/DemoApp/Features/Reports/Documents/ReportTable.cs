@@ -1,3 +1,4 @@
+using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 
@@ -10,7 +11,8 @@ internal static class ReportTable
 
     public static IEnumerable<ReportRow> Rows(Report report) =>
         Totals(report)
-            .Concat(report.Events.Select(e => new ReportRow("event", e.Cluster, $"{e.Kind}") { At = e.At, Text = e.Text, By = e.By }))
+            .Concat(report.Events.Where(e => !ClusterEvents.OnlyCarriesFacts(e))
+                .Select(e => new ReportRow("event", e.Cluster, $"{e.Kind}") { At = e.At, Text = e.Text, By = e.By }))
             .Concat(report.Seconds.Sites.SelectMany(site => Seconds(report, site)))
             .Select(row => row with { Offset = Rounded((row.At - report.BeganAt)?.TotalSeconds), Number = Rounded(row.Number) });
 

@@ -53,13 +53,10 @@ internal static class ReportWords
         .Where(time => time.IsShown && (time.Seconds is not null || !onlyMeasured))
         .Select(time => new[] { time.Name, time.From, time.Words });
 
+    public static string[] WaitColumns => ["test client", "mostly got", "median wait", "served"];
+
     public static IEnumerable<string[]> Waits(OutageWaits waits) =>
-        from row in new (string Name, OutageWait? Wait)[]
-        {
-            ("the client's defaults", waits.Defaults), ("this shop", waits.Shop), ("with a failover", waits.Failover),
-        }
-        where row.Wait is not null
-        select new[] { row.Name, row.Wait.Wait, $"{row.Wait.Served} of {row.Wait.Requests}" };
+        waits.Rows.Select(row => new[] { row.Client, row.Result.Got, row.Result.Wait, $"{row.Result.Served} of {row.Result.Requests}" });
 
     public static IEnumerable<(string Name, int Count)> Requests(RequestsReport requests) =>
     [
@@ -67,11 +64,17 @@ internal static class ReportWords
         ("other", requests.Other),
     ];
 
-    public static IEnumerable<(string Name, string CsvName, long? Count)> WriteCounts(WritesReport? writes) =>
-    [
-        ("acknowledged", "acknowledged", writes?.Acknowledged), ("missing at the end", "not here at the end", writes?.NotHere),
-        ("arrived late", "came late", writes?.Late), ("lost", "lost", writes?.Lost),
-    ];
+    public static IEnumerable<(string Name, string CsvName, long? Count)> WriteCounts(WritesReport? writes)
+    {
+        yield return ("acknowledged", "acknowledged", writes?.Acknowledged);
+        yield return ("missing at the end", "not here at the end", writes?.NotHere);
+        yield return ("arrived late", "came late", writes?.Late);
+        yield return ("lost", "lost", writes?.Lost);
+        if (writes?.Uncounted > 0)
+        {
+            yield return ("also missing, according to cookies", "uncounted", writes.Uncounted);
+        }
+    }
 
     public static IEnumerable<(string Name, string Count)> Writes(WritesReport? writes) =>
         WriteCounts(writes).Select(row => (row.Name, Count(row.Count)))

@@ -20,6 +20,9 @@ internal static class ClusterEvents
         return events.Select(change => change with { Facts = new Dictionary<string, RecordedFacts> { [after.Name] = after.Facts! } });
     }
 
+    /// <summary>Returns whether it is the event "still STATE", which tells a reader nothing.</summary>
+    public static bool OnlyCarriesFacts(TimelineEvent change) => change is { Kind: EventKind.State, State: null };
+
     public static IEnumerable<TimelineEvent> Between(
         string cluster, ImmutableSortedDictionary<EventKind, string> before, ImmutableSortedDictionary<EventKind, string> after,
         DateTimeOffset at)

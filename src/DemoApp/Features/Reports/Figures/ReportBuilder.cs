@@ -14,7 +14,7 @@ namespace DemoApp.Features.Reports.Figures;
 /// <summary>Puts a run's record together from what is remembered. Asks no cluster and no database.</summary>
 internal sealed class ReportBuilder(
     EventLog log, SecondLog seconds, RequestTallies tallies, OperationLog operations, AudienceView audience,
-    ApplicationRegistry applications, TimeProvider time, ReportOptions options, StrategyLab? strategies = null)
+    ApplicationRegistry applications, TimeProvider time, ReportOptions options, OutageHistory? outages = null)
 {
     /// <summary>Seconds before the break that are shown too: what it was like.</summary>
     private const int Before = 15;
@@ -37,11 +37,22 @@ internal sealed class ReportBuilder(
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
-            Waits = strategies?.Waits is { } waits && waits.Since >= run.BeganAt.AddSeconds(-1) ? waits : page.BeforeRestart?.Waits,
             Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ApplicationFigures.Of(applications.Current, run.BeganAt, until),
         };
+        report = report with { Waits = FindWaits(report, until, page.BeforeRestart?.Waits) };
         return page.BeforeRestart is { } earlier ? Join(earlier, WithUnseenChanges(earlier, report)) : report;
+    }
+
+    /// <summary>The waits are those of the cluster that the headline is about.</summary>
+    private OutageWaits? FindWaits(Report report, DateTimeOffset until, OutageWaits? beforeRestart)
+    {
+        if (ReportFigures.Subjects(report) is not [{ Site: var site }, ..])
+        {
+            return null;
+        }
+        OutageWaits?[] measured = [beforeRestart, outages?.FindLongest(site, report.BeganAt, until)];
+        return measured.Where(waits => waits?.Site == site).MaxBy(waits => waits!.Shop?.Requests);
     }
 
     /// <summary>Returns what this process has counted itself, without the seconds that it has restored.</summary>
@@ -93,7 +104,11 @@ internal sealed class ReportBuilder(
         {
             Events = [.. events.Select((e, i) => e with { Sequence = i + 1 })],
             Writes = (earlier.Writes, later.Writes) is ({ } a, { } b)
-                ? new(a.Acknowledged + b.Acknowledged, b.NotHere, a.Late + b.Late, a.Lost + b.Lost) { Total = a.Total + b.Total }
+                ? b with
+                {
+                    Acknowledged = a.Acknowledged + b.Acknowledged, Late = a.Late + b.Late, Lost = a.Lost + b.Lost,
+                    Total = a.Total + b.Total,
+                }
                 : earlier.Writes ?? later.Writes,
             Sites =
             [
@@ -133,13 +148,14 @@ internal sealed class ReportBuilder(
     internal static WritesReport? WritesBetween(WriteCounts before, WriteCounts now)
     {
         var (acknowledged, lost) = (now.Acknowledged - before.Acknowledged, Math.Max(0, now.Lost - before.Lost));
-        if (acknowledged == 0 && lost == 0 && now.NotHere <= before.NotHere)
+        var uncounted = Math.Max(0, now.Uncounted - before.Uncounted);
+        if (acknowledged == 0 && lost == 0 && uncounted == 0 && now.NotHere <= before.NotHere)
         {
             return null;
         }
 
         // A write that was lost before the run, and has stayed so, was no longer there to lose.
         var total = now.Acknowledged - Math.Min(before.Lost, now.Lost);
-        return new(acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late), lost) { Total = total };
+        return new(acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late), lost) { Total = total, Uncounted = uncounted };
     }
 }

@@ -9,5 +9,9 @@ namespace DemoApp.Features.Reports.Findings;
 internal sealed record Finding(string? Cluster, string? Cause, string? Kind = null, string? By = null, string? Device = null);
 
 /// <param name="At">When the finding was received.</param>
+/// <param name="Cluster">The cluster that the finding names.</param>
+/// <param name="Cause">The cause in the participant's words.</param>
+/// <param name="Kind">The kind of cause that was chosen. Null if none was.</param>
+/// <param name="By">The name under which it is listed.</param>
 /// <param name="Next">Says when and where the finding will be compared with the real cause.</param>
 internal sealed record FindingReceipt(DateTimeOffset At, string Cluster, string Cause, string? Kind, string By, string Next);

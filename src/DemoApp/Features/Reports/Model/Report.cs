@@ -59,7 +59,7 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Lesson { get; init; }
 
-    /// <summary>How long test requests waited during the outage. It is absent if that was not measured.</summary>
+    /// <summary>What test clients got in the longest outage of the headline's cluster. It is absent if that was not measured.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OutageWaits? Waits { get; init; }
 
@@ -78,11 +78,23 @@ internal sealed record Report(
     public SiteReport? FirstBroken() => Sites.Where(site => site.Times.BrokenAt is not null).MinBy(site => site.Times.BrokenAt);
 }
 
-/// <param name="Total">How many ran during the run. One that has restarted counts twice.</param>
-/// <param name="Incomplete">How many of them died, or did not report in time.</param>
+/// <param name="Total">
+/// How many ran during the run. One that has restarted counts twice. If writes are uncounted, the replicas that left earlier count as one.
+/// </param>
+/// <param name="Incomplete">How many of them died, did not report in time, or left earlier.</param>
 internal sealed record ReplicasReport(int Total, int Incomplete);
 
 /// <summary>A run in the list of those kept.</summary>
+/// <param name="Id">The report's id.</param>
+/// <param name="Mode">lab or real.</param>
+/// <param name="Status">running, ended or stopped.</param>
+/// <param name="BeganAt">When the failure was started, or first seen.</param>
+/// <param name="EndedAt">When the run ended. Null while it goes on.</param>
+/// <param name="Ended">Why it is over, for people.</param>
+/// <param name="Cause">What began it.</param>
+/// <param name="By">Who began it. Null if it was only observed.</param>
+/// <param name="Clusters">All clusters that were recorded.</param>
+/// <param name="CauseLabel">The cause as pages show it.</param>
 internal sealed record ReportSummary(
     string Id, string Mode, string Status, DateTimeOffset BeganAt, DateTimeOffset? EndedAt, string? Ended, string Cause, string? By,
     ImmutableArray<string> Clusters, string CauseLabel, EndReason? EndReason);
@@ -149,6 +161,13 @@ internal sealed record WritesReport(long Acknowledged, long NotHere, long Late, 
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Total { get; init; }
+
+    /// <summary>
+    /// How many more writes are missing according to attendees' cookies. The other counts cover only as many writes as the replicas of this
+    /// run have acknowledged, so they are incomplete unless this is 0. Reports of version 0.7 and earlier lack it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Uncounted { get; init; }
 }
 
 /// <param name="Id">The operation's id.</param>

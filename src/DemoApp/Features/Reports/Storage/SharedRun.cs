@@ -15,15 +15,17 @@ internal sealed class SharedRun
     private readonly ReplicaRecord self;
     private readonly RunShare own;
     private readonly DateTimeOffset now;
+    private readonly bool hasPredecessor;
 
     /// <summary>The other replicas that ran during the run. One that has not seen it has no share.</summary>
     private readonly (ReplicaRecord Replica, RunShare? Share)[] peers;
 
-    public SharedRun(ReplicaRecord self, RunShare own, IEnumerable<ReplicaRecord> others, DateTimeOffset now)
+    public SharedRun(ReplicaRecord self, RunShare own, IReadOnlyList<ReplicaRecord> others, DateTimeOffset now)
     {
         (this.self, this.own, this.now) = (self, own, now);
         var present = others.Where(other => other.StartedAt < (own.EndedAt ?? now) && other.IsAliveAt(own.BeganAt));
         peers = [.. present.Select(other => (other, FindShare(other)))];
+        hasPredecessor = others.Any(other => !other.IsAliveAt(own.BeganAt));
     }
 
     public bool IsAlone => peers.Length == 0;
@@ -46,12 +48,25 @@ internal sealed class SharedRun
 
     public Report Merge(Report report)
     {
-        if (IsAlone)
+        var incomplete = peers.Count(peer => peer.Share?.EndedAt is null && (report.EndedAt is not null || !peer.Replica.IsAliveAt(now)));
+        if (!IsAlone)
+        {
+            report = RunShare.Merge(WithHandover(report), Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
+        }
+        // Scripts for earlier releases ask only this field whether a report is complete.
+        return hasPredecessor && report.Writes?.Uncounted > 0 ? report with { Replicas = new(peers.Length + 2, incomplete + 1) } : report;
+    }
+
+    /// <summary>A replica that continues a stored run notes a restart. In a rolling update, another one was counting meanwhile.</summary>
+    private Report WithHandover(Report report)
+    {
+        var restart = report.Events.LastOrDefault(change => change is { Kind: EventKind.Reach, Cluster: null });
+        if (restart is null || !peers.Any(peer => IsOlder(peer.Replica) && peer.Replica.At > self.StartedAt))
         {
             return report;
         }
-        var incomplete = peers.Count(peer => peer.Share?.EndedAt is null && (report.EndedAt is not null || !peer.Replica.IsAliveAt(now)));
-        return RunShare.Merge(report, Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
+        var handover = restart with { Text = "A new replica continued this report; a few events may be missing" };
+        return report with { Events = report.Events.Replace(restart, handover) };
     }
 
     private bool IsOlder(ReplicaRecord other) => (other.StartedAt, other.Name).CompareTo((self.StartedAt, self.Name)) < 0;

@@ -11,6 +11,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Hosting;
@@ -71,7 +72,7 @@ internal sealed class TestReplica : IAsyncDisposable
             settings["Report:Directory"] = reports;
             services.AddSingleton<ClusterViews>().AddAudience(settings);
             services.AddSingleton<ObservationStream>().AddHostedService(provider => provider.GetRequiredService<ObservationStream>());
-            services.AddTimeline(settings, reports);
+            services.AddTimeline(settings, reports).AddStrategies();
         }
         host = builder.Build();
     }

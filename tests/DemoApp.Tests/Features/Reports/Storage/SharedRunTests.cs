@@ -59,6 +59,82 @@ public sealed class SharedRunTests
         Assert.DoesNotContain("anna", first.ToShared().Entries[0].Key, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(7, 0, 5)]
+    [InlineData(2, 0, 0)]
+    [InlineData(7, 5, 0)]
+    public void LostWrites_BeyondThoseThatThisReplicaAcknowledged_MakeTheReportIncomplete(int missing, int fromFrame, int uncounted)
+    {
+        WriteLedger ledger = new(2, [new("anna a", 2, Issued: 9, missing, Lost: missing, Late: 0) { FromFrame = fromFrame }]);
+        var run = new SharedRun(Self, Own, [new("replaced", At(-200), At(-90), true, [])], At(63));
+
+        var report = run.Merge(Samples.Report("a") with { Writes = ReportBuilder.WritesBetween(default, WriteLedger.Count(ledger)) });
+
+        Assert.Equal((2, uncounted, uncounted > 0), (report.Writes!.Lost, report.Writes.Uncounted!.Value, report.Replicas?.Incomplete > 0));
+        Assert.Equal(uncounted > 0, ReportHeadline.Sentence(report).Contains("cookies show 5 more", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Writes_OfAllReplicas_AddUp_WithoutThoseFromBeforeTheRun()
+    {
+        RunShare[] shares = [Own with { WritesBefore = new(1, []), Writes = new(4, []) }, Own with { Writes = new(5, []) }];
+
+        Assert.Equal(new(8, 0, 0, 0) { Total = 9, Uncounted = 0 }, RunShare.Merge(Samples.Report("a"), shares).Writes);
+    }
+
+    [Theory]
+    [InlineData(25, true)]
+    [InlineData(35, false)]
+    public void Report_ContinuedByANewReplica_SaysThatNothingWasRecordedOnlyIfNoneRan(int oldStopped, bool hasGap)
+    {
+        var run = new SharedRun(Self with { StartedAt = At(30) }, Own, [new("old", At(-200), At(oldStopped), true, [Own])], At(63));
+
+        var report = run.Merge(ReportBuilder.Join(Samples.Report("a"), Samples.Report("a")));
+
+        Assert.Equal(hasGap, Assert.Single(report.Events).Text.Contains("nothing was recorded", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Waiting", false, null, null, false, "Wait")] // The other one is still counting.
+    [InlineData("Waiting", false, null, null, true, "Complete")]
+    [InlineData("Waiting", false, 61, null, false, "Complete")]
+    [InlineData("Waiting", false, 40, 41, false, "Complete")] // The other one has saved only a part of the outage.
+    [InlineData("Waiting", false, 60, 62, false, "Adopt")]
+    [InlineData("Waiting", true, 60, null, true, "Wait")]
+    [InlineData("Waiting", true, 60, 62, false, "Adopt")]
+    [InlineData("Unsaved", true, 60, null, false, "Save")]
+    [InlineData("Saved", false, 60, null, false, "Follow")]
+    [InlineData("Saved", true, 60, null, false, "Wait")]
+    public void EndedRun_BesideAnotherReplica_ChoosesItsStep(string state, bool otherLeads, int? ended, int? saved, bool stops, string step)
+    {
+        var run = new EndedRun(Samples.Report("a"), Own, Enum.Parse<SaveState>(state));
+
+        Assert.Equal(step, $"{run.ChooseStep(Beside(otherLeads, ended, saved), stops)}");
+    }
+
+    [Fact]
+    public void EndedRun_AdoptsEachVersionOnce_AndSavesItsOwnIfThatCannotBeRead()
+    {
+        var waiting = new EndedRun(Samples.Report("a"), Own);
+        var adopted = waiting.WithAdopted(waiting.Report, At(61));
+
+        Assert.Equal(SaveStep.Wait, adopted.ChooseStep(Beside(otherLeads: true, 60, saved: 61), isStopping: false));
+        Assert.Equal(SaveStep.Adopt, adopted.ChooseStep(Beside(otherLeads: true, 60, saved: 62), isStopping: false));
+        Assert.Equal(SaveStep.Complete, waiting.ChooseStep(Beside(otherLeads: false, 60, saved: 62), isStopping: false, canAdopt: false));
+    }
+
+    [Theory]
+    [InlineData("ended", true)]
+    [InlineData("stopped", false)]
+    public void EndedRun_OnceSaved_IsOfferedToTheOthersOnlyIfItIsWhole(string status, bool isOffered) =>
+        Assert.Equal(isOffered, new EndedRun(Samples.Report("a") with { Status = status }, Own).AsSaved(At(61)).Share.SavedAt is not null);
+
+    private static SharedRun Beside(bool otherLeads, int? ended, int? saved)
+    {
+        var share = Share(0, ended) with { SavedAt = saved is { } second ? At(second) : null };
+        return new(Self, Own, [new("other", At(otherLeads ? -200 : -50), At(62), false, [share])], At(63));
+    }
+
     private static DateTimeOffset At(int second) => Samples.Began.AddSeconds(second);
 
     private static RunShare Share(int began, int? ended) => new(

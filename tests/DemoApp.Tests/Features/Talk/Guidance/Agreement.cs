@@ -4,6 +4,7 @@ using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Strategies;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Features.Talk.Lessons;
 using DemoApp.Features.Talk.Stories;
@@ -42,6 +43,7 @@ internal sealed class Agreement
 
     public void CheckReports(IReadOnlyList<Report> reports)
     {
+        Assert.All(reports, CheckWaits);
         var reported =
             reports.SelectMany(report => IncidentsOf(report).Select(incident => (report.Id, incident.Key, EndedAt: incident.Value)));
         var text = string.Join(
@@ -69,6 +71,27 @@ internal sealed class Agreement
             $"{cluster.Phase} {cluster.Shop} {cluster.Repair} {cluster.Nodes.Quorum} {string.Join(' ', cluster.Nodes.Pods)}";
 
         static bool IsSame(DateTimeOffset? reported, DateTimeOffset? seen) => (reported - seen)?.Duration() <= TimeSpan.FromSeconds(1);
+    }
+
+    private static void CheckWaits(Report report)
+    {
+        var (site, downtime) = (report.Headline!.Cluster, report.Headline.DatabaseDowntimeSeconds);
+        if (report.Waits is not { } waits)
+        {
+            var wasRestarted = report.Status != "ended" || report.Events.Any(change => change is { Kind: EventKind.Reach, Cluster: null });
+            var wasAnnounced = report.Sites.Single(other => other.Site == site).Times.IsTold;
+            Assert.False(wasAnnounced && !wasRestarted && downtime > 10, $"{report.Id} has {downtime} s of downtime, but no waits.");
+            return;
+        }
+
+        Assert.Equal(site, waits.Site);
+        Assert.Contains(ClusterPeriod.List(report, site), period => period.IsDatabaseDown
+            && period.From <= UnixTime.Seconds(waits.Since + Lag) && UnixTime.Seconds(waits.Since - Lag) <= period.To);
+        foreach (var client in new[] { waits.Defaults, waits.Shop, waits.Failover }.OfType<OutageWait>())
+        {
+            // Each client sends five requests a second.
+            Assert.InRange(client.Requests, client.Served + client.Late!.Value, (downtime + Lag.TotalSeconds) * 5);
+        }
     }
 
     private static Dictionary<(string Cluster, DateTimeOffset BeganAt), DateTimeOffset?> IncidentsOf(Report report)

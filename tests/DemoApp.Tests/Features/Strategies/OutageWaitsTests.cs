@@ -1,0 +1,89 @@
+using DemoApp.Features.Reports.Documents;
+using DemoApp.Features.Strategies;
+using DemoApp.Redis;
+using DemoApp.Tests.Features.Reports.Documents;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Strategies;
+
+public sealed class OutageWaitsTests
+{
+    private const string FastError = "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s.";
+
+    [Fact]
+    public void Reply_AfterTheDatabaseHasReturned_IsNotServed_HoweverLateTheProberIs()
+    {
+        var random = new Random(1);
+        for (var run = 0; run < 200; run++)
+        {
+            var (seconds, probeDelay) = (random.Next(3, 60), random.NextDouble() * 2.5);
+
+            var waits = Play("a", from: 0, seconds, probeDelay).Measure(At(100))!;
+
+            Assert.Equal((0, seconds * 5), (waits.Defaults.Served, waits.Defaults.Requests));
+            Assert.Equal(seconds * 5, waits.Failover!.Served);
+        }
+    }
+
+    [Fact]
+    public void Reply_OfADatabaseThatStaysTooSlowForTheProber_IsServed()
+    {
+        var outage = Play("a", from: 0, seconds: 20);
+        outage.EndRequest(DefaultsStrategy.Id, At(1), TimeSpan.FromSeconds(2), TestOutcome.OwnReply);
+
+        Assert.Equal(1, outage.Measure(At(30))!.Defaults.Served);
+    }
+
+    [Theory]
+    [InlineData(20, true, $"{FastError} A client with failover got a reply in 3.0 ms.")]
+    [InlineData(20, false, FastError)]
+    [InlineData(4, false,
+        "A short timeout and a circuit breaker gave an error (0.2 ms). The library's defaults gave no reply during the outage (2 s).")]
+    [InlineData(1, true, "")]
+    public void Summary_SaysOnlyWhatWasMeasured(int seconds, bool isPeerUp, string summary)
+    {
+        var waits = Play("a", from: 0, seconds, isPeerUp: isPeerUp).Measure(At(30))!;
+
+        Assert.Equal(summary, waits.Summary);
+        Assert.Equal(summary != "", MarkdownReport.Of(Samples.Report() with { Waits = waits }).Contains("| the library's defaults |"));
+    }
+
+    [Fact]
+    public void Summary_OfErrorsThatAreFastForEveryClient_CreditsNoBreaker() =>
+        Assert.DoesNotContain("made the error fast", new OutageWaits("a", default, new(50, 0, 0.9), new(50, 0, 0.1), null).Summary);
+
+    [Fact]
+    public void Waits_OfAnOutage_OutlastLaterFailures_AndStayInTheirRun()
+    {
+        var history = new OutageHistory(new FakeTimeProvider(At(100)));
+        Array.ForEach([Play("a", 0, 20), Play("b", 10, 40), Play("a", 30, 1), Play("a", 60, 5), Play("a", 80, 1)], history.Add);
+
+        Assert.Equal(At(0), history.FindLongest("a", At(0), At(50))?.Since);
+        Assert.Equal(At(60), history.FindLongest("a", At(55), At(70))?.Since);
+        Assert.Null(history.FindLongest("b", At(55), At(70)));
+        Assert.Equal(At(60), history.FindLatest("a")?.Since);
+    }
+
+    private static DateTimeOffset At(double second) => Samples.Began.AddMilliseconds(Math.Round(second * 1000));
+
+    /// <summary>The default client queues each request for five seconds, and gets its reply if the database returns by then.</summary>
+    private static OutageRecord Play(string site, int from, int seconds, double probeDelay = 0, bool isPeerUp = true)
+    {
+        var outage = new OutageRecord(site, At(from), canFailOver: true) { HasReturned = true };
+        foreach (var sentAt in Enumerable.Range(0, seconds * 5).Select(tick => At(from + (tick / 5.0))))
+        {
+            var queuedMs = Math.Clamp((At(from + seconds - probeDelay) - sentAt).TotalMilliseconds, 1, 5000);
+            Send(DefaultsStrategy.Id, queuedMs, queuedMs < 5000 ? TestOutcome.OwnReply : TestOutcome.Error);
+            Send(TestdbRoute.Own, 0.2, TestOutcome.Error);
+            Send(TestdbRoute.Group, 3, isPeerUp ? TestOutcome.FailoverReply : TestOutcome.Error);
+
+            void Send(string client, double ms, TestOutcome outcome)
+            {
+                outage.AddRequest(client, sentAt);
+                outage.EndRequest(client, sentAt, TimeSpan.FromMilliseconds(ms), outcome);
+            }
+        }
+        return outage;
+    }
+}
