@@ -51,7 +51,12 @@ internal sealed class PresenterBearerHandler(
         }
         Response.Headers.WWWAuthenticate = "Bearer";
         var token = tokens.AreLetIn ? " or your cluster token" : "";
-        if (Request.Headers.Authorization.ToString().StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase))
+        var header = Request.Headers.Authorization.ToString();
+        if (header.StartsWith("Bearer Bearer ", StringComparison.OrdinalIgnoreCase))
+        {
+            return ProblemAsync(401, "Wrong passcode", "The header says Bearer twice. In Swagger's Authorize, enter only the passcode.");
+        }
+        if (header.StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase))
         {
             return ProblemAsync(401, "Wrong passcode", $"The passcode{token} is wrong. DemoApp prints its passcode, unless you set one.");
         }

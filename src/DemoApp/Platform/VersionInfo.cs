@@ -2,7 +2,10 @@ using System.Reflection;
 
 namespace DemoApp.Platform;
 
+/// <param name="Name">The product's name.</param>
+/// <param name="Version">Its version.</param>
 /// <param name="Commit">Null unless the program was packed or published from a repository, or its build named a commit.</param>
+/// <param name="Runtime">The .NET runtime that it runs on.</param>
 internal sealed record VersionInfo(string Name, string Version, string? Commit, string Runtime)
 {
     public static VersionInfo Own { get; } =

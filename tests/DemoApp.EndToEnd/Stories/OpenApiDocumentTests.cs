@@ -22,6 +22,19 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
         Assert.Contains("postDrillGiveUp", ids);
     }
 
+    [Fact]
+    public async Task Fields_EachHaveADescription_OfTheirOwnOrOfTheirType()
+    {
+        var schemas = (await GetAsync(Document))["components"]!["schemas"]!.AsObject();
+
+        Assert.Empty(
+            from schema in schemas
+            from field in schema.Value!["properties"]?.AsObject() ?? []
+            let type = $"{(field.Value!["allOf"]?[0] ?? field.Value["oneOf"]?[0] ?? field.Value)["$ref"]}".Split('/')[^1]
+            where $"{field.Value!["description"]}{schemas[type]?["description"]}" == ""
+            select $"{schema.Key}.{field.Key}");
+    }
+
     [Theory]
     [InlineData("OperationRequest", "kind", true)]
     [InlineData("OperationView", "id", true)]
@@ -103,6 +116,8 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
             ("noPodReadySeconds", "No pod ready"), ("podsBackSeconds", "Pods back, database not"),
         ];
 
+        Assert.DoesNotContain(",State,still ", csv, StringComparison.Ordinal);
+        Assert.Contains(",State,Serving → ", csv, StringComparison.Ordinal);
         Assert.Contains($",writesLost,{report["headline"]!["writesLost"]},", csv, StringComparison.Ordinal);
         Assert.All(durations, figure =>
         {

@@ -159,8 +159,12 @@ internal sealed record Script(string Symptom, Hint Question, Hint Clue, Hint Fix
     public ImmutableArray<Hint> Hints => [Question, Clue, Fix];
 }
 
+/// <param name="Text">The hint, for people.</param>
+/// <param name="Commands">The shell commands that it suggests.</param>
 internal sealed record Hint(string Text, params ImmutableArray<string> Commands);
 
 /// <param name="Seconds">The time on the drill's clock.</param>
 /// <param name="Kind">"change" in a cluster, "command" in a pod, "shop" or "database" for what the checks saw, or "hint".</param>
+/// <param name="Cluster">Where it happened. Null if it concerns no cluster.</param>
+/// <param name="Text">What happened, for people.</param>
 internal sealed record DrillEvent(double Seconds, string Kind, string? Cluster, string Text);

@@ -11,6 +11,7 @@ internal sealed record DrillView(DrillStatus Status, bool Available, ImmutableAr
     /// <summary>The id of its operation.</summary>
     public string? Id { get; init; }
 
+    /// <summary>What the learner is told at the start.</summary>
     public string? Symptom { get; init; }
 
     /// <summary>The time on its clock, which starts once the incident is in place.</summary>
@@ -25,6 +26,7 @@ internal sealed record DrillView(DrillStatus Status, bool Available, ImmutableAr
     /// <summary>The hints that were taken.</summary>
     public ImmutableArray<Hint> Hints { get; init; } = [];
 
+    /// <summary>How many hints have not been shown yet.</summary>
     public int HintsLeft { get; init; }
 
     /// <summary>Whether the lab is still being restored after the drill.</summary>
@@ -36,13 +38,22 @@ internal sealed record DrillView(DrillStatus Status, bool Available, ImmutableAr
     /// <summary>Why the drill or the restore failed.</summary>
     public string? Error { get; init; }
 
+    /// <summary>The cause and the fix. Null until the drill is over.</summary>
     public Debrief? Debrief { get; init; }
 }
 
+/// <param name="Number">The number with which a drill can ask for it.</param>
+/// <param name="Title">Its name.</param>
+/// <param name="BestSeconds">The shortest time in which it was solved. Null if it never was.</param>
 internal sealed record IncidentView(int Number, string Title, double? BestSeconds);
 
+/// <param name="Incident">The incident's number.</param>
+/// <param name="Title">The incident's name.</param>
+/// <param name="Cause">What was wrong.</param>
+/// <param name="HintsUsed">How many hints were shown.</param>
 /// <param name="Events">What was changed and what the shops did, on the drill's clock.</param>
 /// <param name="Fix">The shortest fix, as shell commands.</param>
+/// <param name="Lesson">What to remember.</param>
 /// <param name="Writes">The number of test writes that the shops acknowledged during the drill.</param>
 /// <param name="LostWrites">Those that no responding database had at the end; null if the data was not checked.</param>
 /// <param name="StillDown">The clusters whose database did not respond when it was solved.</param>

@@ -48,6 +48,8 @@ internal sealed record ShopCheck(string Cluster, bool? HasPod, TimeSpan? Latency
 }
 
 /// <summary>One of the things that a shop has to do for the drill to be solved. It names a symptom, never the cause.</summary>
+/// <param name="Cluster">The shop's cluster.</param>
 /// <param name="Name">pod, write or replication.</param>
 /// <param name="Met">Null if it could not be checked.</param>
+/// <param name="Text">What the check saw, for people.</param>
 internal sealed record Condition(string Cluster, string Name, bool? Met, string Text);

@@ -41,6 +41,11 @@ internal static class AudienceEndpoints
     };
 }
 
+/// <param name="At">When it was counted.</param>
+/// <param name="Attendees">How many attendees this replica remembers.</param>
+/// <param name="Outcomes">What their last requests got.</param>
+/// <param name="Sites">The same for each cluster's shop.</param>
+/// <param name="Writes">What became of their writes.</param>
 /// <param name="Tiles">Outcomes of single attendees, newest first.</param>
 /// <param name="StaleTiles">For each tile, whether that attendee has not refreshed since their shop's state changed.</param>
 /// <param name="StaleOutcomes">The part of the outcomes that is stale in this way.</param>

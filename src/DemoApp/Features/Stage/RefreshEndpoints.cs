@@ -33,4 +33,5 @@ internal static class RefreshEndpoints
     }
 }
 
+/// <param name="Seconds">The time between a shop page's automatic refreshes. 0 means never.</param>
 internal sealed record Refresh([property: JsonRequired] int Seconds);

@@ -38,6 +38,8 @@ internal static class StoryEndpoints
 }
 
 /// <param name="Phones">Whether phones can open the address on the stage.</param>
+/// <param name="Width">The width of the stage's window, in pixels.</param>
+/// <param name="Height">Its height, in pixels.</param>
 internal sealed record StageReport(bool Phones, int Width, int Height)
 {
     public const int Largest = 100_000;

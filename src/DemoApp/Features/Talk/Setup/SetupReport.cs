@@ -4,6 +4,7 @@ using DemoApp.Platform;
 
 namespace DemoApp.Features.Talk.Setup;
 
+/// <param name="Checks">The result of each check.</param>
 internal sealed record SetupReport(ImmutableArray<SetupCheck> Checks)
 {
     /// <summary>Whether no check has failed. Warnings do not count.</summary>
