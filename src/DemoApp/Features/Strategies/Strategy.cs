@@ -1,4 +1,5 @@
 using DemoApp.Features.Applications;
+using DemoApp.Platform;
 using DemoApp.Redis;
 using DemoApp.Redis.Connections;
 using StackExchange.Redis;
@@ -8,9 +9,28 @@ namespace DemoApp.Features.Strategies;
 /// <summary>One way to reach a site's database, with connections of its own: nothing of it touches the page's.</summary>
 internal abstract class Strategy(string name, string what) : IAsyncDisposable
 {
+    private static readonly (string Service, string What)[] Routes =
+    [
+        (TestdbRoute.Own, "the cluster's own service: no failover"),
+        (TestdbRoute.Federated, "Kubernetes fails over, once the database is federated"),
+        (TestdbRoute.Group, "the client knows every cluster's database and fails over itself"),
+    ];
+
     public string Name => name;
 
     public string What => what;
+
+    /// <param name="clock">The shop's clock for timeouts, so that a busy machine affects both alike.</param>
+    public static IEnumerable<Strategy> ConnectAll(SiteConfig site, TestdbOptions options, RunningClock clock, ILoggerFactory loggers)
+    {
+        foreach (var (service, description) in Routes.Where(route => !site.TargetsOf(route.Service, options.Sites).IsEmpty))
+        {
+            // Each route has a monitor of its own, so that its probes do not change what the shop knows.
+            var monitor = new TestdbMonitor(options, clock, loggers.CreateLogger<TestdbMonitor>());
+            yield return new RouteStrategy(service, description, site, options, monitor, clock, loggers);
+        }
+        yield return new DefaultsStrategy(site.Access);
+    }
 
     /// <summary>One light request: writes a field of its own and reads it back.</summary>
     public abstract Task<TestOutcome> AskAsync(CancellationToken cancellationToken);

@@ -16,13 +16,6 @@ internal sealed class StrategyComparison : IAsyncDisposable
     private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan SlowsDownAfter = TimeSpan.FromMinutes(2);
 
-    private static readonly (string Service, string What)[] Routes =
-    [
-        (TestdbRoute.Own, "the cluster's own service: no failover"),
-        (TestdbRoute.Federated, "Kubernetes fails over, once the database is federated"),
-        (TestdbRoute.Group, "the client knows every cluster's database and fails over itself"),
-    ];
-
     private readonly CancellationTokenSource stop = new();
     private readonly TimeProvider time;
     private readonly ImmutableArray<Lane> lanes;
@@ -30,15 +23,12 @@ internal sealed class StrategyComparison : IAsyncDisposable
     private long began;
 
     public StrategyComparison(
-        SiteConfig site, TestdbOptions options, TestdbMonitor testdb, OutageHistory history, TimeProvider time, ILoggerFactory loggers)
+        string site, IEnumerable<Strategy> strategies, TestdbMonitor testdb, OutageHistory history, TimeProvider time)
     {
-        (Site, this.time) = (site.Name, time);
-        // Each route has a monitor of its own, so that its probes do not change what the shop knows.
-        var routes = Routes.Where(route => !site.TargetsOf(route.Service, options.Sites).IsEmpty).Select(route => new RouteStrategy(
-            route.Service, route.What, site, options, new(options, time, loggers.CreateLogger<TestdbMonitor>()), time, loggers));
-        lanes = [.. routes.Select(route => new Lane(route)), new(new DefaultsStrategy(site.Access))];
+        (Site, this.time) = (site, time);
+        lanes = [.. strategies.Select(strategy => new Lane(strategy))];
         ResetCounts();
-        running = RunAsync(testdb, history, canFailOver: options.Sites.Length > 1);
+        running = RunAsync(testdb, history);
     }
 
     public string Site { get; }
@@ -68,7 +58,7 @@ internal sealed class StrategyComparison : IAsyncDisposable
         stop.Dispose();
     }
 
-    private async Task RunAsync(TestdbMonitor testdb, OutageHistory history, bool canFailOver)
+    private async Task RunAsync(TestdbMonitor testdb, OutageHistory history)
     {
         using var timer = new PeriodicTimer(MinInterval, time);
         OutageRecord? outage = null;
@@ -82,7 +72,7 @@ internal sealed class StrategyComparison : IAsyncDisposable
             }
             else if (outage is null)
             {
-                outage = new(Site, time.GetUtcNow(), canFailOver);
+                outage = new(Site, time.GetUtcNow(), canFailOver: testdb.Current.Length > 1);
                 history.Add(outage);
             }
             OutageSince ??= outage?.Since;

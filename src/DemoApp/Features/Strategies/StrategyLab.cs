@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Platform;
 using DemoApp.Redis;
 
 namespace DemoApp.Features.Strategies;
@@ -12,7 +13,7 @@ namespace DemoApp.Features.Strategies;
 /// </summary>
 internal sealed class StrategyLab(
     TestdbOptions options, TestdbMonitor testdb, OperationLog operations, DiagnosisService diagnosis, OutageHistory history,
-    TimeProvider time, ILoggerFactory loggers) : IHostedService
+    TimeProvider time, RunningClock clock, ILoggerFactory loggers) : IHostedService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Afterwards = TimeSpan.FromSeconds(60);
@@ -117,7 +118,8 @@ internal sealed class StrategyLab(
         using var detached = ExecutionContext.SuppressFlow();
         lock (gate)
         {
-            var comparison = running.GetOrAdd(site.Name, _ => new(site, options, testdb, history, time, loggers));
+            var comparison = running.GetOrAdd(
+                site.Name, name => new(name, Strategy.ConnectAll(site, options, clock, loggers), testdb, history, time));
             comparison.ResetCounts();
             return comparison;
         }

@@ -55,7 +55,7 @@ public sealed class OutageChoiceTests
                 writes is null ? now.Lost <= before.Lost : writes.Lost + writes.NotHere <= writes.Total, $"{before} {now} {writes}");
         }
 
-        Assert.Equal(new(1, 0, 0, 4) { Total = 5 }, ReportBuilder.WritesBetween(new(4, 0, 0, 0), new(5, 0, 0, 4)));
+        Assert.Equal(new(1, 0, 0, 4) { Total = 5, Uncounted = 0 }, ReportBuilder.WritesBetween(new(4, 0, 0, 0), new(5, 0, 0, 4)));
 
         WriteCounts Counts(long acknowledged)
         {
