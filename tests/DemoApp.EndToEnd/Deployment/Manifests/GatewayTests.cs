@@ -56,6 +56,16 @@ public sealed class GatewayTests
         Assert.InRange(drain, balancer + TimeSpan.FromMinutes(1), grace - TimeSpan.FromSeconds(10));
     }
 
+    [Fact]
+    public async Task LoadBalancer_Rendered_KeepsTheClientsAddresses_AndTrustsNoHeader()
+    {
+        var objects = await RenderAsync("load-balancer");
+        var service = GetSpec(objects, "Service");
+
+        Assert.Equal("LoadBalancer Local", $"{service["type"]} {service["externalTrafficPolicy"]}");
+        Assert.DoesNotContain("ForwardedHeaders", $"{GetSpec(objects, "Deployment")}", StringComparison.Ordinal);
+    }
+
     private static async Task<IReadOnlyList<JsonNode>> RenderAsync(string component)
     {
         using var overlay = new OwnOverlay("base", $"components/{component}");

@@ -6,21 +6,49 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.RealClusters;
 
-/// <summary>Installs and removes DemoApp by running the code blocks of docs/hosting.md on a copy of the manifests.</summary>
-internal sealed partial class Installation(ControlPlanes clusters)
+/// <summary>Installs and removes DemoApp by running the code blocks of a page of the manual on a copy of the manifests.</summary>
+internal sealed partial class Installation(ControlPlanes clusters, string page)
 {
+    private const string Kinds = "configmaps,leases,secrets,services,endpoints,deployments,replicasets,pods,roles,rolebindings,"
+        + "serviceaccounts,networkpolicies,poddisruptionbudgets";
+
     private static readonly string Home = ControlPlanes.Names[0];
 
     private readonly ILookup<string, string> blocks = CodeBlock()
-        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "hosting.md")))
+        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
         .ToLookup(block => block.Groups["language"].Value, block => block.Groups["code"].Value);
 
+    private string[] before = [];
+
+    public string[] Scripts => [.. blocks["sh"]];
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public Task<DemoProgram> StartLabAsync(string database) => DemoProgram.StartAsync(
+        "0.05", $"--Lab:Kubeconfig={clusters.Kubeconfig}", $"--Lab:DatabaseName={database}", $"--Lab:TestdbPort={FreeLabPort()}");
+
+    /// <summary>Copies the manifests, and notes what the clusters hold.</summary>
+    public async Task PrepareAsync()
+    {
+        await RunAsync($"cp -R '{Path.Combine(Repository.Root, "k8s")}' .");
+        foreach (var cluster in ControlPlanes.Names)
+        {
+            // A real cluster does not have the lab's stand-ins for DemoApp.
+            await clusters.KubectlAsync(cluster, "delete deployment/demoapp configmap/demoapp-route");
+        }
+        before = await Until.SeenAsync(
+            "clusters without DemoApp", ListAsync,
+            names => !names.Any(name => name.Contains("pod/demoapp", StringComparison.Ordinal)));
+    }
+
+    public Task AssertNothingLeftAsync() => Until.SeenAsync(
+        "the same objects as before the installation",
+        async () => await ListAsync() is var now ? string.Join(", ", now.Except(before).Concat(before.Except(now))) : "",
+        difference => difference.Length == 0);
 
     /// <param name="lab">Runs the database shopdb, at addresses of this machine.</param>
     public async Task InstallAsync(DemoProgram lab)
     {
-        await RunAsync($"cp -R '{Path.Combine(Repository.Root, "k8s")}' .");
         foreach (var overlay in (string[])["two-clusters", "remote-account"])
         {
             await File.AppendAllTextAsync(PathOf($"k8s/overlays/{overlay}/kustomization.yaml"), Assert.Single(blocks["yaml"]), Ct);
@@ -56,7 +84,7 @@ internal sealed partial class Installation(ControlPlanes clusters)
     public Task RemoveAsync() => RunAsync(WithFaults(blocks["sh"].Last()));
 
     /// <summary>Starts the program as a kubelet would start the Deployment's pod: with its settings, Secrets and ServiceAccount.</summary>
-    public async Task<DemoProgram> StartPodAsync()
+    public async Task<DemoProgram> StartPodAsync(params IEnumerable<string> overrides)
     {
         var objects = JsonNode.Parse(await clusters.KubectlAsync(Home, "get deployments,configmaps,secrets -o json"))!["items"]!.AsArray();
         var pod = Find("Deployment", "demoapp")["spec"]!["template"]!["spec"]!;
@@ -83,6 +111,7 @@ internal sealed partial class Installation(ControlPlanes clusters)
             [
                 .. fromConfigMap.Concat(fromSecrets).Select(one => $"--{one.Key.Replace("__", ":", StringComparison.Ordinal)}={one.Value}"),
                 $"--Clusters:0:Kubeconfig={PathOf("pod.kubeconfig")}", $"--Clusters:1:Kubeconfig={PathOf("mounted.kubeconfig")}",
+                .. overrides,
             ]);
 
         JsonNode Find(string kind, string name) => objects.Single(one => $"{one!["kind"]}/{one["metadata"]!["name"]}" == $"{kind}/{name}")!;
@@ -99,7 +128,22 @@ internal sealed partial class Installation(ControlPlanes clusters)
     [GeneratedRegex(@"k8s/overlays/[\w-]+")]
     private static partial Regex Overlay();
 
-    private async Task RunAsync(string script) => (await Tool.RunAsync(
+    /// <summary>The lab does not print its federated ports. With a fixed port they follow from it: each is one higher.</summary>
+    private static int FreeLabPort() => Enumerable.Range(Random.Shared.Next(12_000, 13_500), 400).First(
+        port => ((int[])[port, port + 1, port + 1000, port + 1001]).All(FreePort.IsFree));
+
+    /// <summary>Lists the objects in both clusters. Of the Events it lists only DemoApp's, because Kubernetes writes its own.</summary>
+    private async Task<string[]> ListAsync() =>
+    [
+        .. (await Task.WhenAll(ControlPlanes.Names.Select(async cluster =>
+        {
+            var names = await clusters.KubectlAsync(cluster, $"get {Kinds} -o name")
+                + await clusters.KubectlAsync(cluster, "get events --field-selector source=demoapp -o name");
+            return names.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(name => $"{cluster} {name}");
+        }))).SelectMany(names => names),
+    ];
+
+    public async Task RunAsync(string script) => (await Tool.RunAsync(
         "bash", ["-euc", $"cd '{clusters.Folder}'\n{script}"], Until.Timeout * 2,
         new Dictionary<string, string>(clusters.Environment) { ["PASSCODE"] = DemoProgram.Passcode })).Succeeded();
 

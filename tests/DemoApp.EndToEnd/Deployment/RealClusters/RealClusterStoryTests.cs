@@ -13,9 +13,6 @@ namespace DemoApp.EndToEnd.Deployment.RealClusters;
 [StartsEarly]
 public sealed class RealClusterStoryTests
 {
-    private const string Kinds = "configmaps,leases,secrets,services,endpoints,deployments,replicasets,pods,roles,rolebindings,"
-        + "serviceaccounts,networkpolicies,poddisruptionbudgets";
-
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -49,10 +46,6 @@ public sealed class RealClusterStoryTests
         }
     }
 
-    /// <summary>The lab does not print its federated ports. With a fixed port they follow from it: each is one higher.</summary>
-    private static int FreeLabPort() => Enumerable.Range(Random.Shared.Next(12_000, 13_500), 400).First(
-        port => ((int[])[port, port + 1, port + 1000, port + 1001]).All(FreePort.IsFree));
-
     /// <summary>Plays the story with nothing but two contexts, 100 ms away from both API servers.</summary>
     private static async Task RehearseFromALaptopAsync(ControlPlanes clusters)
     {
@@ -78,19 +71,9 @@ public sealed class RealClusterStoryTests
     {
         using var clusters = new ControlPlanes();
         await clusters.StartAsync();
-        await using var lab = await DemoProgram.StartAsync(
-            "0.05", $"--Lab:Kubeconfig={clusters.Kubeconfig}", "--Lab:DatabaseName=shopdb",
-            $"--Lab:TestdbPort={FreeLabPort()}");
-        foreach (var cluster in ControlPlanes.Names)
-        {
-            // A real cluster does not have the lab's stand-ins for DemoApp.
-            await clusters.KubectlAsync(cluster, "delete deployment/demoapp configmap/demoapp-route");
-        }
-        var before = await Until.SeenAsync(
-            "clusters without DemoApp", () => ListAsync(clusters),
-            names => !names.Any(name => name.Contains("pod/demoapp", StringComparison.Ordinal)));
-
-        var installation = new Installation(clusters);
+        var installation = new Installation(clusters, "hosting.md");
+        await using var lab = await installation.StartLabAsync("shopdb");
+        await installation.PrepareAsync();
         await installation.InstallAsync(lab);
         await using (var demo = await installation.StartPodAsync())
         {
@@ -105,10 +88,7 @@ public sealed class RealClusterStoryTests
             await afterwards(clusters);
         }
         await installation.RemoveAsync();
-        await Until.SeenAsync(
-            "the same objects as before the installation",
-            async () => await ListAsync(clusters) is var now ? string.Join(", ", now.Except(before).Concat(before.Except(now))) : "",
-            difference => difference.Length == 0);
+        await installation.AssertNothingLeftAsync();
     }
 
     private static async Task SignInAsync(DemoProgram demo)
@@ -188,15 +168,4 @@ public sealed class RealClusterStoryTests
             Assert.Equal("", await clusters.KubectlAsync(cluster, "get networkchaos -o name"));
         }
     }
-
-    /// <summary>Lists the objects in both clusters. Of the Events it lists only DemoApp's, because Kubernetes writes its own.</summary>
-    private static async Task<string[]> ListAsync(ControlPlanes clusters) =>
-    [
-        .. (await Task.WhenAll(ControlPlanes.Names.Select(async cluster =>
-        {
-            var names = await clusters.KubectlAsync(cluster, $"get {Kinds} -o name")
-                + await clusters.KubectlAsync(cluster, "get events --field-selector source=demoapp -o name");
-            return names.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(name => $"{cluster} {name}");
-        }))).SelectMany(names => names),
-    ];
 }
