@@ -18,7 +18,7 @@ test("A story told by kubectl alone is captioned from observations", () => {
     "Break: a lost all 3 Redis pods. The shop fails with 500.",
     "Watch: Now that the pods in a are back, the database waits for a repair. The shop times out with 504.",
     "Fail over: testdb-federated now reaches the other clusters, but the shop in a does not use it yet.",
-    "Fail over: The database in a is out, but its shop works: testdb-federated sends the requests to b.",
+    "Fail over: The database in a is out, but its shop works: a federated Service sends the requests to b.",
     "Repair: The database in a was repaired and is serving again.",
   ]);
   assert.match(caption(record("story"), 95), /^Healthy: Every page view/);

@@ -66,6 +66,9 @@ internal sealed record ClusterSnapshot(
     /// <summary>The Service's pods that were deleted, and still serve.</summary>
     public ImmutableArray<PodPort> TerminatingPods { get; init; } = [];
 
+    /// <inheritdoc cref="FederatedStatus.FindProduct"/>
+    public FederationProduct? FederatedBy { get; init; }
+
     /// <summary>The port of the Service testdb-federated, if it exists.</summary>
     public int? FederatedPort { get; init; }
 

@@ -29,6 +29,7 @@ internal static class SnapshotBuilder
             TerminatingPods = [.. endpoints.Where(endpoint => endpoint.ServesWhileTerminating).SelectMany(ToPodPort)],
             OtherRecs = tables.OtherRecs,
             Federated = FederatedStatus.EndpointsOf(config, tables),
+            FederatedBy = FederatedStatus.FindProduct(config, tables),
             FederatedPort = tables.Federated.Objects.FirstOrDefault()?.Spec?.Ports?.FirstOrDefault()?.Port,
             IsFederatedByOthers = FederatedStatus.IsOfOthers(tables),
             OwnsFederatedService = FederatedStatus.IsOwn(tables),

@@ -115,7 +115,7 @@ internal sealed class ChromiumPages(DemoProgram program, Axe axe, Witness witnes
         await CheckAsync(console, "console, repaired");
         foreach (var (detail, content) in new[]
         {
-            ("kubectl", ".federated"), ("Charts", ".plots"), ("Apps", ".applications"), ("Routes", ".waits"),
+            ("kubectl", ".cluster .federated"), ("Charts", ".plots"), ("Apps", ".applications"), ("Routes", ".waits"),
             ("Events", ".timeline"),
         })
         {

@@ -43,6 +43,8 @@ public sealed class ConsoleLayoutTests
         await CheckFailPageAsync("504");
         await Expect(filled).ToBeFocusedAsync();
         await filled.ClickAsync();
+        await Expect(console.Locator("#tables li:visible")).ToContainTextAsync(["local", "remote"]);
+        await Expect(console.Locator("#caption")).ToContainTextAsync("Calico's federated Service has the endpoints of both clusters");
         await CheckAsync("Fail over", "Repair demo-clustera");
         await filled.ClickAsync();
         await Expect(console.Locator(".guide-ending")).ToContainTextAsync("shop downtime");

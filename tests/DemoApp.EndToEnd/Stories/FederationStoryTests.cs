@@ -68,6 +68,7 @@ public sealed class FederationStoryTests
         await Until.SeenAsync("the outage", () => program.StatusAsync("/"), status => status != 200);
         await program.DoAsync("""{"kind":"federate","clusters":["demo-clustera"]}""");
         await program.StatusBecomesAsync("/", 200);
+        Assert.Equal(product == "mcs" ? "MultiClusterServices" : name.Split(' ')[0], $"{(await program.ClusterAsync())["federatedBy"]}");
         await program.DoAsync(Requests.Reset);
         foreach (var gone in new[] { made, "service/testdb-federated" }.Distinct())
         {

@@ -728,6 +728,7 @@ export interface components {
         CartAnswer: {
             lines: components["schemas"]["CartLineAnswer"][];
             quantity: number;
+            request?: components["schemas"]["RequestFacts"] | null;
             total: number;
         };
         CartLineAnswer: {
@@ -820,6 +821,7 @@ export interface components {
             faultKinds: components["schemas"]["FaultKindView"][];
             faults: components["schemas"]["FaultView"][];
             federated?: components["schemas"]["EndpointView"][] | null;
+            federatedBy?: (string & components["schemas"]["FederationProduct"]) | null;
             health: components["schemas"]["Health"];
             home: boolean;
             kubectl: string;
@@ -917,6 +919,7 @@ export interface components {
         EndpointView: {
             address: string;
             detail?: string | null;
+            isLocal?: boolean | null;
             latencyMs?: number | null;
             ready: boolean;
             status: components["schemas"]["TestdbStatus"];
@@ -957,6 +960,7 @@ export interface components {
             since?: string | null;
             stillServing?: boolean;
         };
+        FederationProduct: "Calico" | "MultiClusterServices" | "Linkerd" | "Cilium";
         Finding: {
             by?: string | null;
             cause?: string | null;
@@ -1261,6 +1265,8 @@ export interface components {
             screen: components["schemas"]["Screen"];
         };
         OutageWait: {
+            readonly got: string;
+            late?: number | null;
             p50Ms: number;
             requests: number;
             served: number;
@@ -1269,6 +1275,7 @@ export interface components {
         OutageWaits: {
             defaults: components["schemas"]["OutageWait"];
             failover?: components["schemas"]["OutageWait"] | null;
+            readonly rows: components["schemas"]["WaitRow"][];
             shop: components["schemas"]["OutageWait"];
             since: string;
             site: string;
@@ -1452,6 +1459,7 @@ export interface components {
             cart: components["schemas"]["CartAnswer"];
             orders: components["schemas"]["Order"][];
             readonly products: components["schemas"]["ProductAnswer"][];
+            request: components["schemas"]["RequestFacts"];
             route: string;
             servedBy: components["schemas"]["ServedBy"];
             site: string;
@@ -1705,6 +1713,10 @@ export interface components {
             sites: components["schemas"]["SiteVisitsAnswer"][];
             total: number;
         };
+        WaitRow: {
+            client: string;
+            result: components["schemas"]["OutageWait"];
+        };
         WriteCounts: {
             acknowledged: number;
             readonly here: number;
@@ -1726,6 +1738,7 @@ export interface components {
             lost: number;
             notHere: number;
             total?: number | null;
+            uncounted?: number | null;
         };
     };
     responses: never;

@@ -3,6 +3,7 @@
 import { TITLES } from "./acts.js";
 import { connectionNews } from "./connection-caption.js";
 import { serversOf } from "./diagram/model.js";
+import { describeFailover } from "./failover-words.js";
 import { latency, listOf } from "./format.js";
 import { repairOf } from "./incidents.js";
 import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageState } from "./words.js";
@@ -82,8 +83,7 @@ function outage(cluster, clusters, phase, isHidden) {
   if (!isFailing(clusterState(cluster))) return { text: `The database in ${name} is serving, but ${service} does not reach it.${effect}` };
   if (phase === "Repairing") return { headline: HEADLINES.repair, text: `rladmin is recovering the database in ${name}.` };
   if (phase === "FailingOver" && isFailedOver) {
-    const router = service === GROUP ? "the Redis client" : service;
-    const text = `The database in ${name} is out, but its shop works: ${router} sends the requests to ${target}.`;
+    const text = `The database in ${name} is out, but its shop works: ${describeFailover(cluster, target, clusters.length)}.`;
     return { headline: HEADLINES.failover, text };
   }
   if (phase === "FailingOver" && service === OWN && cluster.federated?.some(({ ready, status }) => ready && status === "Serving")) {

@@ -76,6 +76,9 @@ internal enum TalkSetup
     SeveralClusters,
     WhileItRefuses,
     WhileItIsSilent,
+    WithCalico,
+    WithAnotherFederation,
+    OnTheRouteGroup,
 }
 
 internal sealed record AudienceQuestion(string Question, string Answer);

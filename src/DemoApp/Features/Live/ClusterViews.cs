@@ -80,6 +80,7 @@ internal sealed class ClusterViews(
             RouteOf(cluster.Name), FederatedOf(cluster, world), diagnosis)
         {
             Stale = cluster.Stale,
+            FederatedBy = cluster.FederatedBy,
             Kubernetes = cluster.HasKubernetes,
             Next = new Guide(cluster, world, operations.Stop).Next(outage),
             FailPage = FailPages.Describe(diagnosis, operations.Current, story.IsOn),
@@ -93,9 +94,11 @@ internal sealed class ClusterViews(
         };
     }
 
-    private ImmutableArray<EndpointView>? FederatedOf(ClusterSnapshot cluster, ObservedState world) => cluster.Federated is { } endpoints
-        ? [.. endpoints.Select(endpoint => EndpointView.Of(endpoint, probes.Current, world.Clusters, site => world.Health(site)!))]
-        : null;
+    private ImmutableArray<EndpointView>? FederatedOf(ClusterSnapshot cluster, ObservedState world) =>
+        cluster.Federated?.Select(endpoint => EndpointView.Of(endpoint, probes.Current, world.Clusters, site => world.Health(site)!) with
+        {
+            IsLocal = EndpointView.IsIn(cluster, endpoint, world.Clusters),
+        }).ToImmutableArray();
 
     /// <summary>
     /// kubectl prints restarts as <c>2 (5m ago)</c>: the number is the first word. The age in the table is that of the pod's last change.

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Federation;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 
@@ -14,6 +15,20 @@ namespace DemoApp.Features.Live;
 /// <param name="Detail">One sentence for people; null while it answers and was asked itself.</param>
 internal sealed record EndpointView(string Address, string? Target, bool Ready, TestdbStatus Status, double? LatencyMs, string? Detail)
 {
+    /// <summary>Whether it is in the Service's own cluster. Null if that is not known.</summary>
+    public bool? IsLocal { get; init; }
+
+    /// <summary>Calico puts a remote pod's cluster before its name. Otherwise only an address that one side alone has tells.</summary>
+    public static bool? IsIn(ClusterSnapshot cluster, EndpointSnapshot endpoint, ImmutableArray<ClusterSnapshot> clusters)
+    {
+        if (cluster.FederatedBy == FederationProduct.Calico && endpoint.Target is { } pod)
+        {
+            return !pod.Contains('/', StringComparison.Ordinal);
+        }
+        var sides = clusters.Where(other => other.Endpoints.Contains(endpoint.Address)).Select(other => other.Name == cluster.Name);
+        return sides.Distinct().ToArray() is [var isLocal] ? isLocal : null;
+    }
+
     /// <summary>
     /// What was seen of an endpoint: by itself where it can be reached, otherwise by the service of the one cluster that has no other
     /// endpoint behind it, since a PING of that service is a PING of this endpoint.

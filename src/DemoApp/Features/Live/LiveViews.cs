@@ -5,6 +5,7 @@ using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Guidance;
 using DemoApp.Kubernetes;
+using DemoApp.Kubernetes.Federation;
 using DemoApp.Platform.Errors;
 using DemoApp.Redis;
 
@@ -34,6 +35,9 @@ internal sealed record ClusterView(
 
     /// <summary>False for a plain Redis without Kubernetes. It has no API server, no rec, no pods and no operations.</summary>
     public bool Kubernetes { get; init; } = true;
+
+    /// <summary>The product behind its federated service. Null without one, or if the Service does not tell.</summary>
+    public FederationProduct? FederatedBy { get; init; }
 
     /// <summary>The resources that cannot be read although the API server answers. Their objects are the last ones seen.</summary>
     public ImmutableArray<StaleResource> Stale { get; init; } = [];

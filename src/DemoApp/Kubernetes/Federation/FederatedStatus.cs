@@ -15,7 +15,7 @@ internal static class FederatedStatus
     /// <returns>Null if testdb is not federated here. The list is also empty if the product does not publish its endpoints.</returns>
     public static ImmutableArray<EndpointSnapshot>? EndpointsOf(ClusterConfig config, ClusterTables tables)
     {
-        if (ServiceEndpoints.Find(ClusterConfig.Federated, tables.Slices, tables.Endpoints) is { } listed)
+        if (FindListed(tables) is { } listed)
         {
             return listed;
         }
@@ -27,6 +27,17 @@ internal static class FederatedStatus
         return FindService(tables) is { } service && !FederatedService.IsCalicos(service) ? [] : null;
     }
 
+    /// <summary>Several products can be installed, so this reads the objects that federate testdb now.</summary>
+    public static FederationProduct? FindProduct(ClusterConfig config, ClusterTables tables) => FindService(tables) switch
+    {
+        { } service when ManagedByLabel.IsMirrored(service) => FederationProduct.Linkerd,
+        { } service when IsGlobal(service) => FederationProduct.Cilium,
+        // Without Calico, a Service from its manifest never gets endpoints.
+        { } service when FederatedService.IsCalicos(service) && FindListed(tables) is not null => FederationProduct.Calico,
+        _ when tables.Imports.Rows.ContainsKey(config.Service) => FederationProduct.MultiClusterServices,
+        _ => null,
+    };
+
     public static bool IsOwn(ClusterTables tables) => FindService(tables) is { } service && ManagedByLabel.IsOn(service);
 
     /// <summary>Returns whether the Service was created by someone other than DemoApp or a product acting for it.</summary>
@@ -36,7 +47,7 @@ internal static class FederatedStatus
     /// <summary>Returns whether the service has remote endpoints that only the product knows and Kubernetes does not list.</summary>
     public static bool IsMeshed(ClusterConfig config, ClusterTables tables) =>
         FindService(tables) is { } service
-            ? ManagedByLabel.IsMirrored(service) || service.Annotations?.Contains(new(Global, "true")) == true
+            ? ManagedByLabel.IsMirrored(service) || IsGlobal(service)
             : tables.Imports.Rows.ContainsKey(config.Service)
                 && ServiceEndpoints.FromSlices(ImportLabel, config.Service, tables.Slices).IsEmpty;
 
@@ -63,4 +74,9 @@ internal static class FederatedStatus
     public static V1ObjectMeta? FindService(ClusterTables tables) =>
         tables.Federated.Objects.FirstOrDefault()?.Metadata
         ?? tables.Mirrors.Objects.Select(service => service.Metadata).FirstOrDefault(ManagedByLabel.IsMirrored);
+
+    private static ImmutableArray<EndpointSnapshot>? FindListed(ClusterTables tables) =>
+        ServiceEndpoints.Find(ClusterConfig.Federated, tables.Slices, tables.Endpoints);
+
+    private static bool IsGlobal(V1ObjectMeta service) => service.Annotations?.Contains(new(Global, "true")) == true;
 }

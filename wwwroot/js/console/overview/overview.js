@@ -3,6 +3,8 @@
 import { createBands } from "../../shared/bands.js";
 import { createDiagram } from "../../shared/diagram.js";
 import { createLessonResult } from "../../shared/lesson-result.js";
+import { GROUP } from "../../shared/words.js";
+import { createFederatedList } from "../common/federated-list.js";
 import { createKubectlTables } from "../common/kubectl-tables.js";
 import { createClusterActions } from "./cluster-actions.js";
 
@@ -16,7 +18,9 @@ export function createOverview(hosts, onAction) {
   const actions = createClusterActions(onAction), diagram = createDiagram(hosts.diagram, actions.align);
   const showTables = createKubectlTables(hosts.tables, { owner: "the outage's cluster", onlyDatabase: true });
   const bands = createBands(hosts.bands, { marksSteps: true }), showLessonResult = createLessonResult(hosts.lesson);
+  const federated = createFederatedList();
   hosts.diagram.append(actions.element);
+  hosts.tables.append(federated.element);
 
   return {
     /**
@@ -29,6 +33,8 @@ export function createOverview(hosts, onAction) {
       hosts.diagram.removeAttribute("aria-busy");
       showLessonResult(lesson);
       if (cluster) showTables(cluster, since, lost);
+      const showsEndpoints = feed.outage.phase === "FailingOver" && cluster?.route.service !== GROUP && !feed.hiddenMode;
+      federated.show(showsEndpoints ? cluster?.federated : null);
       actions.show(feed, hasButtons);
       diagram.update(feed, now, { stale: lost, visits: lesson?.visits, desk: { hasButtons } });
       if (report !== null) bands.showRun(report, feed.outage.ending?.cluster ?? "");

@@ -2,6 +2,7 @@
 // Selects the rows of the speaker notes that belong to a state of the talk. Pure.
 
 /** @import { Story } from "../../../../tests/checks/types/api.js" */
+/** @import { Mechanism } from "../../shared/failover-words.js" */
 /** @typedef {{ act: string, sees: string, say: { text: string, when: string }[] }} Cue */
 /** @typedef {{ id: string, playing: string, result: string }} LessonCue */
 /** @typedef {{ cues: Cue[], lessons: LessonCue[], questions: { question: string, answer: string }[] }} Notes */
@@ -21,14 +22,16 @@ export function cueOf(cues, act, operation) {
 /**
  * Returns those lines of a cue that fit the setup.
  * @param {Cue} cue
- * @param {{ hasPhones: boolean, clusters: number, refuses?: boolean }} setup `refuses` is about the broken database.
+ * @param {{ hasPhones: boolean, clusters: number, refuses?: boolean, mechanism?: Mechanism | null }} setup
+ *   `refuses` and `mechanism` are about the broken cluster.
  */
-export function linesOf(cue, { hasPhones, clusters, refuses }) {
+export function linesOf(cue, { hasPhones, clusters, refuses, mechanism }) {
   const fitting = [
     "Any", hasPhones ? "WithPhones" : "WithoutPhones", clusters === 1 ? "OneCluster" : "SeveralClusters",
-    refuses ? "WhileItRefuses" : "WhileItIsSilent",
+    refuses ? "WhileItRefuses" : "WhileItIsSilent", mechanism?.when,
   ];
-  return cue.say.filter(({ when }) => fitting.includes(when)).map(({ text }) => text.replace("{clusters}", String(clusters)));
+  return cue.say.filter(({ when }) => fitting.includes(when))
+    .map(({ text }) => text.replace("{clusters}", String(clusters)).replace("{federation}", mechanism?.name ?? ""));
 }
 
 /**

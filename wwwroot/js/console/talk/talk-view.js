@@ -3,6 +3,7 @@
 import { TITLES } from "../../shared/acts.js";
 import { cancelOperation, getInvitation, tellStory } from "../../shared/api.js";
 import { el, keyed, mark, setNotice, setSentence, setText } from "../../shared/dom.js";
+import { mechanismOf } from "../../shared/failover-words.js";
 import { rooted } from "../../shared/root.js";
 import { actPosition, clickerWord, currentAct, forwardCommand, isTold, nextLine } from "../../shared/story.js";
 import { clusterState } from "../../shared/words.js";
@@ -84,8 +85,9 @@ export function createTalkView({ notes, onSignedOut }) {
       if (operation === null || !isTold(operation)) return;
       story = operation;
       shownAt = now;
-      const refuses = clusters.some((cluster) => cluster.name === story.story.cluster && clusterState(cluster) === "Down");
-      const name = currentAct(story), setup = { hasPhones, clusters: clusters.length, refuses };
+      const broken = clusters.find((cluster) => cluster.name === story.story.cluster);
+      const refuses = broken !== undefined && clusterState(broken) === "Down";
+      const name = currentAct(story), setup = { hasPhones, clusters: clusters.length, refuses, mechanism: mechanismOf(broken) };
       setText(act, TITLES[name]);
       setText(position, `, ${actPosition(name, story)}`);
       clock.show(story, now);

@@ -1,7 +1,7 @@
 // @ts-check
 // Shows each cluster as kubectl prints it: rec, pods, endpoints and route.
-import { el, keyed, mark, setState, setText } from "../../shared/dom.js";
-import { latency } from "../../shared/format.js";
+import { el, keyed, mark, setText } from "../../shared/dom.js";
+import { createFederatedList } from "../common/federated-list.js";
 import { createKubectlTables } from "../common/kubectl-tables.js";
 
 /** @import { Cluster, Feed, Since } from "../../../../tests/checks/types/api.js" */
@@ -27,10 +27,10 @@ export function createKubectlView(host) {
 function createColumn(name) {
   const id = `cluster-${name}`;
   const terminal = el("div.terminal"), showTables = createKubectlTables(terminal, { owner: name, onlyDatabase: false });
-  const endpoints = el("p.endpoints"), probe = el("p.soft.small"), federated = el("ul.federated", { hidden: true });
+  const endpoints = el("p.endpoints"), probe = el("p.soft.small"), federated = createFederatedList();
   const route = el("code.route-service.whole");
   const element = el("article.cluster", { "aria-labelledby": id }, el("h2", { id }, name), terminal,
-    el("section.block", {}, el("h3", {}, "testdb endpoints"), endpoints, probe, federated),
+    el("section.block", {}, el("h3", {}, "testdb endpoints"), endpoints, probe, federated.element),
     el("section.block", {}, el("h3", {}, "route"), el("p.small", {}, "The shop connects via ", route)));
 
   /** @param {Cluster} cluster @param {Since} since @param {boolean} lost */
@@ -39,31 +39,9 @@ function createColumn(name) {
     if (setText(endpoints, cluster.database?.endpoints.join("\n") || "<none>")) mark(endpoints);
     probe.hidden = !cluster.database?.detail;
     setText(probe, `Last probe: ${cluster.database?.detail}`);
-    showFederated(federated, cluster);
+    federated.show(cluster.federated);
     if (setText(route, cluster.route?.service)) mark(route);
   }
 
   return { element, show };
-}
-
-/** Lists the endpoints of testdb-federated. Kubernetes keeps sending connections to one that is ready but silent. */
-function showFederated(/** @type {HTMLElement} */ list, /** @type {Cluster} */ cluster) {
-  const all = cluster.federated ?? [];
-  list.hidden = !cluster.federated;
-  const [head, ...rows] = keyed(list, ["", ...all.map(({ address }) => address)], (key) => (key === ""
-    ? el("li.soft", {}, el("code", {}, "testdb-federated"), el("span"))
-    : el("li", {}, el("code", { title: key }), el("span.state"), el("span.soft"))));
-  setText(head.node.lastChild, federatedNote(all));
-  rows.forEach(({ node }, i) => {
-    const endpoint = all[i], [name, state, detail] = node.children;
-    setText(name, endpoint.target ?? endpoint.address);
-    if (setState(state, endpoint.status)) mark(state);
-    setText(detail, endpoint.status === "Serving" ? latency(endpoint.latencyMs) : endpoint.detail);
-  });
-}
-
-/** @param {NonNullable<Cluster["federated"]>} endpoints */
-function federatedNote(endpoints) {
-  if (endpoints.length === 0) return "has no endpoints yet";
-  return endpoints.some(({ status }) => status !== "Serving") ? "includes an endpoint that does not respond" : "";
 }
