@@ -6,30 +6,36 @@ namespace DemoApp.Bench;
 /// <summary>Writes results into BENCHMARKS.md. Only the table's rows and the line about the machine are generated.</summary>
 internal static class BenchmarksFile
 {
-    private const string MachinePrefix = "Last run: ";
+    private const string MachinePrefix = "Last full run: ";
 
-    /// <summary>Replaces the rows of a measurement. If it failed, <paramref name="figures"/> is null and its rows say so.</summary>
+    private static readonly string Page = Path.Combine(Repository.Root, "BENCHMARKS.md");
+
+    /// <summary>Rewrites each row of a measurement where it stands. If it failed, <paramref name="figures"/> is null.</summary>
     public static void Update(string name, Figure[]? figures)
     {
-        var path = Path.Combine(Repository.Root, "BENCHMARKS.md");
         var command = $"`./bench.sh {name}`";
-        List<string> lines = [.. File.ReadLines(path)];
-        var first = lines.FindIndex(IsOwnRow);
-        if (first < 0)
-        {
-            throw new InvalidOperationException($"The table in BENCHMARKS.md has no row with {command}.");
-        }
+        var lines = File.ReadAllLines(Page);
         figures ??=
         [
-            .. lines.Where(IsOwnRow).Select(row => row.Split('|', StringSplitOptions.TrimEntries))
+            .. lines.Where(line => line.EndsWith($"| {command} |", StringComparison.Ordinal))
+                .Select(row => row.Split('|', StringSplitOptions.TrimEntries))
                 .Select(cells => new Figure(cells[1], "the measurement failed", cells[3], IsMet: false)),
         ];
-        lines.RemoveAll(IsOwnRow);
-        lines.InsertRange(first, figures.Select(f => $"| {f.Name} | {f.Value}{(f.IsMet ? "" : " **not met**")} | {f.Limit} | {command} |"));
-        File.WriteAllLines(path, lines.Select(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal) ? Machine() : line));
-
-        bool IsOwnRow(string line) => line.EndsWith($"| {command} |", StringComparison.Ordinal);
+        foreach (var figure in figures)
+        {
+            var row = Array.FindIndex(lines, line => line.StartsWith($"| {figure.Name} |", StringComparison.Ordinal));
+            if (row < 0)
+            {
+                throw new InvalidOperationException($"Add a row for '{figure.Name}' to BENCHMARKS.md.");
+            }
+            lines[row] = $"| {figure.Name} | {figure.Value}{(figure.IsMet ? "" : " **not met**")} | {figure.Limit} | {command} |";
+        }
+        File.WriteAllLines(Page, lines);
     }
+
+    /// <summary>Only a run of all measurements changes the date, so that no row is older than it.</summary>
+    public static void NoteFullRun() => File.WriteAllLines(
+        Page, File.ReadAllLines(Page).Select(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal) ? Machine() : line));
 
     private static string Machine()
     {

@@ -10,10 +10,6 @@ internal sealed record Figure(string Name, string Value, string Limit, bool IsMe
     public static Figure AtMost(string name, double value, double limit, string unit = "", string note = "") =>
         new(name, Format(value, unit, note), limit == 0 ? "0" : $"≤ {Format(limit, unit)}", value <= limit);
 
-    /// <summary>The value is rounded down, so that a near miss does not look like its limit.</summary>
-    public static Figure AtLeast(string name, double value, double limit, string unit, string note) =>
-        new(name, Format(Math.Floor(value * 100) / 100, unit, note), $"≥ {Format(limit, unit)}", value >= limit);
-
     /// <summary>Rounds for display. An infinite time stands for a request that got no answer.</summary>
     public static string Format(double value, string unit, string note = "")
     {

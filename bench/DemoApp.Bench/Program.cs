@@ -8,6 +8,7 @@ var measurements = new OrderedDictionary<string, Func<CancellationToken, Task<Fi
     ["return"] = ReturnTime.MeasureAsync,
     ["outage"] = OutageLatency.MeasureAsync,
     ["survival"] = WriteSurvival.MeasureAsync,
+    ["room"] = RoomLatency.MeasureAsync,
     ["page"] = PageThroughput.MeasureAsync,
     ["phone"] = PhoneLoadTime.MeasureAsync,
     ["live"] = LiveLatency.MeasureAsync,
@@ -57,5 +58,9 @@ foreach (var name in args.Length > 0 ? args : [.. measurements.Keys])
     {
         BenchmarksFile.Update(name, figures);
     }
+}
+if (args.Length == 0 && !Runs.Quick)
+{
+    BenchmarksFile.NoteFullRun();
 }
 return allMet ? 0 : 1;

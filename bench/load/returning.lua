@@ -15,7 +15,7 @@ function init(args)
       local form = string.format("action=set&product=%s&quantity=%d", product, 1 + (attendee + n) % 99)
       local headers = { ["Cookie"] = cookie, ["Content-Type"] = "application/x-www-form-urlencoded" }
       requests[#requests + 1] = wrk.format("POST", post, headers, form)
-      requests[#requests + 1] = wrk.format("GET", "/", { ["Cookie"] = cookie })
+      requests[#requests + 1] = wrk.format("GET", "/", { ["Cookie"] = cookie, ["Accept-Encoding"] = "gzip, deflate" })
     end
   end
 end

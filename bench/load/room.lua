@@ -10,7 +10,7 @@ end
 function init()
   for attendee = 1, attendees do
     local cookie = string.format("cart=%024x%08x", number, attendee)
-    requests[attendee] = wrk.format("GET", "/", { ["Cookie"] = cookie, ["Accept-Encoding"] = "gzip, deflate, br" })
+    requests[attendee] = wrk.format("GET", "/", { ["Cookie"] = cookie, ["Accept-Encoding"] = "gzip, deflate" })
   end
 end
 

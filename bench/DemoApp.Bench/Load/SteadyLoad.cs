@@ -25,10 +25,14 @@ internal sealed class SteadyLoad(Uri shop) : IDisposable
     };
 
     /// <summary>Sends until the task completes, then waits for the requests in flight. Results are in sending order.</summary>
-    public async Task<Response[]> RunAsync(int perSecond, Func<int, HttpRequestMessage> request, Task until)
+    public Task<Response[]> RunAsync(int perSecond, Func<int, HttpRequestMessage> request, Task until) =>
+        ScheduleAsync(perSecond, (number, due) => SendAsync(request(number), due), until);
+
+    /// <param name="send">Gets its number, and the Stopwatch timestamp at which it was due.</param>
+    public static async Task<T[]> ScheduleAsync<T>(int perSecond, Func<int, long, Task<T>> send, Task until)
     {
         var started = Stopwatch.GetTimestamp();
-        List<Task<Response>> sent = [];
+        List<Task<T>> sent = [];
         while (!until.IsCompleted)
         {
             var due = started + (sent.Count * Stopwatch.Frequency / perSecond);
@@ -37,7 +41,7 @@ internal sealed class SteadyLoad(Uri shop) : IDisposable
                 await Runs.WaitAsync(0.001, CancellationToken.None);
                 continue;
             }
-            sent.Add(SendAsync(request(sent.Count), due));
+            sent.Add(send(sent.Count, due));
         }
         await until;
         return await Task.WhenAll(sent);

@@ -3,45 +3,36 @@ using System.Net.Sockets;
 
 namespace DemoApp.Bench.Proxies;
 
-/// <summary>
-/// Holds each read from a client for 1 ms, as the network to a database does. Loopback would hide the cost of a round trip.
-/// </summary>
+/// <summary>Adds a round trip to each request, as the network to another region does.</summary>
 internal sealed class DelayProxy : IDisposable
 {
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
 
-    public DelayProxy(int serverPort)
+    public DelayProxy(int serverPort, TimeSpan roundTrip)
     {
         listener.Start();
-        _ = AcceptAsync(serverPort);
+        _ = AcceptAsync(serverPort, roundTrip);
     }
 
     public int Port => ((IPEndPoint)listener.LocalEndpoint).Port;
 
     public void Dispose() => listener.Dispose();
 
-    private async Task AcceptAsync(int serverPort)
+    private async Task AcceptAsync(int serverPort, TimeSpan roundTrip)
     {
         while (true)
         {
-            var client = await listener.AcceptTcpClientAsync();
-            _ = Task.Factory.StartNew(() => Forward(client, serverPort), TaskCreationOptions.LongRunning);
+            _ = ForwardAsync(await listener.AcceptTcpClientAsync(), serverPort, roundTrip);
         }
     }
 
-    private static void Forward(TcpClient accepted, int serverPort)
+    private static async Task ForwardAsync(TcpClient accepted, int serverPort, TimeSpan roundTrip)
     {
         using var client = accepted;
         using var server = new TcpClient("127.0.0.1", serverPort);
         client.NoDelay = server.NoDelay = true;
-        _ = server.GetStream().CopyToAsync(client.GetStream());
-        var buffer = new byte[256 * 1024];
-        while (client.GetStream().Read(buffer) is > 0 and var length)
-        {
-#pragma warning disable RS0030 // Timers are too coarse for one millisecond.
-            Thread.Sleep(1);
-#pragma warning restore RS0030
-            server.GetStream().Write(buffer, 0, length);
-        }
+        await Task.WhenAny(
+            DelayedCopy.RunAsync(client.GetStream(), server.GetStream(), _ => TimeProvider.System.GetUtcNow() + roundTrip),
+            server.GetStream().CopyToAsync(client.GetStream()));
     }
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Threading.Channels;
 
 namespace DemoApp.Bench.Proxies;
 
@@ -32,29 +31,6 @@ internal sealed class SlowNetwork : IDisposable
 
     public void Dispose() => listener.Dispose();
 
-    /// <param name="arrival">Returns when the bytes reach the other side.</param>
-    private static async Task CopyAsync(Stream from, Stream to, Func<byte[], DateTimeOffset> arrival)
-    {
-        var underway = Channel.CreateUnbounded<(byte[] Bytes, DateTimeOffset At)>();
-        _ = ReadAsync().ContinueWith(_ => underway.Writer.Complete(), TaskScheduler.Default);
-        await foreach (var (bytes, at) in underway.Reader.ReadAllAsync())
-        {
-            var now = Time.GetUtcNow();
-            await Task.Delay(Later(at, now) - now, Time);
-            await to.WriteAsync(bytes);
-        }
-
-        async Task ReadAsync()
-        {
-            var buffer = new byte[64 * 1024];
-            while (await from.ReadAsync(buffer) is > 0 and var length)
-            {
-                var bytes = buffer[..length];
-                underway.Writer.TryWrite((bytes, arrival(bytes)));
-            }
-        }
-    }
-
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 
     private async Task AcceptAsync(int serverPort)
@@ -72,7 +48,8 @@ internal sealed class SlowNetwork : IDisposable
         using var server = new TcpClient("127.0.0.1", serverPort);
         phone.NoDelay = server.NoDelay = true;
         await Task.WhenAny(
-            CopyAsync(phone.GetStream(), server.GetStream(), Upload), CopyAsync(server.GetStream(), phone.GetStream(), Download));
+            DelayedCopy.RunAsync(phone.GetStream(), server.GetStream(), Upload),
+            DelayedCopy.RunAsync(server.GetStream(), phone.GetStream(), Download));
 
         DateTimeOffset Upload(byte[] bytes)
         {

@@ -1,5 +1,6 @@
 // node server.js PORT REDIS_PORT
 const { randomBytes } = require('node:crypto');
+const compression = require('compression');
 const express = require('express');
 const cookieParser = require('cookie-parser');
 const { createClient } = require('redis');
@@ -14,6 +15,8 @@ redis.on('error', () => {});
 const app = express();
 app.set('views', `${__dirname}/views`);
 app.set('view engine', 'ejs');
+// The .NET shops use the fastest level too.
+app.use(compression({ level: 1 }));
 app.use(cookieParser());
 app.use(express.urlencoded({ extended: false }));
 
