@@ -6,16 +6,30 @@ namespace DemoApp.Testing;
 internal sealed class RecordingClock(TimeSpan maxDelay) : TimeProvider
 {
     private readonly Channel<TimeSpan> delays = Channel.CreateUnbounded<TimeSpan>();
+    private TimeSpan lastTimer;
 
     public override long GetTimestamp() => 0;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
+        lastTimer = dueTime;
         var isDelay = dueTime <= maxDelay && delays.Writer.TryWrite(dueTime);
         return System.CreateTimer(callback, state, isDelay ? TimeSpan.Zero : Timeout.InfiniteTimeSpan, period);
     }
 
     /// <summary>Waits for the next delays, and returns them in milliseconds.</summary>
-    public ValueTask<int[]> NextDelaysAsync(int count, CancellationToken ct) =>
-        delays.Reader.ReadAllAsync(ct).Take(count).Select(delay => (int)delay.TotalMilliseconds).ToArrayAsync(ct);
+    public Task<int[]> NextDelaysAsync(int count)
+    {
+        List<int> seen = [];
+        return Until.EndedAsync($"{count} delays of at most {maxDelay}", ReadAsync(), () => (seen, "and then a timer of", lastTimer));
+
+        async Task<int[]> ReadAsync()
+        {
+            while (seen.Count < count)
+            {
+                seen.Add((int)(await delays.Reader.ReadAsync()).TotalMilliseconds);
+            }
+            return [.. seen];
+        }
+    }
 }

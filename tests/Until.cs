@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Xunit;
+using Xunit.Sdk;
 
 namespace DemoApp.Testing;
 
@@ -34,6 +35,22 @@ internal static class Until
         [CallerArgumentExpression(nameof(holds))] string source = "") =>
         TrueAsync(what, () => Task.FromResult(holds()), seen, timeout, source);
 
+    /// <summary>Waits for a task without polling. A bare timeout would not say how far the task has come.</summary>
+    public static async Task<T> EndedAsync<T>(string what, Task<T> task, Func<object?> seen, TimeSpan? timeout = null)
+    {
+        try
+        {
+            return await task.WaitAsync(timeout ?? Timeout, TestContext.Current.CancellationToken);
+        }
+        catch (TimeoutException) when (!task.IsFaulted)
+        {
+            throw CreateFailure(what, timeout ?? Timeout, seen());
+        }
+    }
+
+    private static FailException CreateFailure(string what, TimeSpan timeout, object? seen) =>
+        FailException.ForFailure($"Not seen within {timeout.TotalSeconds:0} s: {what}. Last seen: {Format(seen)}");
+
     private static async Task<T> PollAsync<T>(
         string what, Func<Task<T>> observe, Func<T, bool> holds, Func<T, object?> describe, TimeSpan timeout)
     {
@@ -48,7 +65,7 @@ internal static class Until
             }
             if (clock.Elapsed > timeout)
             {
-                Assert.Fail($"Not seen within {timeout.TotalSeconds:0} s: {what}. Last seen: {Format(describe(last))}");
+                throw CreateFailure(what, timeout, describe(last));
             }
             // A poll by kubectl starts a process. Without a pause of the same length, the polls would take a whole core.
             var pause = TimeSpan.FromTicks(Math.Clamp((clock.Elapsed - before).Ticks, MinPause.Ticks, MaxPause.Ticks));

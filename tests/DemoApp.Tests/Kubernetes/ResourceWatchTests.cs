@@ -46,7 +46,7 @@ public sealed class ResourceWatchTests
         var watch = new ResourceWatch<PartialObject>(api, ResourceQuery.Pods, clock, NullLogger.Instance, (_, next) => status = next);
 
         var running = watch.RunAsync(stop.Token);
-        var delays = await clock.NextDelaysAsync(count, stop.Token);
+        var delays = await clock.NextDelaysAsync(count);
         await stop.CancelAsync();
         await running;
 

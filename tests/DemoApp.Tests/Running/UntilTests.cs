@@ -15,4 +15,13 @@ public sealed class UntilTests
 
         Assert.Equal("Not seen within 0 s: both shops. Last seen: (pages, [200, 504])", failure.Message);
     }
+
+    [Fact]
+    public async Task Task_ThatHangs_ShowsHowFarItCame()
+    {
+        var failure = await Assert.ThrowsAsync<FailException>(
+            () => Until.EndedAsync("a message", new TaskCompletionSource<int>().Task, () => (1, 2), TimeSpan.Zero));
+
+        Assert.Equal("Not seen within 0 s: a message. Last seen: (1, 2)", failure.Message);
+    }
 }

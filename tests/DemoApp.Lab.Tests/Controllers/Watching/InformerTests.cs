@@ -21,7 +21,7 @@ public sealed class InformerTests
         await informer.Synced.WaitAsync(stop.Token);
 
         await api.DisposeAsync();
-        var delays = await clock.NextDelaysAsync(8, stop.Token);
+        var delays = await clock.NextDelaysAsync(8);
         await stop.CancelAsync();
         await running;
 

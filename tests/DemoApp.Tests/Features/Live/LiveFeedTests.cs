@@ -195,17 +195,24 @@ public sealed class LiveFeedTests
 
     private sealed class Reading(IAsyncEnumerator<LiveMessage> messages) : IAsyncDisposable
     {
-        private Task<bool>? first = messages.MoveNextAsync().AsTask();
+        private readonly List<long> sequences = [];
+        private Task<bool>? next = messages.MoveNextAsync().AsTask();
 
         public LiveMessage Current => messages.Current;
 
         public async Task<bool> MoveNextAsync()
         {
-            var next = first ?? messages.MoveNextAsync().AsTask();
-            first = null;
-            return await next.WaitAsync(Until.Timeout, TestContext.Current.CancellationToken);
+            next ??= messages.MoveNextAsync().AsTask();
+            var hasMessage = await Until.EndedAsync("another message, or the feed's end", next, () => ("sequences", sequences));
+            next = null;
+            if (hasMessage)
+            {
+                sequences.Add(Current.Sequence);
+            }
+            return hasMessage;
         }
 
-        public ValueTask DisposeAsync() => messages.DisposeAsync();
+        /// <summary>An iterator that is still waiting throws when it is disposed, which would hide why the test has failed.</summary>
+        public ValueTask DisposeAsync() => next is { IsCompleted: false } ? ValueTask.CompletedTask : messages.DisposeAsync();
     }
 }

@@ -93,13 +93,16 @@ public sealed class OperationRunTests
             steps, [.. steps.Select(step => step.Pending)], again: false, states,
             (index, status, progress) => reports[index] = $"{steps[index].Name}: {status.Name()}, {progress.Detail}", time);
 
-        using var timeout = new CancellationTokenSource(Until.Timeout);
-        var running = run.RunAsync(timeout.Token);
-        while (await Task.WhenAny(running, Task.Delay(10, TestContext.Current.CancellationToken)) != running)
-        {
-            // Waiting steps are checked on every new state, and every probe makes one.
-            monitor.Observe(new("a", "testdb", ""), new(TestdbStatus.Serving, TimeSpan.Zero, null));
-        }
+        var running = run.RunAsync(TestContext.Current.CancellationToken);
+        await Until.TrueAsync(
+            "the run's end",
+            () =>
+            {
+                // Waiting steps are checked on every new state, and every probe makes one.
+                monitor.Observe(new("a", "testdb", ""), new(TestdbStatus.Serving, TimeSpan.Zero, null));
+                return running.IsCompleted;
+            },
+            () => reports.Values);
         Assert.Equal(reports.Values.Count(report => report.Contains(": failed", StringComparison.Ordinal)), (await running).Length);
         return ([.. reports.OrderBy(report => report.Key).Select(report => report.Value)], (await run.RollBackAsync()).Summary);
     }
