@@ -17,6 +17,9 @@ public sealed class BearerLockoutTests(RunningApplication program) : IClassFixtu
         }
 
         Assert.Equal(429, await CancelAsync(RunningApplication.Passcode));
+        using var browser = program.Client();
+        using var form = await browser.SignInAsync(RunningApplication.Passcode);
+        Assert.Equal((429, true, null), ((int)form.StatusCode, form.Headers.RetryAfter is not null, form.Given(SignInCalls.Cookie)));
 
         async Task<int> CancelAsync(string passcode)
         {

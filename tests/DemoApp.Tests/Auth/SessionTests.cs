@@ -82,4 +82,44 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
     public void Session_WithoutItsMarks_DoesNotHold() =>
         Assert.False(new PresenterSessions(new(), TimeProvider.System)
             .Holds(new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "presenter")], "test"))));
+
+    [Fact]
+    public async Task SignIn_OutlastsTheBrowser()
+    {
+        using var client = program.Client();
+        using var answer = await client.SignInAsync(RunningApplication.Passcode);
+
+        var cookie = Microsoft.Net.Http.Headers.SetCookieHeaderValue.Parse(answer.Given(SignInCalls.Cookie));
+        Assert.True(cookie.Expires > TimeProvider.System.GetUtcNow().AddHours(4), $"The cookie expires at '{cookie.Expires}'.");
+    }
+
+    [Theory]
+    [InlineData("drill", "/drill")]
+    [InlineData("//other.example", "/admin")]
+    public async Task SignIn_OfAPresenter_LeadsToThePageThatWasAskedFor(string page, string path)
+    {
+        using var client = program.Client();
+        var cookie = await client.CookieAsync();
+        using var answer = await client.SendAsync(HttpMethod.Get, $"/admin/sign-in?page={page}", null, ("Cookie", cookie));
+
+        Assert.Equal(path, $"{answer.Headers.Location}");
+    }
+
+    [Fact]
+    public async Task Session_BehindAProxyWithBasicAuthentication_StillCounts()
+    {
+        using var client = program.Client();
+        client.DefaultRequestHeaders.Authorization = new("Basic", "cm9vbTpyb29t");
+
+        Assert.True(await client.IsPresenterAsync(await client.CookieAsync()));
+    }
+
+    [Fact]
+    public async Task Token_ThatRepeatsTheWordBearer_IsToldSo()
+    {
+        using var client = program.Client();
+        using var answer = await client.SendAsync(HttpMethod.Post, "/api/v1/check", null, ("Authorization", "Bearer Bearer passcode"));
+
+        Assert.Contains("enter only the passcode", await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
 }

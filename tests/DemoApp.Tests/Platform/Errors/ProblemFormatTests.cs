@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json.Nodes;
 using DemoApp.Tests.Running;
 using Xunit;
@@ -30,5 +31,19 @@ public sealed class ProblemFormatTests(RunningApplication program) : IClassFixtu
             Assert.Equal(("Rejected", url.Split('?')[0]), ($"{problem["kind"]}", $"{problem["instance"]}"));
             Assert.Equal([$"{problem["traceId"]}"], response.Headers.GetValues("X-Trace-Id"));
         }
+    }
+
+    [Theory]
+    [InlineData("""{"clustre":"demo-clustera","cause":"x"}""", "There is no field 'clustre'.")]
+    [InlineData("{\"cluster\":\"Köln\"}", "The body is not valid UTF-8.")]
+    public async Task Problem_OfABody_SaysWhatToCorrect(string body, string advice)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var client = program.Client();
+        using var content = new ByteArrayContent(Encoding.Latin1.GetBytes(body)) { Headers = { ContentType = new("application/json") } };
+
+        using var response = await client.PostAsync("/api/v1/findings", content, ct);
+
+        Assert.StartsWith(advice, $"{(await response.Content.ReadFromJsonAsync<JsonObject>(ct))!["detail"]}");
     }
 }

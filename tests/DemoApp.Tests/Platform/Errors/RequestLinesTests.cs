@@ -39,4 +39,15 @@ public sealed class RequestLinesTests
         Assert.Contains("\"attempts\":0,\"breakerOpen\":true,\"database\":\"Refused\",\"service\":\"testdb\",\"endpoints\":null", body);
         Assert.Matches(@"^redis;dur=[\d.]+$", Assert.Single(response.Headers.GetValues("Server-Timing")));
     }
+
+    [Theory]
+    [InlineData(DatabaseOutcome.Replied, "one of the clusters replied.")]
+    [InlineData(DatabaseOutcome.Failing, "it responds, but cannot serve.")]
+    [InlineData(DatabaseOutcome.Unknown, "unknown, because the port-forward is broken.")]
+    internal void Lines_ClaimNothingThatIsNotKnown(DatabaseOutcome outcome, string database)
+    {
+        var lines = new RequestLinesModel(new(1, 1, false, outcome));
+
+        Assert.Equal((null, database), (lines.Service, lines.Database));
+    }
 }

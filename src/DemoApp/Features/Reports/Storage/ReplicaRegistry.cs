@@ -54,7 +54,7 @@ internal sealed class ReplicaRegistry(ClusterRecords records, AudienceView audie
         static object Milestones(RunShare run) => (run.Id, run.EndedAt, run.SavedAt);
     }
 
-    private static ReplicaRecord? Parse(ClusterRecord record)
+    internal static ReplicaRecord? Parse(ClusterRecord record)
     {
         try
         {

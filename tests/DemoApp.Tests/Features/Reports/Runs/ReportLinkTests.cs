@@ -18,8 +18,8 @@ public sealed class ReportLinkTests
     {
         await using var lab = await TestLab.StartAsync(recordsRuns: true);
         var (runs, shelf) = (lab.Replica.Get<RunBook>(), lab.Replica.Get<ReportShelf>());
-        // A drill needs the whole program, so DrillTests checks that kind.
-        var kinds = OperationKinds.All.Where(kind => kind.Name is not ("drill" or "fault"));
+        // A drill needs the whole program, so DrillTests checks that kind. Healthy clusters refuse a repair.
+        var kinds = OperationKinds.All.Where(kind => kind.Name is not ("drill" or "repair" or "fault"));
         OperationRequest[] requests =
         [
             .. FaultTypes.All.Select(fault => new FaultRequest([Scenario.A], fault.Kind)),

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using DemoApp.Features.Audience;
+using DemoApp.Features.Live;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Storage;
@@ -128,6 +130,42 @@ public sealed class SharedRunTests
     [InlineData("stopped", false)]
     public void EndedRun_OnceSaved_IsOfferedToTheOthersOnlyIfItIsWhole(string status, bool isOffered) =>
         Assert.Equal(isOffered, new EndedRun(Samples.Report("a") with { Status = status }, Own).AsSaved(At(61)).Share.SavedAt is not null);
+
+    [Theory]
+    [InlineData(58, false)]
+    [InlineData(62, true)]
+    public void Replica_WithoutAShare_IsAwaitedUntilItsNextHeartbeat(int heartbeat, bool ends) =>
+        Assert.Equal(ends, new SharedRun(Self, Own, [new("other", At(-50), At(heartbeat), false, [])], At(63)).ShouldEnd);
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(7, true)]
+    public void Run_ThatHasJustBegun_IsSavedOnlyOnceTheOthersCouldAnnounceIt(int now, bool isAgreed) =>
+        Assert.Equal(isAgreed, new SharedRun(Self, Share(0, null), [new("other", At(-50), At(1), false, [])], At(now)).IsAgreed);
+
+    [Fact]
+    public void Findings_OfAllReplicas_AreListedOnce()
+    {
+        var (mine, theirs) = (Samples.Event("mine"), Samples.Event("theirs"));
+
+        var report = RunShare.Merge(Samples.Report("a", events: mine), [Own with { Findings = [mine] }, Own with { Findings = [theirs] }]);
+
+        Assert.Equal(["1 mine", "2 theirs"], report.Events.Select(change => $"{change.Sequence} {change.Text}"));
+    }
+
+    [Theory]
+    [InlineData("\"runs\":[", "\"later\":1,\"runs\":[", true)]
+    [InlineData("\"runs\":[", "\"runs\":[null,", false)]
+    [InlineData("\"self\"", "\"other\"", false)]
+    [InlineData("\"marks\"", "\"gone\"", false)]
+    [InlineData("\"entries\"", "\"gone\"", false)]
+    [InlineData("}", "", false)]
+    public void Record_OfAReplica_IsIgnoredIfSomebodyHasSpoiledIt(string part, string edited, bool isRead)
+    {
+        var json = JsonSerializer.Serialize(Self, LiveMessage.Options).Replace(part, edited, StringComparison.Ordinal);
+
+        Assert.Equal(isRead, ReplicaRegistry.Parse(new("self", "1", [new("replica.v1", json)])) is not null);
+    }
 
     private static SharedRun Beside(bool otherLeads, int? ended, int? saved)
     {

@@ -135,6 +135,43 @@ public sealed class StoryKindTests
         Assert.Equal("Stopped after 34 s, in Watch, act 3 of 6. testdb of a does not answer. Reset to bring everything back.", view.Result);
     }
 
+    [Theory]
+    [InlineData(false, true, "Finished in 1 s.")]
+    [InlineData(true, true, "Rehearsed in 1 s: ready for the stage.")]
+    [InlineData(true, false, "Rehearsed in 1 s. Not ready for the stage: phones.")]
+    public void Result_OfOneCluster_IsReadyWithoutAFailover_ButNotWithoutPhones(bool isRehearsal, bool hasPhones, string result)
+    {
+        var view = Draft(new StoryRequest(Rehearsal: isRehearsal), Well).Begin("story-1", new StoryKind(), "presenter", null, default);
+        var steps = view.Steps.Select((step, act) => step with { Status = act == 3 ? StepStatus.Skipped : StepStatus.Succeeded });
+        view = StoryCommands.Note(view with { Steps = [.. steps], Kept = true }, new(default, hasPhones, 1920, 1080));
+
+        var story = view.Story! with { Verdict = StoryVerdict.Of(view, hasPasscode: true, default, canFailOver: false) };
+
+        Assert.Equal(result, view.Kind.Result(view with { Status = OperationStatus.Succeeded, Story = story }, "1 s"));
+    }
+
+    [Fact]
+    public void Story_ThatWasStopped_ListsWhatIsLeftUntilAnotherOperationFollows()
+    {
+        var view = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, default);
+        var down = Well with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
+
+        view = view.Kind.Observe(view, isLatest: true, down);
+
+        Assert.Equal(["The database in a is down."], view.Story!.Left);
+        Assert.Empty(view.Kind.Observe(view, isLatest: false, down).Story!.Left);
+    }
+
+    [Theory]
+    [InlineData("group", "fails over in its Redis client")]
+    [InlineData("testdb", "this act is skipped")]
+    public void Plan_WithoutAFederatedService_SaysWhatHappensInstead(string service, string line)
+    {
+        var world = Well with { Routes = [new("a", "testdb", ["testdb", service]), new("b", "testdb", ["testdb", service])] };
+
+        Assert.Contains(line, Draft(new StoryRequest(), world).WillHappen[3]);
+    }
+
     private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);
 
     private static HashSet<AccessNeed> Needs(OperationRequest request) => [.. Draft(request, Well).Steps.SelectMany(step => step.Needs)];

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Features.Talk.Stories;
 using Xunit;
 using static DemoApp.Tests.Features.Operations.Worlds;
@@ -125,6 +126,77 @@ public sealed class StoryMachineTests
         view = StoryCommands.Hear(view, ask, null, now);
         Assert.Equal(OperationStatus.Paused, view.Status);
         Assert.Equal(OperationStatus.Playing, StoryCommands.Hear(Send(StoryCommand.Next, view), ask, null, now).Status);
+    }
+
+    [Fact]
+    public void Press_DuringAnAct_StartsOnlyTheNextOne()
+    {
+        var view = At(Act.Federate, new StoryRequest(Pause: "next"));
+        now = Start.AddSeconds(2);
+        (view, _) = Step(Send(StoryCommand.Next, view), StoryContext.Seen("failed over"));
+
+        now = Start.AddSeconds(10);
+        (view, _) = Step(view, StoryContext.Seen("repaired"));
+
+        now = Start.AddSeconds(60);
+        Assert.Equal((Act.Reset, null), (view.Story!.Next, Step(view, Wants).Start));
+    }
+
+    [Theory]
+    [InlineData("10", true)]
+    [InlineData("next", false)]
+    public void Resume_AfterAFailedAct_TriesAgainUnlessItIsATalk(string pause, bool triesAgain)
+    {
+        var (view, _) = Step(At(Act.Federate, new StoryRequest(Pause: pause)), Wants, Ended(OperationStatus.Failed));
+
+        Assert.Equal(triesAgain, Step(Send(StoryCommand.Resume, view), Wants).Start is not null);
+    }
+
+    [Fact]
+    public void Rehearsal_WhoseResetFails_EndsAsFailed() => Assert.Equal(
+        OperationStatus.Failed, Step(At(Act.Reset, new StoryRequest(Rehearsal: true)), Wants, Ended(OperationStatus.Failed)).View.Status);
+
+    [Fact]
+    public void Rehearsal_WhoseSetupFails_NamesOnlyTheFailures()
+    {
+        SetupReport setup = new([new("a", "x", CheckStatus.Warn, "Slow."), new("b", "y", CheckStatus.Fail, "No rec.", "Create one.")]);
+
+        var view = Begin(new StoryRequest(Rehearsal: true));
+        view = StoryMachine.FailSetup(new(view, view.Story!), setup, now).ToView();
+
+        Assert.Equal("b: No rec. Create one. Nothing was broken.", Assert.Single(view.Story!.Verdict).Detail);
+        Assert.EndsWith("Not ready for the stage: setup.", view.Result);
+    }
+
+    [Theory]
+    [InlineData(2, 1920, true)]
+    [InlineData(2, 390, false)]
+    [InlineData(60, 390, true)]
+    public void Rehearsal_WithSeveralStages_JudgesTheLargestThatIsOpen(int second, int width, bool replaces)
+    {
+        var view = StoryCommands.Hear(Begin(new StoryRequest(Rehearsal: true)), null, new(Start, true, 1280, 720), now);
+
+        Assert.Equal(replaces, StoryCommands.IsNews(view.Story!, new(Start.AddSeconds(second), true, width, 720)));
+    }
+
+    [Theory]
+    [InlineData(Act.Repair, "a", true)]
+    [InlineData(Act.Repair, "b", false)]
+    [InlineData(Act.Reset, "a", false)]
+    internal void Story_AfterARestart_RemembersABreakUntilItsRepair(Act next, string cluster, bool isBroken)
+    {
+        var view = At(next, new StoryRequest());
+        view = view with { Story = view.Story! with { Cluster = "a", BrokenAt = Start } };
+
+        Assert.Equal(isBroken, view.Kind.FindUnhealedBreak([view], cluster) is not null);
+    }
+
+    [Fact]
+    public void Story_OnALoop_ShowsItsEndingBetweenTwoRounds()
+    {
+        var (view, _) = Step(At(Act.Reset, new StoryRequest(Repeat: true)), StoryContext.Seen("reset"));
+
+        Assert.Equal(view.Id, StoryEnding.Find(Of(Seen("a"), Seen("b")) with { AllOperations = [view] })?.Story);
     }
 
     private static StoryContext Wants => StoryContext.Wants(Wanted, "not yet");

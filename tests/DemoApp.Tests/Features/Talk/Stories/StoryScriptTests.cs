@@ -85,6 +85,21 @@ public sealed class StoryScriptTests
         Assert.Equal(["a is about to go down."], StateDrift.Of(Well with { AllOperations = [BreakOf(["a"])] }));
     }
 
+    [Fact]
+    public void Federate_WithoutAnyOtherRoute_IsNeedless() => Assert.Equal(
+        "needless",
+        Word(Act.Federate, Down(TestdbStatus.Silent) with { Routes = [new("a", "testdb", [], Answers: false), new("b", "testdb", [])] }));
+
+    [Theory]
+    [InlineData(Act.Watch)]
+    [InlineData(Act.Repair)]
+    internal void Act_OfAClusterThatWillNotReturn_IsLeftToTheReset(Act act)
+    {
+        var lost = Cluster("a", "Error") with { IsListed = true, Pods = [new("a-0", "1/2", "Running", "0", "1m", null) { IsNode = true }] };
+
+        Assert.Equal("needless", Word(act, Down(TestdbStatus.Refused) with { Clusters = [lost, Seen("b")] }));
+    }
+
     private static ObservedState Down(TestdbStatus status) => Well with
     {
         Testdb = [Health("a", status), Health("b", TestdbStatus.Serving)],
