@@ -18,7 +18,7 @@ public sealed class CalicoWorkshopTests
         var page = new Installation(clusters, "calico-workshop.md");
         await using var lab = await page.StartLabAsync("testdb");
         await page.PrepareAsync();
-        if (page.Scripts is not [.. var install, var breaking, var federate, var route, var repair, var remove])
+        if (page.Scripts is not [.. var install, var breaking, var federate, var route, var repair, var failBack, var remove])
         {
             throw new InvalidOperationException("The page has lost a step.");
         }
@@ -48,7 +48,7 @@ public sealed class CalicoWorkshopTests
             await ExpectReplyAsync(demo, B);
             Assert.Equal("Calico", $"{(await demo.ClusterAsync())["federatedBy"]}");
 
-            await RunAsync(repair);
+            await RunAsync(repair + failBack);
             await ExpectReplyAsync(demo, A);
             Assert.DoesNotContain("forbidden", demo.Output, StringComparison.OrdinalIgnoreCase);
         }
