@@ -71,7 +71,7 @@ internal sealed class LessonMeter(
         return new(report.Id, report.BeganAt, Downtime(own), requests.Total, requests.Refused500 + requests.Silent504)
         {
             MaxDowntimeSeconds = report.Sites.Max(Downtime),
-            IsIncomplete = report.Replicas?.Incomplete > 0,
+            IsIncomplete = report.Replicas?.DuringRun.Incomplete > 0,
         };
 
         // The visitor asks once a second, so it may miss a takeover that the probes saw, and that the timeline shows.

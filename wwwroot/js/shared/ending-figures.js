@@ -23,9 +23,9 @@ export function endingFigures(report, { cluster, beganAt }) {
     figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}`, isMain: false });
   }
   if (writes?.uncounted) figures.push({ text: count(writes.uncounted), label: "more missing, according to cookies", isMain: false });
-  if (report.replicas?.incomplete) {
-    const { incomplete, total } = report.replicas;
-    figures.push({ text: count(incomplete), label: `of ${total} replicas not fully counted`, isMain: false });
+  const { incomplete = 0, total: replicas = 0, leftEarlier = 0 } = report.replicas ?? {};
+  if (incomplete > leftEarlier) {
+    figures.push({ text: count(incomplete - leftEarlier), label: `of ${replicas - leftEarlier} replicas not fully counted`, isMain: false });
   }
   return figures;
 }

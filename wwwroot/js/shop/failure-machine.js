@@ -81,7 +81,7 @@ function onFeed(before, feed, moment) {
 function onResponse(state, { sender, status, failure, isCheck }, moment) {
   if (sender === "replaced" && !state.wrapsErrors) return { state: { ...state, wrapsErrors: true }, action: "request" };
   if (sender !== "demoApp") {
-    // One such failure says nothing. If it repeats, a proxy may be redirecting to its error page, or giving it another status.
+    // If a retry fails in this way, a proxy may be redirecting to its error page, or giving it another status.
     const wrapsErrors = state.wrapsErrors || state.attempts > 0;
     return { state: backOff({ ...state, wrapsErrors }, moment), action: "checkNetwork" };
   }

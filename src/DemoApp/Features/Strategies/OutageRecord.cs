@@ -13,7 +13,7 @@ internal enum TestOutcome
     /// <summary>Another cluster's database has replied.</summary>
     FailoverReply,
 
-    /// <summary>The comparison ended first.</summary>
+    /// <summary>The measurement ended first.</summary>
     Abandoned,
 }
 
@@ -22,6 +22,9 @@ internal sealed class OutageRecord(string site, DateTimeOffset since, bool canFa
 {
     /// <summary>A waiting client can get its reply this long before the prober reports that the database is back.</summary>
     private static readonly TimeSpan ProbeDelay = TimeSpan.FromSeconds(3);
+
+    /// <summary>A report can end this soon after the outage. Waits are cut off there, so that every screen has the same figures.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentDictionary<(string Client, DateTimeOffset SentAt), Result?> requests = new();
 
@@ -40,22 +43,23 @@ internal sealed class OutageRecord(string site, DateTimeOffset since, bool canFa
         requests[(client, sentAt)] = new(wait, outcome);
 
     /// <returns>Null until both clients without a failover have a request that counts.</returns>
-    public OutageWaits? Measure(DateTimeOffset now)
+    public OutageWaits? Measure()
     {
-        if (Measure(DefaultsStrategy.Id, now) is not { } defaults || Measure(TestdbRoute.Own, now) is not { } shop)
+        if (Measure(DefaultsStrategy.Id) is not { } defaults || Measure(TestdbRoute.Own) is not { } shop)
         {
             return null;
         }
-        return new(site, Since, defaults, shop, canFailOver ? Measure(TestdbRoute.Group, now) : null);
+        return new(site, Since, defaults, shop, canFailOver ? Measure(TestdbRoute.Group) : null);
     }
 
-    private OutageWait? Measure(string client, DateTimeOffset now)
+    private OutageWait? Measure(string client)
     {
         var (waits, served, late) = (new List<double>(), 0, 0);
         foreach (var ((_, sentAt), result) in requests.Where(request => request.Key.Client == client))
         {
-            var wait = result?.Wait ?? now - sentAt;
-            switch (result?.Outcome)
+            var maxWait = Until + Grace - sentAt;
+            var (wait, outcome) = result?.Wait <= maxWait ? result : new(maxWait, TestOutcome.Abandoned);
+            switch (outcome)
             {
                 case TestOutcome.Error:
                     break;

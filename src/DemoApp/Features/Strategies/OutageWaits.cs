@@ -36,13 +36,13 @@ internal sealed record OutageWaits(string Site, DateTimeOffset Since, OutageWait
     private string DescribeTimeout()
     {
         // An error reply such as OOM is fast for every client.
-        var hasSavedTime = Defaults.P50Ms - Shop.P50Ms > 500;
+        var hasSavedTime = Defaults.P50Ms - Shop.P50Ms > OutageWait.NoticeableMs;
         if (Shop.MostlyFailed && Defaults.MostlyFailed && hasSavedTime)
         {
             return $"A short timeout and a circuit breaker made the error fast: {Shop.Wait} instead of {Defaults.Wait}.";
         }
-        return $"A short timeout and a circuit breaker gave {Shop.Got} ({Shop.Wait}). "
-            + $"The library's defaults gave {Defaults.Got} ({Defaults.Wait}).";
+        return $"A short timeout and a circuit breaker gave {Shop.Got} (wait: {Shop.Wait}). "
+            + $"The library's defaults gave {Defaults.Got} (wait: {Defaults.Wait}).";
     }
 
     private string DescribeFailover() =>
@@ -55,7 +55,9 @@ internal sealed record OutageWaits(string Site, DateTimeOffset Since, OutageWait
 /// <param name="P50Ms">The median time until the reply or the error, in milliseconds.</param>
 internal sealed record OutageWait(int Requests, int Served, double P50Ms)
 {
-    /// <summary>How many had no result until the database returned, and no error since. Reports of version 0.7 lack it.</summary>
+    internal const double NoticeableMs = 500;
+
+    /// <summary>How many had no result until the database returned, and no error just after. Reports of version 0.7 lack it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Late { get; init; }
 
@@ -65,6 +67,7 @@ internal sealed record OutageWait(int Requests, int Served, double P50Ms)
     /// <summary>What most of the requests got, for people.</summary>
     public string Got => this switch
     {
+        { MostlyServed: true, Late: null, P50Ms: > NoticeableMs } => "a reply, perhaps after the outage",
         { MostlyServed: true } => "a reply",
         { MostlyFailed: true } => "an error",
         _ => "no reply during the outage",

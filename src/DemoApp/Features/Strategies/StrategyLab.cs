@@ -41,7 +41,7 @@ internal sealed class StrategyLab(
         }
     }
 
-    /// <summary>Ends the running comparisons, and begins one that runs until the presenter ends it.</summary>
+    /// <summary>Ends the running comparisons, and begins one that runs until it is ended, or a later outage is over.</summary>
     public StrategiesView Begin(SiteConfig site)
     {
         EndAll();

@@ -2,7 +2,6 @@ using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Strategies;
 using DemoApp.Redis;
 using DemoApp.Tests.Features.Reports.Documents;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Strategies;
@@ -19,7 +18,7 @@ public sealed class OutageWaitsTests
         {
             var (seconds, probeDelay) = (random.Next(3, 60), random.NextDouble() * 2.5);
 
-            var waits = Play("a", from: 0, seconds, probeDelay).Measure(At(100))!;
+            var waits = Play("a", from: 0, seconds, probeDelay).Measure()!;
 
             Assert.Equal((0, seconds * 5), (waits.Defaults.Served, waits.Defaults.Requests));
             Assert.Equal(seconds * 5, waits.Failover!.Served);
@@ -32,18 +31,19 @@ public sealed class OutageWaitsTests
         var outage = Play("a", from: 0, seconds: 20);
         outage.EndRequest(DefaultsStrategy.Id, At(1), TimeSpan.FromSeconds(2), TestOutcome.OwnReply);
 
-        Assert.Equal(1, outage.Measure(At(30))!.Defaults.Served);
+        Assert.Equal(1, outage.Measure()!.Defaults.Served);
     }
 
     [Theory]
     [InlineData(20, true, $"{FastError} A client with failover got a reply in 3.0 ms.")]
     [InlineData(20, false, FastError)]
     [InlineData(4, false,
-        "A short timeout and a circuit breaker gave an error (0.2 ms). The library's defaults gave no reply during the outage (2 s).")]
+        "A short timeout and a circuit breaker gave an error (wait: 0.2 ms). "
+        + "The library's defaults gave no reply during the outage (wait: 2 s).")]
     [InlineData(1, true, "")]
     public void Summary_SaysOnlyWhatWasMeasured(int seconds, bool isPeerUp, string summary)
     {
-        var waits = Play("a", from: 0, seconds, isPeerUp: isPeerUp).Measure(At(30))!;
+        var waits = Play("a", from: 0, seconds, isPeerUp: isPeerUp).Measure()!;
 
         Assert.Equal(summary, waits.Summary);
         Assert.Equal(summary != "", MarkdownReport.Of(Samples.Report() with { Waits = waits }).Contains("| the library's defaults |"));
@@ -54,9 +54,25 @@ public sealed class OutageWaitsTests
         Assert.DoesNotContain("made the error fast", new OutageWaits("a", default, new(50, 0, 0.9), new(50, 0, 0.1), null).Summary);
 
     [Fact]
+    public void Request_ThatEndsAfterTheReport_ChangesNoFigure()
+    {
+        var outage = Play("a", from: 0, seconds: 4);
+        outage.AddRequest(DefaultsStrategy.Id, At(4));
+        var reported = outage.Measure();
+
+        outage.EndRequest(DefaultsStrategy.Id, At(4), TimeSpan.FromSeconds(5), TestOutcome.Error);
+
+        Assert.Equal(reported, outage.Measure());
+    }
+
+    [Fact]
+    public void SlowReplies_InAReportOfAnEarlierRelease_MayHaveComeAfterTheOutage() =>
+        Assert.Equal("a reply, perhaps after the outage", new OutageWait(25, 20, 2400).Got);
+
+    [Fact]
     public void Waits_OfAnOutage_OutlastLaterFailures_AndStayInTheirRun()
     {
-        var history = new OutageHistory(new FakeTimeProvider(At(100)));
+        var history = new OutageHistory();
         Array.ForEach([Play("a", 0, 20), Play("b", 10, 40), Play("a", 30, 1), Play("a", 60, 5), Play("a", 80, 1)], history.Add);
 
         Assert.Equal(At(0), history.FindLongest("a", At(0), At(50))?.Since);

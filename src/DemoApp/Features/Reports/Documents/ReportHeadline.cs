@@ -21,11 +21,11 @@ internal static class ReportHeadline
     public static string Sentence(Report report)
     {
         var lostContact = HasLostContact(report) ? " DemoApp also lost every API server, so its own network may have failed." : "";
-        var incomplete = report.Replicas is { Incomplete: > 0 } replicas
+        var incomplete = report.Replicas?.DuringRun is { Incomplete: > 0 } replicas
             ? $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes." : "";
         var uncounted = report.Writes is { Uncounted: > 0 and var more }
-            ? $", counting only as many as the replicas of this run acknowledged. Attendees' cookies show {more} more as missing" : "";
-        return $"{Impact(report)}; {Writes(report)}{uncounted}.{lostContact}{incomplete}";
+            ? $" That count may lack writes from before DemoApp's last start: attendees' cookies show {more} more as missing." : "";
+        return $"{Impact(report)}; {Writes(report)}.{uncounted}{lostContact}{incomplete}";
     }
 
     /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>

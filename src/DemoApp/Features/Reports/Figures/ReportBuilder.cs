@@ -108,6 +108,8 @@ internal sealed class ReportBuilder(
                 {
                     Acknowledged = a.Acknowledged + b.Acknowledged, Late = a.Late + b.Late, Lost = a.Lost + b.Lost,
                     Total = a.Total + b.Total,
+                    // The cookies still show the writes that were counted as lost before the restart.
+                    Uncounted = Math.Max(0, (b.Uncounted ?? 0) - a.Lost),
                 }
                 : earlier.Writes ?? later.Writes,
             Sites =

@@ -78,11 +78,13 @@ internal sealed record Report(
     public SiteReport? FirstBroken() => Sites.Where(site => site.Times.BrokenAt is not null).MinBy(site => site.Times.BrokenAt);
 }
 
-/// <param name="Total">
-/// How many ran during the run. One that has restarted counts twice. If writes are uncounted, the replicas that left earlier count as one.
-/// </param>
-/// <param name="Incomplete">How many of them died, did not report in time, or left earlier.</param>
-internal sealed record ReplicasReport(int Total, int Incomplete);
+/// <param name="Total">How many ran during the run, plus leftEarlier. One that has restarted counts twice.</param>
+/// <param name="Incomplete">How many of them died or did not report in time, plus leftEarlier.</param>
+/// <param name="LeftEarlier">It is 1 if writes are uncounted and a replica has left before the run, and otherwise 0.</param>
+internal sealed record ReplicasReport(int Total, int Incomplete, int LeftEarlier = 0)
+{
+    internal ReplicasReport DuringRun => new(Total - LeftEarlier, Incomplete - LeftEarlier);
+}
 
 /// <summary>A run in the list of those kept.</summary>
 /// <param name="Id">The report's id.</param>

@@ -30,7 +30,8 @@ internal sealed record Run(
         // A slow network or a scaling begins its run only with the first symptom, which may be recorded just after the operation's end.
         var grace = operation.Kind.Intent == Intent.Fail ? RunMachine.Hold : TimeSpan.Zero;
         var wasUnderWay = operation.FinishedAt is not { } finished || finished + grace >= BeganAt;
-        return By is null && wasUnderWay;
+        var actsItself = operation is { Story: null, Lesson: null };
+        return By is null && wasUnderWay && actsItself;
     }
 
     public Run With(string site, Func<SiteMarks, SiteMarks> change) =>

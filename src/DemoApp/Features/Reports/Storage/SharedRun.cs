@@ -54,7 +54,9 @@ internal sealed class SharedRun
             report = RunShare.Merge(WithHandover(report), Shares) with { Id = Id, Replicas = new(peers.Length + 1, incomplete) };
         }
         // Scripts for earlier releases ask only this field whether a report is complete.
-        return hasPredecessor && report.Writes?.Uncounted > 0 ? report with { Replicas = new(peers.Length + 2, incomplete + 1) } : report;
+        return hasPredecessor && report.Writes?.Uncounted > 0
+            ? report with { Replicas = new(peers.Length + 2, incomplete + 1, LeftEarlier: 1) }
+            : report;
     }
 
     /// <summary>A replica that continues a stored run notes a restart. In a rolling update, another one was counting meanwhile.</summary>

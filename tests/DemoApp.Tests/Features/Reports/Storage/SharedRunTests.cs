@@ -74,6 +74,8 @@ public sealed class SharedRunTests
 
         Assert.Equal((2, uncounted, uncounted > 0), (report.Writes!.Lost, report.Writes.Uncounted!.Value, report.Replicas?.Incomplete > 0));
         Assert.Equal(uncounted > 0, ReportHeadline.Sentence(report).Contains("cookies show 5 more", StringComparison.Ordinal));
+        Assert.DoesNotContain("did not report all requests", ReportHeadline.Sentence(report));
+        Assert.Equal(0, ReportBuilder.Join(report with { Writes = new(5, 0, 0, Lost: 5) }, report).Writes!.Uncounted);
     }
 
     [Fact]
