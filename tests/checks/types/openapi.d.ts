@@ -1364,6 +1364,7 @@ export interface components {
         RepairNeed: "None" | "Unknown" | "Needed";
         ReplicasReport: {
             incomplete: number;
+            leftEarlier?: number;
             total: number;
         };
         Report: {

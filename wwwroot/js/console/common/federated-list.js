@@ -13,7 +13,7 @@ export function createFederatedList() {
   const element = el("div.federated", { hidden: true }, el("h3", {}, "testdb-federated endpoints"), list, none);
   return {
     element,
-    /** @param {Cluster["federated"]} endpoints Null hides the list. */
+    /** @param {Cluster["federated"] | undefined} endpoints Without them, the list is hidden. */
     show(endpoints) {
       element.hidden = !endpoints;
       if (!endpoints) return;

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Runs;
 
-[CiTier]
+[FullTier("It plays every failure, a story and a lesson.")]
 public sealed class ReportLinkTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -27,8 +27,10 @@ public sealed class ReportLinkTests
         ];
 
         await UntilBetweenRunsAsync();
-        foreach (var request in requests)
+        // A reset does not scale back, so the scaling comes last.
+        foreach (var request in requests.OrderBy(request => request is ScaleRequest))
         {
+            await lab.UntilHealthyAsync();
             var id = (await lab.WaitAsync(lab.Replica.Engine.StartAsync(request, TestLab.Presenter, null, Ct))).Id;
             string? expected = null;
             if (request.Kind is { CausesFailure: true } or ScaleKind)
@@ -44,10 +46,6 @@ public sealed class ReportLinkTests
             Assert.True(expected is null || await shelf.FindAsync(expected, Ct) is { Status: "ended" });
         }
 
-        async Task UntilBetweenRunsAsync()
-        {
-            await lab.UntilHealthyAsync();
-            await lab.UntilAsync("the end of the run", () => runs is { Current: null, IsVerified: true });
-        }
+        Task UntilBetweenRunsAsync() => lab.UntilAsync("the end of the run", () => runs is { Current: null, IsVerified: true });
     }
 }
