@@ -71,7 +71,7 @@ public sealed class TalkTests
         Assert.DoesNotContain(await program.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
         var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
         await Expect(stage.Locator(".takeaways li")).ToContainTextAsync(notes.Skip(1));
-        await Expect(stage.Locator(".takeaways li").Nth(1)).ToContainTextAsync("A request waited");
+        await Expect(stage.Locator(".takeaways li").Nth(1)).ToContainTextAsync("A short timeout and a circuit breaker");
         await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 

@@ -63,7 +63,7 @@ public sealed class UnreliableProxyTests
             await Expect(phone.GetByLabel("Quantity of Eventual Clock")).ToHaveValueAsync("1");
             await Expect(phone.GetByLabel("Quantity of Leader Lamp")).ToHaveValueAsync("1");
         }
-        await Expect(stage.Locator("#head")).ToContainTextAsync("demo-clusterb");
+        await Expect(stage.Locator("#head")).ToContainTextAsync("its shop works");
         Assert.Equal(["dropped", "no backend", "other version", "replaced"], proxy.Faults.Distinct().Order());
         // Each phone loads the shop, and one may still have had a reload pending from the update.
         Assert.InRange(loads, phones.Length, phones.Length + 1);

@@ -75,7 +75,7 @@ public sealed class StoryInPicturesTests
 
         await console.OpenFormAsync("Fail over");
         await scene.PressAsync("Create testdb-federated");
-        await Expect(console.Locator(".federated").First).ToContainTextAsync("demo-clusterb");
+        await Expect(console.Locator(".cluster .federated").First).ToContainTextAsync("demo-clusterb");
         await scene.PressAsync("Fail over demo-clustera via testdb-federated");
         await Expect(ada.Locator("#served")).ToContainTextAsync("testdb-federated");
         await Expect(ben.Locator("#served")).ToContainTextAsync("testdb-federated");

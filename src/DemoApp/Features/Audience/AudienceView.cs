@@ -44,5 +44,8 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
         let acknowledged = attendee.Acknowledged(site.Key)
         select new LedgerEntry(
             $"{attendee.Id} {site.Key}", acknowledged.Count, deciding.Issued, deciding.Missing, deciding.Lost,
-            site.Max(record => record.Late)) { FromFrame = acknowledged.FromFrame };
+            site.Max(record => record.Late))
+        {
+            FromFrame = acknowledged.FromFrame,
+        };
 }

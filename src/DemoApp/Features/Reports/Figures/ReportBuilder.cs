@@ -106,7 +106,9 @@ internal sealed class ReportBuilder(
             Writes = (earlier.Writes, later.Writes) is ({ } a, { } b)
                 ? b with
                 {
-                    Acknowledged = a.Acknowledged + b.Acknowledged, Late = a.Late + b.Late, Lost = a.Lost + b.Lost,
+                    Acknowledged = a.Acknowledged + b.Acknowledged,
+                    Late = a.Late + b.Late,
+                    Lost = a.Lost + b.Lost,
                     Total = a.Total + b.Total,
                     // The cookies still show the writes that were counted as lost before the restart.
                     Uncounted = Math.Max(0, (b.Uncounted ?? 0) - a.Lost),

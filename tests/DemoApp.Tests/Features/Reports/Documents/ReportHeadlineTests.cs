@@ -74,6 +74,6 @@ public sealed class ReportHeadlineTests
             earlier, Samples.Report(events: [Samples.Event("before"), after]) with { Writes = new(4, 0, 1, 0) });
 
         Assert.Equal(["1 before", "2 DemoApp", "3 after"], joined.Events.Select(e => $"{e.Sequence} {e.Text.Split(' ')[0]}"));
-        Assert.Equal(new(7, 0, 1, 0), joined.Writes);
+        Assert.Equal(new(7, 0, 1, 0) { Uncounted = 0 }, joined.Writes);
     }
 }

@@ -1,3 +1,4 @@
+using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
@@ -35,8 +36,10 @@ public sealed class ReportLinkTests
             string? expected = null;
             if (request.Kind is { CausesFailure: true } or ScaleKind)
             {
-                await lab.UntilAsync($"the run of {request}", () => runs.Current is { Run.Hurt: true });
+                await lab.UntilAsync($"the run of {request}", HasRun);
                 expected = runs.Current!.Run.Id;
+                // The reset waits for this, because on the fast clock the run would be over in a fraction of a second.
+                await lab.UntilAsync($"the report of {request}", () => lab.Replica.Log.Find(id)!.Report == expected);
             }
             await lab.UntilAsync($"the end of {request}", () => lab.Replica.Log.Find(id) is { IsRunning: false });
             await lab.RunAsync(ResetKind.Request);
@@ -44,6 +47,13 @@ public sealed class ReportLinkTests
 
             Assert.Equal($"{request} {expected}", $"{request} {lab.Replica.Log.Find(id)!.Report}");
             Assert.True(expected is null || await shelf.FindAsync(expected, Ct) is { Status: "ended" });
+        }
+
+        // Observing here keeps the clock from running ahead of the recorder.
+        bool HasRun()
+        {
+            lab.Replica.Get<ObservationStream>().ObserveClusters();
+            return runs.Current is { Run.Hurt: true };
         }
 
         Task UntilBetweenRunsAsync() => lab.UntilAsync("the end of the run", () => runs is { Current: null, IsVerified: true });
