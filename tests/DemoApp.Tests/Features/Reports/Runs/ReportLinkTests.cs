@@ -19,8 +19,8 @@ public sealed class ReportLinkTests
     {
         await using var lab = await TestLab.StartAsync(recordsRuns: true);
         var (runs, shelf) = (lab.Replica.Get<RunBook>(), lab.Replica.Get<ReportShelf>());
-        // A drill needs the whole program, so DrillTests checks that kind. Healthy clusters refuse a repair.
-        var kinds = OperationKinds.All.Where(kind => kind.Name is not ("drill" or "repair" or "fault"));
+        // A drill needs the whole program, so DrillTests checks that kind. Healthy clusters have nothing to heal.
+        var kinds = OperationKinds.All.Where(kind => kind is { Heals: false, Name: not ("drill" or "fault") });
         OperationRequest[] requests =
         [
             .. FaultTypes.All.Select(fault => new FaultRequest([Scenario.A], fault.Kind)),
