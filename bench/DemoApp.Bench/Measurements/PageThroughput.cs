@@ -8,7 +8,7 @@ namespace DemoApp.Bench.Measurements;
 internal static class PageThroughput
 {
     private const int Connections = 64;
-    private static readonly int WarmUpSeconds = Runs.Size(20, quick: 1), TurnSeconds = Runs.Size(3, quick: 1);
+    private static readonly int WarmUpSeconds = Runs.Size(40, quick: 1), TurnSeconds = Runs.Size(3, quick: 1);
     private static readonly int Rounds = Runs.Size(7, quick: 1);
 
     /// <summary>The refreshes come last, because the changes fill their carts.</summary>
