@@ -18,8 +18,9 @@ internal sealed record OutageWaits(string Site, DateTimeOffset Since, OutageWait
     /// <summary>The rows that the screens show. There are none if too few requests were measured.</summary>
     public ImmutableArray<WaitRow> Rows => HasEnoughRequests ? [.. ListRows()] : [];
 
-    /// <summary>The comparison for people. It is empty if too few requests were measured.</summary>
-    public string Summary => HasEnoughRequests ? DescribeTimeout() + DescribeFailover() : "";
+    /// <summary>The comparison for people, or why there is none.</summary>
+    public string Summary =>
+        HasEnoughRequests ? DescribeTimeout() + DescribeFailover() : "Too few requests were measured for a comparison.";
 
     internal bool HasEnoughRequests => Defaults?.Requests >= MinRequests && Shop?.Requests >= MinRequests;
 

@@ -40,13 +40,13 @@ public sealed class OutageWaitsTests
     [InlineData(4, false,
         "A short timeout and a circuit breaker gave an error (wait: 0.2 ms). "
         + "The library's defaults gave no reply during the outage (wait: 2 s).")]
-    [InlineData(1, true, "")]
+    [InlineData(1, true, "Too few requests were measured for a comparison.")]
     public void Summary_SaysOnlyWhatWasMeasured(int seconds, bool isPeerUp, string summary)
     {
         var waits = Play("a", from: 0, seconds, isPeerUp: isPeerUp).Measure()!;
 
         Assert.Equal(summary, waits.Summary);
-        Assert.Equal(summary != "", MarkdownReport.Of(Samples.Report() with { Waits = waits }).Contains("| the library's defaults |"));
+        Assert.Equal(seconds > 1, MarkdownReport.Of(Samples.Report() with { Waits = waits }).Contains("| the library's defaults |"));
     }
 
     [Fact]
