@@ -102,11 +102,10 @@ public sealed class SiteDatabaseTests
         await socket.ConnectAsync(site.EndPoint, Ct);
         await socket.SendAsync(Encoding.ASCII.GetBytes(commands), Ct);
         var buffer = new byte[length];
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        limit.CancelAfter(Until.Timeout);
         for (var got = 0; got < length;)
         {
-            var read = await socket.ReceiveAsync(buffer.AsMemory(got), limit.Token);
+            var read = await Until.EndedAsync(
+                $"{length} bytes", socket.ReceiveAsync(buffer.AsMemory(got), Ct).AsTask(), () => Encoding.ASCII.GetString(buffer, 0, got));
             if (read == 0)
             {
                 return Encoding.ASCII.GetString(buffer, 0, got);

@@ -113,20 +113,24 @@ public sealed class HubFuzzTests(RunningApplication program) : IClassFixture<Run
 
     private static async Task ReadAsync(ClientWebSocket socket, Func<string, bool> enough)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(Until.Timeout);
-        var (buffer, text) = (new byte[256 * 1024], new StringBuilder());
-        while (true)
+        var (buffer, text, last) = (new byte[256 * 1024], new StringBuilder(), "no message");
+        await Until.EndedAsync("the expected message", FindAsync(), () => last);
+
+        async Task<string> FindAsync()
         {
-            var read = await socket.ReceiveAsync(buffer.AsMemory(), patience.Token);
-            text.Append(Encoding.UTF8.GetString(buffer, 0, read.Count));
-            if (read.EndOfMessage)
+            while (true)
             {
-                if (enough(text.ToString()))
+                var read = await socket.ReceiveAsync(buffer.AsMemory(), TestContext.Current.CancellationToken);
+                text.Append(Encoding.UTF8.GetString(buffer, 0, read.Count));
+                if (read.EndOfMessage)
                 {
-                    return;
+                    last = text.ToString();
+                    if (enough(last))
+                    {
+                        return last;
+                    }
+                    text.Clear();
                 }
-                text.Clear();
             }
         }
     }

@@ -21,11 +21,11 @@ public sealed class FirstAnswerTests
         TestdbStatus[] script = [TestdbStatus.Refused, TestdbStatus.Silent, TestdbStatus.Refused, TestdbStatus.Serving];
         var reported = new List<TestdbStatus>();
         var pace = new OutageBackoff(TimeSpan.FromMilliseconds(1), TimeProvider.System);
-        using var timeout = new CancellationTokenSource(Until.Timeout, TimeProvider.System);
 
-        await FirstAnswer.WaitAsync(
+        var waiting = FirstAnswer.WaitAsync(
             (_, _) => Task.FromResult(new PingResult(script[Math.Min(reported.Count, 3)], null, null)), ReportAsync, pace, Interval,
-            timeout.Token);
+            TestContext.Current.CancellationToken);
+        await Until.EndedAsync("the first reply", waiting, () => reported);
 
         Assert.Equal(script[..3], reported.Take(3));
 
