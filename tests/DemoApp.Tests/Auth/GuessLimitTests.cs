@@ -25,6 +25,18 @@ public sealed class GuessLimitTests
     }
 
     [Fact]
+    public void ClusterToken_ThatProvesValid_CostsNoGuess_AndEarnsNone()
+    {
+        var limit = new GuessLimit(clock);
+        Waste(limit, IPAddress.Loopback);
+
+        limit.Forgive(IPAddress.Loopback);
+
+        Assert.Null(limit.Take(IPAddress.Loopback, right: false));
+        Assert.NotNull(limit.MustWait(IPAddress.Loopback));
+    }
+
+    [Fact]
     public void RightPasscode_WhileItMustWait_IsNotTold()
     {
         var limit = new GuessLimit(clock);

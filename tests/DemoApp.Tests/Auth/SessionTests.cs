@@ -1,7 +1,10 @@
 using System.Net;
 using System.Security.Claims;
+using System.Text;
 using DemoApp.Auth;
+using DemoApp.Auth.Issuer;
 using DemoApp.Tests.Running;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Xunit;
@@ -121,5 +124,28 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
         using var answer = await client.SendAsync(HttpMethod.Post, "/api/v1/check", null, ("Authorization", "Bearer Bearer passcode"));
 
         Assert.Contains("enter only the passcode", await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task SignIn_WithoutAForm_GetsTheForm()
+    {
+        using var client = program.Client();
+        using var answer = await client.SendAsync(HttpMethod.Post, "/admin/sign-in");
+
+        Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
+        Assert.Contains("Please sign in with this form.", await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task SignInPage_WithAnIssuer_LinksToIt()
+    {
+        using var services = new ServiceCollection().AddSingleton(new IssuerOptions { Name = "Keycloak" }).BuildServiceProvider();
+        using var body = new MemoryStream();
+        var http = new DefaultHttpContext { RequestServices = services, Response = { Body = body } };
+
+        await SignInPages.SignIn(http, null, 200).ExecuteAsync(http);
+        await http.Response.CompleteAsync();
+
+        Assert.Contains("""href="/admin/sign-in/issuer">Sign in with Keycloak""", Encoding.UTF8.GetString(body.ToArray()));
     }
 }

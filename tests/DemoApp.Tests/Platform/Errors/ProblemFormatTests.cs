@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
+using DemoApp.Platform.Errors;
 using DemoApp.Tests.Running;
 using Xunit;
 
@@ -46,4 +47,21 @@ public sealed class ProblemFormatTests(RunningApplication program) : IClassFixtu
 
         Assert.StartsWith(advice, $"{(await response.Content.ReadFromJsonAsync<JsonObject>(ct))!["detail"]}");
     }
+
+    [Theory]
+    [InlineData("/api/v1/live/stream?limit=x", "limit is 'x'. It must be a whole number")]
+    [InlineData("/api/v1/timeline?minutes=x", "minutes is 'x'. It must be a whole number")]
+    public async Task Problem_OfAQuery_NamesTheParameter(string url, string advice)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var client = program.Client();
+
+        using var response = await client.GetAsync(url, ct);
+
+        Assert.StartsWith(advice, $"{(await response.Content.ReadFromJsonAsync<JsonObject>(ct))!["detail"]}");
+    }
+
+    [Fact]
+    public void Problem_OfAChoice_ListsTheValues() =>
+        Assert.Equal("one of: unspecified, utc, local", JsonErrors.DescribeType(typeof(DateTimeKind?)));
 }

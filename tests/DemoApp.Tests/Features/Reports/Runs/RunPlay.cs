@@ -18,7 +18,7 @@ namespace DemoApp.Tests.Features.Reports.Runs;
 /// </summary>
 internal static class RunPlay
 {
-    private static readonly DateTimeOffset Zero = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
+    public static readonly DateTimeOffset Zero = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
     public static string Play(string script)
     {
@@ -46,7 +46,7 @@ internal static class RunPlay
         return told.ToString();
     }
 
-    private static RunInput Input(string[] words, Dictionary<string, ClusterDiagnosis> clusters)
+    public static RunInput Input(string[] words, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var at = Zero.AddSeconds(double.Parse(words[0], CultureInfo.InvariantCulture));
         return words[1] switch

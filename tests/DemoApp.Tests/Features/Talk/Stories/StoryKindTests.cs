@@ -54,6 +54,14 @@ public sealed class StoryKindTests
     }
 
     [Fact]
+    public void Story_OnTwoClustersWithOneDatabase_IsRefused()
+    {
+        var world = Well with { Routes = Well.Routes.SetItem(1, Well.Routes[1] with { SameServerAs = ["a"] }) };
+
+        Assert.StartsWith("a and b reach the same database", Draft(new StoryRequest(), world).Refusal?.Detail);
+    }
+
+    [Fact]
     public void Story_NeedsTheRightsOfAllThatItStarts() => Assert.Superset(
         Needs(new BreakRequest(["a"])).Union(Needs(new FederateRequest(["a"]))).Union(Needs(new RepairRequest(Cluster: "a"))).Union(Needs(new ResetRequest())).ToHashSet(),
         Draft(new StoryRequest(), Well).Starts.SelectMany(step => step.Needs).ToHashSet());

@@ -199,6 +199,19 @@ public sealed class StoryMachineTests
         Assert.Equal(view.Id, StoryEnding.Find(Of(Seen("a"), Seen("b")) with { AllOperations = [view] })?.Story);
     }
 
+    [Theory]
+    [InlineData("10", 29, true)]
+    [InlineData("10", 31, false)]
+    [InlineData("next", 31, true)]
+    public void Ending_LeavesByItself_UnlessAPresenterGivesTheTalk(string pause, int seconds, bool isShown)
+    {
+        var (view, _) = Step(At(Act.Reset, new StoryRequest(Pause: pause)), StoryContext.Seen("reset"));
+
+        var ending = StoryEnding.Find(Of(Seen("a"), Seen("b")) with { AllOperations = [view], Now = now.AddSeconds(seconds) });
+
+        Assert.Equal(isShown, ending is not null);
+    }
+
     private static StoryContext Wants => StoryContext.Wants(Wanted, "not yet");
 
     private static OperationView Begin(OperationRequest request)

@@ -44,6 +44,16 @@ public sealed class StoryScriptTests
         Assert.Equal("waits", Word(Act.Watch, silent with { Clusters = silent.Clusters.SetItem(0, rebuilding) }));
     }
 
+    [Theory]
+    [InlineData(true, "needless")]
+    [InlineData(false, "waits")]
+    public void Watch_OfAShopOnAnotherRoute_EndsOnceThatWorks(bool works, string expected)
+    {
+        var world = Down(TestdbStatus.Refused) with { Routes = [new("a", "group", [], Answers: works), new("b", "testdb", [])] };
+
+        Assert.Equal(expected, Word(Act.Watch, world));
+    }
+
     [Fact]
     public void Break_OfADatabaseThatWasLateOnce_IsNoOutage()
     {

@@ -1,0 +1,90 @@
+using DemoApp.Features.Diagnosis;
+using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Storage;
+using DemoApp.Kubernetes;
+using DemoApp.Lab.Tests.Database;
+using DemoApp.Tests.Features.Reports.Runs;
+using DemoApp.Tests.Running;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Reports.Storage;
+
+/// <summary>The writers get scripted runs, and share them through the lab's API server.</summary>
+public sealed class ReportWriterTests(RunningApplication program) : IClassFixture<RunningApplication>, IDisposable
+{
+    private static readonly string[] Outage = ["0 see a b", "2 see a b", "3 start break a", "4 see a!silent b", "8 see a b", "10 see a b"];
+
+    private readonly FakeTimeProvider clock = new(RunPlay.Zero.AddSeconds(10));
+    private readonly LogLines log = new();
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Report_OfTwoReplicas_EndsOnceBothHaveSentTheirShare_AndBothReturnIt()
+    {
+        var (store, records) = (Create<ConfigMapKeeper>(), program.Services.GetRequiredService<ClusterRecords>());
+        var (leaderRuns, otherRuns) = (Create<RunBook>(), Create<RunBook>());
+        using var leader = await StartAsync(leaderRuns, store, KeepReports.ConfigMap, second: 0);
+        using var other = await StartAsync(otherRuns, store, KeepReports.ConfigMap, second: 1);
+        await Until.SeenAsync("two heartbeats", () => records.Current.Count(map => ReplicaRegistry.Parse(map) is not null), n => n == 2);
+
+        PlayOutage(leaderRuns);
+        Assert.Equal("running", Assert.Single(leader.Recent).Status);
+        PlayOutage(otherRuns);
+        await Until.SeenAsync("the adopted report", () => Tick(() => other.Recent.Single().Status), status => status == "ended");
+
+        var stored = await store.FindAsync(Assert.Single(await store.IdsAsync(Ct)), Ct);
+        Assert.All([stored!, leader.Recent.Single(), other.Recent.Single()], report => Assert.Equal(new(2, 0), report.Replicas));
+    }
+
+    [Fact]
+    public async Task Report_ThatCannotBeSaved_IsShown_AndSavedOnceTheStoreWorks()
+    {
+        // A file takes the place of the reports' folder.
+        var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, "blocked");
+        await File.WriteAllTextAsync(folder, "", Ct);
+        var (runs, store) = (Create<RunBook>(), Create<DiskKeeper>(new ReportOptions { Directory = folder }));
+        using var writer = await StartAsync(runs, store, KeepReports.Disk);
+
+        PlayOutage(runs);
+        await Until.SeenAsync("a warning", () => log.With("Could not save report"), lines => lines.Count > 0);
+        var report = Assert.Single(writer.Recent);
+        Assert.Equal("ended", report.Status);
+
+        File.Delete(folder);
+        await Until.SeenAsync("the saved report", () => Tick(() => store.FindAsync(report.Id, Ct)), saved => saved?.Status == "ended");
+    }
+
+    public void Dispose() => log.Dispose();
+
+    private static void PlayOutage(RunBook runs)
+    {
+        var clusters = new Dictionary<string, ClusterDiagnosis>();
+        foreach (var line in Outage)
+        {
+            runs.Step(RunPlay.Input(line.Split(' '), clusters), []);
+        }
+    }
+
+    /// <param name="second">The registry's clock stands still there, so that no replica seems dead on a busy machine.</param>
+    private async Task<ReportWriter> StartAsync(RunBook runs, IReportKeeper store, KeepReports keep, int second = 0)
+    {
+        var replicas = Create<ReplicaRegistry>(new ReportOptions { Keep = keep }, new FakeTimeProvider(RunPlay.Zero.AddSeconds(second)));
+        var writer = Create<ReportWriter>(runs, store, replicas, clock, new Logger<ReportWriter>(log));
+        await writer.StartAsync(Ct);
+        return writer;
+    }
+
+    /// <summary>The writers poll by this clock.</summary>
+    private T Tick<T>(Func<T> observe)
+    {
+        clock.Advance(TimeSpan.FromMilliseconds(40));
+        return observe();
+    }
+
+    private T Create<T>(params object[] arguments) => ActivatorUtilities.CreateInstance<T>(program.Services, arguments);
+}
