@@ -47,7 +47,7 @@ export function createEnding() {
       ending = current;
       const items = keyed(takeaways, ending?.takeaways ?? [], (takeaway) => el("li", {}, el("span", {}, takeaway)));
       const waits = report?.waits;
-      setNotice(wait, waits?.rows.length && waits.site === ending?.cluster ? waits.summary : "");
+      setNotice(wait, waits?.rows?.length && waits.site === ending?.cluster ? waits.summary : "");
       items[ABOUT_CALLS]?.node.firstChild.append(wait);
       takeaways.hidden = takeaways.childElementCount === 0;
       if (ending !== null && performance.now() >= nextPoll) void poll(ending);

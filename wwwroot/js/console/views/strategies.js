@@ -27,7 +27,7 @@ export function createStrategies() {
   function showWaits(waits) {
     picture.hidden = !waits?.rows.length;
     setText(title, picture.hidden ? "Test clients" : `Test clients, while the database in ${waits?.site} was down`);
-    setText(summary, picture.hidden ? EMPTY : waits?.summary);
+    setText(summary, waits?.summary ?? EMPTY);
     if (!waits) return;
     setText(since, `test client, from ${timeOfDay(waits.since)}`);
     const longest = Math.max(...waits.rows.map(({ result }) => result.p50Ms));
