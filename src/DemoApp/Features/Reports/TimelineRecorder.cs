@@ -23,6 +23,7 @@ internal sealed class TimelineRecorder(
     {
         observations.Subscribe(Record);
         requests.Turned += RecordResponse;
+        operations.BeforeEnd = LinkToRun;
         return base.StartAsync(cancellationToken);
     }
 
@@ -97,6 +98,13 @@ internal sealed class TimelineRecorder(
                 operation.StartedAt, operation.Kind, operation.Kind.Disrupts(operation), operation.Clusters, operation.By, lastEvent);
             runs.Step(started, AsRunStart(clusters));
         }
+    }
+
+    private OperationView LinkToRun(OperationView operation)
+    {
+        // The change that ends a fault's operation may also begin its run, and the operation may have seen that change first.
+        observations.ObserveClusters();
+        return runs.Current?.Run is { } run && run.Includes(operation, operations.Current) ? operation with { Report = run.Id } : operation;
     }
 
     private void RecordResponse(AnswerTurn turn)

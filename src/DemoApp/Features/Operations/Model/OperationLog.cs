@@ -20,6 +20,9 @@ internal sealed class OperationLog
     /// <summary>Null: there is none.</summary>
     public OperationStop? Stop => stop;
 
+    /// <summary>Completes the view with which an operation ends here, before anybody can read or store it.</summary>
+    public Func<OperationView, OperationView> BeforeEnd { get; set; } = view => view;
+
     /// <summary>Raised with the new view of one operation, begun or moved on.</summary>
     public event Action<OperationView>? Changed;
 
@@ -56,6 +59,10 @@ internal sealed class OperationLog
                 return Find(id);
             }
             var next = change(view);
+            if (!next.IsRunning)
+            {
+                next = BeforeEnd(next);
+            }
             if (next.Status != view.Status || !Equals(next.OwnState, view.OwnState) || !next.Steps.SequenceEqual(view.Steps))
             {
                 Put(next);

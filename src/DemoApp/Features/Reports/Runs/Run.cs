@@ -20,8 +20,12 @@ internal sealed record Run(
     /// <summary>The kind of the operation that was started last.</summary>
     public OperationKind? LastOperation { get; init; }
 
+    /// <summary>A story or a lesson starts before its run, and belongs to it through the operations that it starts.</summary>
+    public bool Includes(OperationView operation, IEnumerable<OperationView> all) =>
+        Includes(operation) || all.Any(part => part.Parent == operation.Id && Includes(part));
+
     /// <summary>Returns whether the operation has started during the run, or may have caused it.</summary>
-    public bool Includes(OperationView operation)
+    private bool Includes(OperationView operation)
     {
         if (operation.StartedAt >= BeganAt)
         {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
@@ -19,6 +20,9 @@ public sealed class ReportLinkTests
     {
         await using var lab = await TestLab.StartAsync(recordsRuns: true);
         var (runs, shelf) = (lab.Replica.Get<RunBook>(), lab.Replica.Get<ReportShelf>());
+        // A script reads the operation as soon as it has ended, so a later update does not count.
+        var updates = new ConcurrentQueue<OperationView>();
+        lab.Replica.Log.Changed += updates.Enqueue;
         // A drill needs the whole program, so DrillTests checks that kind. Healthy clusters have nothing to heal.
         var kinds = OperationKinds.All.Where(kind => kind is { Heals: false, Name: not ("drill" or "fault") });
         OperationRequest[] requests =
@@ -38,14 +42,12 @@ public sealed class ReportLinkTests
             {
                 await lab.UntilAsync($"the run of {request}", HasRun);
                 expected = runs.Current!.Run.Id;
-                // The reset waits for this, because on the fast clock the run would be over in a fraction of a second.
-                await lab.UntilAsync($"the report of {request}", () => lab.Replica.Log.Find(id)!.Report == expected);
             }
             await lab.UntilAsync($"the end of {request}", () => lab.Replica.Log.Find(id) is { IsRunning: false });
             await lab.RunAsync(ResetKind.Request);
             await UntilBetweenRunsAsync();
 
-            Assert.Equal($"{request} {expected}", $"{request} {lab.Replica.Log.Find(id)!.Report}");
+            Assert.Equal($"{request} {expected}", $"{request} {updates.First(view => view.Id == id && !view.IsRunning).Report}");
             Assert.True(expected is null || await shelf.FindAsync(expected, Ct) is { Status: "ended" });
         }
 
