@@ -160,7 +160,9 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
 
         var refused = Assert.Single(answers, answer => answer.Status != HttpStatusCode.Accepted);
         Assert.Equal((HttpStatusCode.Conflict, "Last healthy cluster"), (refused.Status, refused.Body["title"]!.GetValue<string>()));
-        Assert.Contains("no cluster will be left.", refused.Body["detail"]!.GetValue<string>(), StringComparison.Ordinal);
+        // The rec and the operation come through different watches, so a replica may see the recovery before it knows of the break.
+        var broken = refused == answers[0] ? "demo-clusterb" : "demo-clustera";
+        Assert.Matches($"no cluster will be left|Only {broken} still serves, but it is not healthy", $"{refused.Body["detail"]}");
         await Lab.EndedAsync(answers.Single(answer => answer != refused).Body.Id());
     }
 
