@@ -44,7 +44,9 @@ public sealed class SharedReportTests
             await SendAsync(path);
             await replicas[^1].DoAsync(Requests.Reset);
 
-            var report = JsonNode.Parse(Assert.Single((await ReadAsync(path, "ended")).Distinct()))!;
+            var bodies = await ReadAsync(path, "ended");
+            Array.ForEach(bodies, body => Assert.Equal(bodies[0], body));
+            var report = JsonNode.Parse(bodies[0])!;
             foreach (var site in report["sites"]!.AsArray())
             {
                 var own = sent.Where(request => request.Site == $"{site!["site"]}").ToLookup(request => request.Status);
