@@ -45,7 +45,13 @@ public sealed class SharedReportTests
             await replicas[^1].DoAsync(Requests.Reset);
 
             var bodies = await ReadAsync(path, "ended");
-            Array.ForEach(bodies, body => Assert.Equal(bodies[0], body));
+            // The applications' figures are updated after the run, and each update takes a moment to reach the other replicas.
+            Assert.All(bodies, body => Assert.Equal(WithoutApplications(bodies[0]), WithoutApplications(body)));
+            await Until.SeenAsync(
+                "the same applications on every replica, with their command rates",
+                async () => (await ReadAsync(path, "ended")).Select(body => JsonNode.Parse(body)!["applications"]!.AsArray()).ToArray(),
+                lists => lists.All(list => JsonNode.DeepEquals(lists[0], list))
+                    && lists[0].Count(application => application!["commandsPerSecond"] is not null) == Sites.Length);
             var report = JsonNode.Parse(bodies[0])!;
             foreach (var site in report["sites"]!.AsArray())
             {
@@ -106,5 +112,12 @@ public sealed class SharedReportTests
             "the run's end", async () => JsonNode.Parse((await survivor.PageAsync("/api/v1/report?format=json")).Body)!,
             run => $"{run["status"]}" == "ended");
         Assert.Equal("2 1", $"{report["replicas"]!["total"]} {report["replicas"]!["incomplete"]}");
+    }
+
+    private static string WithoutApplications(string body)
+    {
+        var report = JsonNode.Parse(body)!.AsObject();
+        report.Remove("applications");
+        return report.ToJsonString();
     }
 }
