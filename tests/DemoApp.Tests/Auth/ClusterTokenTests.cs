@@ -7,7 +7,6 @@ using Xunit;
 namespace DemoApp.Tests.Auth;
 
 /// <summary>The lab's two people by their tokens of the cluster: the presenter, who may do everything there, and the viewer, who may look.</summary>
-[CiTier]
 public sealed class ClusterTokenTests : IAsyncLifetime
 {
     private readonly RunningApplication program = new("--Presenter:ClusterTokens=true");

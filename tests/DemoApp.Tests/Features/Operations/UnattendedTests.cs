@@ -7,14 +7,17 @@ using Xunit;
 
 namespace DemoApp.Tests.Features.Operations;
 
-[CiTier]
 public sealed class UnattendedTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
+    [Fact]
+    public Task Story_OnALaptopThatSleptBeforeTheBreak_WaitsForAPerson() =>
+        Story_InterruptedBeforeItsBreak_WaitsForAPersonOnRealClusters("Clusters", "sleep", pauses: true);
+
     [Theory]
+    [CiTier]
     [InlineData("Clusters", "restart", true)]
-    [InlineData("Clusters", "sleep", true)]
     [InlineData("Clusters", "takeover", false)]
     [InlineData("Lab", "restart", false)]
     public async Task Story_InterruptedBeforeItsBreak_WaitsForAPersonOnRealClusters(string target, string interruption, bool pauses)
@@ -49,6 +52,7 @@ public sealed class UnattendedTests
     }
 
     [Fact]
+    [CiTier]
     public async Task Break_WhosePatchWasNeverSent_IsNotSentAfterARestart()
     {
         await using var lab = await TestLab.StartAsync(TargetKind.Clusters);
