@@ -1,6 +1,10 @@
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Reports;
+using DemoApp.Features.Reports.Figures;
+using DemoApp.Features.Reports.Model;
+using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
+using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Kubernetes;
 using DemoApp.Lab.Tests.Database;
@@ -59,12 +63,32 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         await Until.SeenAsync("the saved report", () => Tick(() => store.FindAsync(report.Id, Ct)), saved => saved?.Status == "ended");
     }
 
+    [Theory]
+    [InlineData(6.0, 7.0, 7.5)]
+    [InlineData(9.1, 9.4, 9.5)] // After a stall, two ticks and the stop fall into one second.
+    public void Share_OfAReplicaThatStops_HasItsLastRequests(double firstTick, double secondTick, double stop)
+    {
+        var (runs, seconds, tallies) = (Create<RunBook>(), new SecondLog(), Create<RequestTallies>());
+        var closer = Create<SecondCloser>(tallies, seconds, Create<BuiltInVisitor>());
+        PlayOutage(runs, lines: 4);
+        foreach (var second in new[] { 5, firstTick, secondTick, stop })
+        {
+            tallies.All.First().Count(500, TimeSpan.Zero, "testdb");
+            closer.Close(RunPlay.Zero.AddSeconds(second), runs.Add, new(canceled: true));
+        }
+
+        var page = runs.Current!;
+        var share = Create<ReportBuilder>(seconds).BuildShare(page, new(page.Run, RunPlay.Zero.AddSeconds(stop), EndReason.Stopped));
+
+        Assert.Equal(4, share.Sites[0].Requests.Refused);
+    }
+
     public void Dispose() => log.Dispose();
 
-    private static void PlayOutage(RunBook runs)
+    private static void PlayOutage(RunBook runs, int lines = int.MaxValue)
     {
         var clusters = new Dictionary<string, ClusterDiagnosis>();
-        foreach (var line in Outage)
+        foreach (var line in Outage.Take(lines))
         {
             runs.Step(RunPlay.Input(line.Split(' '), clusters), []);
         }
