@@ -74,13 +74,8 @@ internal sealed class ReportBuilder(
     private ImmutableArray<Second> RowsOf(Run run, RunEnd? end)
     {
         var until = end?.At ?? time.GetUtcNow();
-        var last = end?.Reason switch
-        {
-            EndReason.Healthy or EndReason.Reset or EndReason.NextBreak => LastSecondAfter(until),
-            // A stop closes one more row. After a late tick, that row is a second ahead of the clock.
-            EndReason.Stopped => until.ToUnixTimeSeconds() + 1,
-            _ => until.ToUnixTimeSeconds(),
-        };
+        var isHealed = end is { Reason: EndReason.Healthy or EndReason.Reset or EndReason.NextBreak };
+        var last = isHealed ? LastSecondAfter(until) : until.ToUnixTimeSeconds();
         return seconds.Between(run.BeganAt.ToUnixTimeSeconds() - Before - 1, last);
     }
 

@@ -8,7 +8,12 @@ namespace DemoApp.Features.Reports.Model;
 /// <param name="LagMs">How far the furthest peer is behind its database; null: not known.</param>
 /// <param name="Backlog">What was sent to peers and not acknowledged; null: not known.</param>
 internal readonly record struct SiteSecond(
-    RequestCounts Requests, float? P50, float? P99, int? LagMs, long? Backlog, Visit Visit = default);
+    RequestCounts Requests, float? P50, float? P99, int? LagMs, long? Backlog, Visit Visit = default)
+{
+    /// <summary>Percentiles cannot be added, so the slower ones are kept.</summary>
+    public SiteSecond WithRequestsOf(SiteSecond other) =>
+        this with { Requests = Requests + other.Requests, P50 = Enumerable.Max([P50, other.P50]), P99 = Enumerable.Max([P99, other.P99]) };
+}
 
 /// <summary>One measurement of the built-in visitor.</summary>
 /// <param name="Status">200, 500 or 504; null if nothing was measured.</param>

@@ -24,11 +24,14 @@ internal sealed class SecondCloser(RequestTallies tallies, ReplicationWatch repl
     }
 
     /// <summary>
-    /// The second to write down: the one after the last, so that an early or late tick makes neither a gap nor a second twice; the clock's
-    /// own after a sleep.
+    /// Returns the second after the last one, so that an early or late tick leaves no gap. It never returns a future second, because a
+    /// report that ends now would miss it. After a sleep, it starts again from the clock.
     /// </summary>
-    public static long Next(long last, DateTimeOffset now) =>
-        now.ToUnixTimeSeconds() - 1 is var second && second - last is >= -1 and <= 2 ? last + 1 : second;
+    public static long Next(long last, DateTimeOffset now)
+    {
+        var current = now.ToUnixTimeSeconds();
+        return Math.Abs(current - last) <= SecondLog.MaxDrift ? Math.Min(last + 1, current) : current - 1;
+    }
 
     private SiteSecond SecondOf(int place, RequestTally tally, Action<int, LatencyHistogram> latencies, Visit visit)
     {

@@ -8,9 +8,11 @@ internal sealed class SecondLog
 {
     public const int Kept = 2 * 60 * 60;
 
+    /// <summary>The rows may differ from the clock by this many seconds. A larger difference is a jump of the clock.</summary>
+    public const int MaxDrift = 3;
+
     private readonly Lock gate = new();
-    private Queue<Second> seconds = new();
-    private long newest;
+    private List<Second> seconds = [];
     private long? firstRecorded;
 
     /// <summary>The first second that this process recorded, or null. Earlier seconds were restored.</summary>
@@ -29,18 +31,22 @@ internal sealed class SecondLog
     {
         lock (gate)
         {
-            if (second.At <= newest)
+            // Readers expect each second once and in order, also after two ticks in one second or a clock that was set back.
+            while (seconds is [.., var newest] && newest.At >= second.At)
             {
-                // The clock was set back, and readers expect the seconds in order.
-                seconds = new(seconds.Where(earlier => earlier.At < second.At));
+                seconds.RemoveAt(seconds.Count - 1);
+                // The requests of a restored second are in another replica's share.
+                if (newest.ClosedAt is not null && newest.At - second.At <= MaxDrift)
+                {
+                    second = second with { Sites = [.. second.Sites.Zip(newest.Sites, (site, other) => site.WithRequestsOf(other))] };
+                }
             }
 
-            newest = second.At;
             firstRecorded = Math.Min(firstRecorded ?? second.At, second.At);
-            seconds.Enqueue(second);
+            seconds.Add(second);
             if (seconds.Count > Kept)
             {
-                seconds.Dequeue();
+                seconds.RemoveAt(0);
             }
         }
     }
@@ -50,8 +56,8 @@ internal sealed class SecondLog
     {
         lock (gate)
         {
-            var first = seconds.TryPeek(out var oldest) ? oldest.At : long.MaxValue;
-            seconds = new(earlier.Where(second => second.At < first).Concat(seconds).TakeLast(Kept));
+            var first = seconds is [var oldest, ..] ? oldest.At : long.MaxValue;
+            seconds = [.. earlier.Where(second => second.At < first).Concat(seconds).TakeLast(Kept)];
         }
     }
 

@@ -53,7 +53,7 @@ public sealed class RunEndTests : IDisposable
     [InlineData("Reset", 109, 109, false)]
     [InlineData("NextBreak", 108, 108, false)]
     [InlineData("Healthy", 120, 115, true)]
-    [InlineData("Stopped", 108, 106, true)]
+    [InlineData("Stopped", 108, 105, true)]
     public void Report_OfARepairedRun_IncludesTheVisitorsLateSuccess(string reason, int firstSuccess, long lastSecond, bool isFailing)
     {
         for (var at = 100; at < 130; at++)

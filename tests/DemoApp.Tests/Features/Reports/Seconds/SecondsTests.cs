@@ -10,11 +10,11 @@ public sealed class SecondsTests
     [InlineData(100, 102.0, 101)]
     [InlineData(100, 101.999, 101)]
     [InlineData(100, 103.001, 101)]
-    [InlineData(100, 100.9, 101)]
+    [InlineData(100, 100.9, 100)]
     [InlineData(100, 3700, 3699)]
     [InlineData(3699, 100, 99)]
     [InlineData(0, 1_800_000_000, 1_799_999_999)]
-    public void Second_OfATickEarlyOrLate_FollowsTheLast(long last, double now, long next) =>
+    public void Second_OfATickEarlyOrLate_FollowsTheLast_ButIsNeverInTheFuture(long last, double now, long next) =>
         Assert.Equal(next, SecondCloser.Next(last, DateTimeOffset.UnixEpoch.AddSeconds(now)));
 
     [Fact]
@@ -30,6 +30,34 @@ public sealed class SecondsTests
     }
 
     [Fact]
+    public void Second_ClosedTwice_HasAllRequests_AndTheSlowerTime()
+    {
+        var log = new SecondLog();
+        log.Add(Closed(100, ok: 2, ms: 9));
+        log.Add(Closed(100, ok: 0, ms: null));
+        log.Add(Closed(100, ok: 1, ms: 4));
+        Assert.Equal(Closed(100, ok: 3, ms: 9).Sites, Assert.Single(log.Between(0)).Sites);
+    }
+
+    [Fact]
+    public void Second_AfterTheClockWasSetFarBack_DoesNotGetTheLaterRequests()
+    {
+        var log = new SecondLog();
+        log.Add(Closed(3700, ok: 2));
+        log.Add(Closed(100, ok: 1));
+        Assert.Equal([(100L, 1)], Counts(log));
+    }
+
+    [Fact]
+    public void Second_AlsoRestoredFromAnotherReplica_IsListedOnce_WithItsOwnRequests()
+    {
+        var log = new SecondLog();
+        log.Restore([Closed(99, ok: 5) with { ClosedAt = null }, Closed(100, ok: 5) with { ClosedAt = null }]);
+        log.Add(Closed(100, ok: 1));
+        Assert.Equal([(99L, 5), (100L, 1)], Counts(log));
+    }
+
+    [Fact]
     public void Columns_Halved_AddRequestsAndKeepTheWorse()
     {
         var seconds = new[] { (Ok: 1, Lag: (int?)null), (2, 5), (3, null) };
@@ -40,4 +68,9 @@ public sealed class SecondsTests
         Assert.Equal([2f, 3f], halved.Sites[0].P50);
         Assert.Equal([5, null], halved.Sites[0].LagMs);
     }
+
+    private static Second Closed(long at, int ok, float? ms = null) =>
+        new(at, [new(new(ok, 0, 0, 0, 0), ms, ms, null, null)], DateTimeOffset.FromUnixTimeSeconds(at + 1));
+
+    private static IEnumerable<(long At, int Ok)> Counts(SecondLog log) => log.Between(0).Select(row => (row.At, row.Sites[0].Requests.Ok));
 }
