@@ -24,7 +24,7 @@ public sealed class RequestDescriberTests
             "a", TestdbRoute.Federated, a.TargetsOf(TestdbRoute.Own, options.Sites), ConcurrencyLimits.None, options,
             new(options, time, NullLogger<TestdbMonitor>.Instance), time, NullLoggerFactory.Instance);
         var selector = new ConnectionSelector(pool);
-        pool.Members[1].Identity = replied;
+        pool.Members[1].LastIdentification = new(replied, SocketChanges: 0);
         selector.ReportSuccess(new(AttemptKind.First, pool.Members[1], 0, null!));
 
         var facts = new RequestDescriber(a, options) { CountEndpoints = _ => 0 }.Describe(pool.Route, selector, null, TimeSpan.Zero);

@@ -26,6 +26,7 @@ internal sealed partial class TestdbConnection(
     private ConfigurationOptions? settings;
     private long renewedAt;
     private bool isTold;
+    private int socketChanges;
 
     public TestdbAccess Access => access;
 
@@ -36,6 +37,9 @@ internal sealed partial class TestdbConnection(
     public event Action? Broken;
 
     public IDatabase? Database => current?.GetDatabase();
+
+    /// <summary>Grows whenever the socket is replaced or lost. The library reconnects by itself, often before a probe fails.</summary>
+    public int SocketChanges => Volatile.Read(ref socketChanges);
 
     /// <summary>Whether it is connected to at least one node of a Redis Cluster.</summary>
     public bool HasShards => current is { IsConnected: true } connected && ShardProbe.IsCluster(connected.GetDatabase());
@@ -100,9 +104,14 @@ internal sealed partial class TestdbConnection(
                     : failure;
             }
             settings = now;
-            fresh.ConnectionFailed += (_, _) => Broken?.Invoke();
+            fresh.ConnectionFailed += (_, _) =>
+            {
+                Interlocked.Increment(ref socketChanges);
+                Broken?.Invoke();
+            };
             if (Interlocked.Exchange(ref current, fresh) is { } old)
             {
+                Interlocked.Increment(ref socketChanges);
                 _ = RetireAsync(old);
             }
             return null;

@@ -12,7 +12,6 @@ internal sealed partial class ConnectionSpreader(
 {
     private const int ChecksPerReconnect = 5;
 
-    private readonly Dictionary<RouteMember, int> identifiedGenerations = [];
     private int checks;
 
     /// <summary>Runs until it is cancelled, and never throws.</summary>
@@ -36,7 +35,7 @@ internal sealed partial class ConnectionSpreader(
     private async Task SpreadAsync(CancellationToken cancellationToken)
     {
         var healthy = pool.Members.Where(member => member.State.IsHealthy).ToList();
-        foreach (var member in healthy.Where(member => identifiedGenerations.GetValueOrDefault(member) != member.State.Generation))
+        foreach (var member in healthy.Where(member => !member.IsIdentified))
         {
             await IdentifyAsync(member, cancellationToken);
         }
@@ -52,11 +51,11 @@ internal sealed partial class ConnectionSpreader(
 
     private async Task IdentifyAsync(RouteMember member, CancellationToken cancellationToken)
     {
-        var generation = member.State.Generation;
+        var socketChanges = member.Connection.SocketChanges;
         if (member.Database is { } database)
         {
-            member.Identity = await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
-            identifiedGenerations[member] = generation;
+            var id = await DatabaseFacts.IdentityAsync(database).WaitAsync(options.ProbeLimit, time, cancellationToken);
+            member.LastIdentification = new(id, socketChanges);
         }
     }
 

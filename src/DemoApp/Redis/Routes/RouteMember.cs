@@ -32,10 +32,17 @@ internal sealed class RouteMember
 
     public IDatabase? Database => Connection.Database;
 
-    /// <summary>Identifies the database behind a load-balanced address. Null while that is unknown.</summary>
-    public string? Identity { get; set; }
+    public Identification? LastIdentification { get; set; }
 
-    public bool ReachesSameDatabaseAs(RouteMember other) => other == this || (Identity is not null && Identity == other.Identity);
+    /// <summary>Behind a load-balanced address, each new socket may reach another database.</summary>
+    public bool IsIdentified => LastIdentification?.SocketChanges == Connection.SocketChanges;
+
+    /// <summary>Identifies the database behind a load-balanced address. Null while that is unknown.</summary>
+    public string? Identity => IsIdentified ? LastIdentification!.ServerId : null;
+
+    /// <summary>Compares the last known ids, so that a retry avoids the database whose socket has just broken.</summary>
+    public bool ReachesSameDatabaseAs(RouteMember other) =>
+        other == this || (LastIdentification?.ServerId is { } id && id == other.LastIdentification?.ServerId);
 
     /// <summary>Records what a request met on this connection, and has the prober check it now.</summary>
     public void Suspect(Suspicion suspicion, int generation, PingResult? serverError = null)
@@ -65,3 +72,7 @@ internal sealed class RouteMember
         }
     }
 }
+
+/// <param name="ServerId">It is null if the database does not tell.</param>
+/// <param name="SocketChanges">The connection had this count when the id was requested.</param>
+internal sealed record Identification(string? ServerId, int SocketChanges);

@@ -38,7 +38,7 @@ internal sealed class RequestDescriber(SiteConfig site, TestdbOptions options)
         {
             return member.Route.Cluster;
         }
-        var matches = options.Sites.Where(other => member.Identity is not null && other.Access.ServerId == member.Identity);
+        var matches = options.Sites.Where(other => member.Identity is { } id && other.Access.ServerId == id);
         return matches.ToArray() is [var only] ? only.Name : null;
     }
 }

@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using DemoApp.Redis;
+using DemoApp.Redis.Connections;
+using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
+using Microsoft.Extensions.Logging.Abstractions;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Routes;
@@ -43,6 +46,42 @@ public sealed class FederatedRouteTests : IDisposable
         await Task.WhenAll(attendees);
 
         Assert.All(seen.Skip(before), status => Assert.Equal(HttpStatusCode.OK, status));
+    }
+
+    /// <summary>No prober runs, so the connection is back before a probe has failed.</summary>
+    [Theory]
+    [InlineData("the library")]
+    [InlineData("a renewal")]
+    public async Task Connection_ThatMovesToTheOtherDatabase_IsIdentifiedAgain(string movedBy)
+    {
+        int[] endpoints = [one.Port];
+        using var service = new SpreadingService(endpoints);
+        using var stop = new CancellationTokenSource();
+        var site = new SiteConfig("a", $"127.0.0.1:{service.Port}", null, null);
+        var (options, time) = (new TestdbOptions { Sites = [site] }, TimeProvider.System);
+        await using var pool = new ConnectionPool(
+            "a", TestdbRoute.Own, site.TargetsOf(TestdbRoute.Own, options.Sites), ConcurrencyLimits.None, options,
+            new(options, time, NullLogger<TestdbMonitor>.Instance), time, NullLoggerFactory.Instance);
+        await pool.ConnectAsync(TimeSpan.FromMinutes(1), stop.Token);
+        var spreader = new ConnectionSpreader(pool, new(options, time), options, time, NullLogger<ConnectionSpreader>.Instance);
+        var (spreading, member) = (spreader.RunAsync(stop.Token), pool.Active);
+        var first = await Until.SeenAsync("the first id", () => member.Identity, id => id is not null);
+
+        endpoints[0] = two.Port;
+        if (movedBy == "the library")
+        {
+            service.CloseConnections();
+        }
+        else
+        {
+            Assert.Null(await member.Connection.ReplaceAsync(stop.Token));
+            Assert.NotEqual(first, member.Identity);
+        }
+
+        var second = await Until.SeenAsync("another id", () => member.Identity, id => id is not null && id != first);
+        Assert.Equal(await DatabaseFacts.IdentityAsync(member.Database!), second);
+        await stop.CancelAsync();
+        await spreading;
     }
 
     public void Dispose()
