@@ -40,6 +40,10 @@ public sealed class SharedReportTests
             replicas.Add(await StartAsync());
             await SendAsync(path);
 
+            // A replica reports only the applications that it saw before their outage, and the new one started during the first outage.
+            await Task.WhenAll(replicas.Select(replica => Until.SeenAsync(
+                "the shop among the applications of demo-clusterb", () => replica.PageAsync("/api/v1/applications"),
+                page => page.Body.Contains("demo-clusterb", StringComparison.Ordinal))));
             await replicas[0].DoAsync("""{"kind":"break","cluster":"demo-clusterb","confirm":"demo-clusterb"}""");
             await SendAsync(path);
             await replicas[^1].DoAsync(Requests.Reset);
@@ -51,7 +55,8 @@ public sealed class SharedReportTests
                 "the same applications on every replica, with their command rates",
                 async () => (await ReadAsync(path, "ended")).Select(body => JsonNode.Parse(body)!["applications"]!.AsArray()).ToArray(),
                 lists => lists.All(list => JsonNode.DeepEquals(lists[0], list))
-                    && lists[0].Count(application => application!["commandsPerSecond"] is not null) == Sites.Length);
+                    && lists[0].Any(application => $"{application!["site"]}" == "demo-clusterb")
+                    && lists[0].All(application => application!["commandsPerSecond"] is not null));
             var report = JsonNode.Parse(bodies[0])!;
             foreach (var site in report["sites"]!.AsArray())
             {
