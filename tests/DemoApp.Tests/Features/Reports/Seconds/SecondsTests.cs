@@ -30,6 +30,21 @@ public sealed class SecondsTests
     }
 
     [Fact]
+    public void Seconds_UntilNow_HaveEveryRequest_WheneverTheTimerTicked() => Assert.All(Enumerable.Range(1, 200), seed =>
+    {
+        // A stall makes one tick late and the next ones early. Time synchronization can set the clock back.
+        double[] intervals = [1, 1, 0.999, 1.001, 0.01, 0.3, 2.5, 4.1, 60, -1.5, -3];
+        var (log, now, last, sent) = (new SecondLog(), DateTimeOffset.UnixEpoch.AddHours(1), 0L, 0);
+        foreach (var interval in new Random(seed).GetItems(intervals, 12))
+        {
+            now = now.AddSeconds(interval);
+            last = SecondCloser.Next(last, now);
+            log.Add(Closed(last, ok: 1));
+            Assert.Equal(++sent, log.Between(0, now.ToUnixTimeSeconds()).Sum(row => row.Sites[0].Requests.Ok));
+        }
+    });
+
+    [Fact]
     public void Second_ClosedTwice_HasAllRequests_AndTheSlowerTime()
     {
         var log = new SecondLog();

@@ -63,28 +63,25 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         await Until.SeenAsync("the saved report", () => Tick(() => store.FindAsync(report.Id, Ct)), saved => saved?.Status == "ended");
     }
 
-    [Fact]
-    public void Share_OfAReplicaThatStops_HasEveryRequest_WheneverTheTimerTicked() => Assert.All(Enumerable.Range(1, 100), seed =>
+    [Theory]
+    [InlineData(6.0, 7.0, 7.5)]
+    [InlineData(9.1, 9.4, 9.5)] // After a stall, two ticks and the stop fall into one second.
+    public void Share_OfAReplicaThatStops_HasItsLastRequests(double firstTick, double secondTick, double stop)
     {
-        const int ticks = 12;
-        // A stall makes one tick late and the next ones early. Time synchronization can set the clock back.
-        double[] intervals = [1, 1, 0.999, 1.001, 0.01, 0.3, 2.5, 4.1, 60, -1.5];
         var (runs, seconds, tallies) = (Create<RunBook>(), new SecondLog(), Create<RequestTallies>());
         var closer = Create<SecondCloser>(tallies, seconds, Create<BuiltInVisitor>());
         PlayOutage(runs, lines: 4);
-        var now = RunPlay.Zero.AddSeconds(30);
-        foreach (var interval in new Random(seed).GetItems(intervals, ticks))
+        foreach (var second in new[] { 5, firstTick, secondTick, stop })
         {
-            now = now.AddSeconds(interval);
             tallies.All.First().Count(500, TimeSpan.Zero, "testdb");
-            closer.Close(now, runs.Add, new(canceled: true));
+            closer.Close(RunPlay.Zero.AddSeconds(second), runs.Add, new(canceled: true));
         }
 
         var page = runs.Current!;
-        var share = Create<ReportBuilder>(seconds).BuildShare(page, new(page.Run, now, EndReason.Stopped));
+        var share = Create<ReportBuilder>(seconds).BuildShare(page, new(page.Run, RunPlay.Zero.AddSeconds(stop), EndReason.Stopped));
 
-        Assert.Equal(ticks, share.Sites[0].Requests.Refused);
-    });
+        Assert.Equal(4, share.Sites[0].Requests.Refused);
+    }
 
     public void Dispose() => log.Dispose();
 
