@@ -78,7 +78,7 @@ public sealed class MissingShardTests
         Assert.True(clock.Elapsed > TimeSpan.FromSeconds(4), $"{clock.Elapsed}");
         Assert.All(seen, status => Assert.Equal(TestdbStatus.Serving, status));
         Assert.False(shop.Site.IsBreakerOpen);
-        Assert.True(shop.Site.Health.Latency >= DistantNodes.RoundTrip * 0.9);
+        Assert.InRange(Assert.NotNull(shop.Site.Health.Latency), DistantNodes.RoundTrip, TimeSpan.MaxValue);
         foreach (var node in cluster.Nodes)
         {
             Assert.Equal(0, (int)await node.ExecuteAsync("DBSIZE"));

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 
@@ -67,7 +68,13 @@ internal sealed class SpreadingService : IDisposable
 
         async Task WriteAsync(byte[] bytes, Task after)
         {
-            await Task.WhenAll(after, Task.Delay(Delay, TimeProvider.System, ct));
+            // A timer follows a coarse clock, so it can fire early on a busy machine.
+            var clock = Stopwatch.StartNew();
+            for (var rest = Delay; rest > TimeSpan.Zero; rest = Delay - clock.Elapsed)
+            {
+                await Task.Delay(rest, TimeProvider.System, ct);
+            }
+            await after;
             await to.WriteAsync(bytes, ct);
         }
     }
