@@ -80,8 +80,9 @@ public sealed class DrillTests
 
         drill = await PlayedDrill.BeginAsync(lab, 8);
         await AssertProxiesHaveNoControlAsync(lab);
-        var probe = await drill.RunAsync(
-            "! broken run probe --rm -i --restart=Never --image=redis -- redis-cli -h testdb -p 11069 ping 2>&1");
+        // kubectl misses what a pod prints before it has attached (kubernetes/kubernetes#27264), so the test reads the log.
+        await drill.RunAsync("! broken run probe -i --restart=Never --image=redis -- redis-cli -h testdb -p 11069 ping");
+        var probe = await drill.RunAsync("broken logs probe; broken delete pod probe");
         Assert.Contains("Connection refused", probe, StringComparison.Ordinal);
         Assert.Equal("PONG\n", await drill.RunAsync("broken exec $B-0 -- redis-cli -h testdb-headless -p 11069 ping"));
         await lab.AskAsync("{}", $"/{drill.Id}/cancel");
