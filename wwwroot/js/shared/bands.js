@@ -30,7 +30,9 @@ export function createBands(host, { marksSteps = false, hasHeading = true, title
     if (bands === null || host.clientWidth === 0) return;
     const { cluster, from, to } = bands, { clientWidth: width, clientHeight: height } = host, spans = bands;
     const size = Math.min(parseFloat(getComputedStyle(host).fontSize), width / 22), gap = size / 4;
-    const stepsHeight = marksSteps ? 1.6 * size : 0, above = stepsHeight + (hasHeading ? 1.35 * size : 0), below = 1.35 * size;
+    const stepsHeight = marksSteps ? 1.6 * size : 0;
+    const headingHeight = hasHeading ? 1.35 * size : 0;
+    const above = stepsHeight + headingHeight, below = 1.35 * size;
     const left = textWidth("Database", size) + 0.6 * size, rowHeight = Math.min(2.2 * size, (height - above - below - gap) / 2);
     const top = (height + above - below - 2 * rowHeight - gap) / 2;
     const xOf = (/** @type {number} */ at) => left + ((at - from) / (to - from)) * (width - left);

@@ -87,8 +87,10 @@ export function createGuide(host, { onChange, onReopen }) {
       if (report !== null) [replay.href, open.href] = [rooted(`/replay/${report.id}`), rooted(`/report/${report.id}`)];
       // Only a presenter can go back to the ending, and only after the lesson.
       const hasSteps = lesson === null || (isPresenter && isAtEnding);
+      const shownSteps = hasSteps ? steps : [];
+      const shownLessons = isPresenter ? lessons : [];
       list.show(
-        { steps: hasSteps ? steps : [], lessons: isPresenter ? lessons : [] },
+        { steps: shownSteps, lessons: shownLessons },
         { open: preview?.id ?? current, note: lessonNote(feed, selected), isFolded: finale !== null && !isStoryRunning });
       return { preview, finale, waits };
     },
