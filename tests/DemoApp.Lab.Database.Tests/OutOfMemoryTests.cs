@@ -160,6 +160,7 @@ public sealed class OutOfMemoryTests
         var acknowledged = new List<RedisKey>();
         while (true)
         {
+            Assert.True(acknowledged.Count * Value.Length < 2 * Limit, "No write was refused, at twice the limit.");
             var keys = Enumerable.Range(0, 50).Select(_ => (RedisKey)Guid.NewGuid().ToString()).ToArray();
             var writes = keys.Select(async key =>
             {
@@ -184,6 +185,6 @@ public sealed class OutOfMemoryTests
     private static async Task AllThereAsync(IDatabase db, IReadOnlyList<RedisKey> keys)
     {
         var values = await Task.WhenAll(keys.Select(key => db.StringGetAsync(key)));
-        Assert.All(values, value => Assert.Equal(Value, value));
+        Assert.All(values, value => Assert.Equal(Value, value), throwIfEmpty: true);
     }
 }

@@ -89,11 +89,10 @@ public sealed class WatchTests : IAsyncLifetime
         var list = await client.CoreV1.ListNamespacedConfigMapAsync("default", cancellationToken: End);
         await client.CoreV1.PatchNamespacedConfigMapAsync(new V1Patch("""{"data":{"k":"2"}}""", V1Patch.PatchType.StrategicMergePatch), "a", "default", cancellationToken: End);
 
-        await foreach (var (type, item) in client.CoreV1.WatchListNamespacedConfigMapAsync("default", resourceVersion: list.ResourceVersion(), cancellationToken: End))
-        {
-            Assert.Equal((WatchEventType.Modified, "2"), (type, item.Data["k"]));
-            break;
-        }
+        var changes = client.CoreV1.WatchListNamespacedConfigMapAsync(
+            "default", resourceVersion: list.ResourceVersion(), cancellationToken: End);
+        var (type, item) = await changes.FirstAsync(End);
+        Assert.Equal((WatchEventType.Modified, "2"), (type, item.Data["k"]));
     }
 
     [Fact]

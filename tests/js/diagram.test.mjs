@@ -59,6 +59,7 @@ test("Every layout keeps its cards apart, inside the picture and readable", () =
   for (const [width, height] of [[1824, 690], [900, 500], [700, 300], [358, 0], [288, 0]]) {
     for (let count = 1; count <= 8; count++) {
       const layout = layoutOf(count, width, height, 1.15), cards = layout.places.map(({ card }) => card), where = `${count} in ${width}`;
+      assert.equal(cards.length, count, where);
       assert.ok(width / layout.width >= 0.449, where);
       assert.ok(cards.every((c) => c.x >= -1 && c.x + c.width <= layout.width + 1), where);
       assert.ok(cards.every((c) => c.y >= -1 && c.y + c.height <= layout.height + 1), where);
@@ -112,5 +113,6 @@ test("Diagram_OfAFullDatabase_SaysNeitherRefusedNorPaused", () => {
 });
 
 test("Diagram_InEveryWording_SaysThatARepairIsNeeded", () => {
-  assert.ok(sitesAt(story, 35)[0].database.status.every((wording) => wording.includes("needs repair")));
+  const { status } = sitesAt(story, 35)[0].database;
+  assert.ok(status.length > 0 && status.every((wording) => wording.includes("needs repair")), status.join());
 });

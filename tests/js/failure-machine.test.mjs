@@ -21,7 +21,8 @@ function openPage(shown, { holdsForm = false, autoRefreshes = false, random = ()
   page.change = (next) => page.feed((page.shop = next));
   page.wait = (seconds) => {
     const end = page.now + seconds * 1000;
-    while (page.state.dueAt !== null && page.state.dueAt <= end) {
+    for (let timers = 0; page.state.dueAt !== null && page.state.dueAt <= end; timers++) {
+      assert.ok(timers < 10_000, `The page's timer stays due at ${page.state.dueAt}.`);
       page.now = page.state.dueAt;
       page.send({ type: "due" });
     }

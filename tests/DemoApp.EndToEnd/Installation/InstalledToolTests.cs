@@ -55,7 +55,7 @@ public sealed partial class InstalledToolTests : IDisposable
         await DotnetAsync("tool", "uninstall", "DemoApp", "--tool-path", Tools);
         var data = Path.Combine(Home, ".local", "share", "DemoApp");
         Assert.True(File.Exists(Path.Combine(data, "kubeconfig")));
-        Assert.All(Files(Home), file => Assert.StartsWith(data, file, StringComparison.Ordinal));
+        Assert.All(Files(Home), file => Assert.StartsWith(data, file, StringComparison.Ordinal), throwIfEmpty: true);
         Assert.Empty(Files(Tools));
     }
 

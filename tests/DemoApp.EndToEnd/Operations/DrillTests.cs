@@ -187,7 +187,7 @@ public sealed class DrillTests
         Assert.Null((await drill.UntilAsync(_ => true))["debrief"]);
         var feed = (await drill.Lab.Http.GetFromJsonAsync<JsonNode>("/api/v1/live", Ct))!;
         Assert.True((bool)feed["causeHidden"]!);
-        Assert.All(feed["clusters"]!.AsArray(), cluster => Assert.Empty(cluster!["faults"]!.AsArray()));
+        Assert.All(feed["clusters"]!.AsArray(), cluster => Assert.Empty(cluster!["faults"]!.AsArray()), throwIfEmpty: true);
     }
 
     /// <param name="WrongFix">A plausible command that neither helps nor harms.</param>

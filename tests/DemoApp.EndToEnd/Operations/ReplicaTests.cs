@@ -38,7 +38,8 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
         await cordon.LiftAsync();
         var ended = await Replica.EndedAsync(id);
         Assert.Equal("succeeded", ended.Status());
-        Assert.All(ended["steps"]!.AsArray(), step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]));
+        Assert.All(
+            ended["steps"]!.AsArray(), step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]), throwIfEmpty: true);
         // Broken once: the patch, and the operator's that clears it.
         Assert.Equal(before + 2, await GenerationAsync(Lab));
         Assert.Equal(["OperationStarted", "OperationSucceeded"], await Lab.EventReasonsAsync(id));

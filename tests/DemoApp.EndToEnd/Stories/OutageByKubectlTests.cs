@@ -68,7 +68,8 @@ public sealed partial class OutageByKubectlTests(RecordedOutage outage) : IClass
     }
 
     [Fact]
-    public void Controls_DuringABreak_Answer() => Assert.All(outage.WhileSilent.Controls, control => Assert.Equal(200, control.Value));
+    public void Controls_DuringABreak_Answer() => Assert.All(
+        outage.WhileSilent.Controls, control => Assert.Equal(200, control.Value), throwIfEmpty: true);
 
     [Fact]
     public void Feed_CutAndResumed_MissesNothing()

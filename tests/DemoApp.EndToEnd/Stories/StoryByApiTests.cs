@@ -32,7 +32,10 @@ public sealed class StoryByApiTests(RecordedStory story) : RecordedStoryTests(st
     public void Break_BesideAFailover_SucceedsInEveryStep()
     {
         Assert.Equal("succeeded", Story.Break.Status());
-        Assert.All(Story.Break["steps"]!.AsArray(), step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]));
+        Assert.All(
+            Story.Break["steps"]!.AsArray(),
+            step => Assert.Contains(step!.Status(), (string[])["succeeded", "skipped"]),
+            throwIfEmpty: true);
     }
 
     [Fact]

@@ -24,7 +24,8 @@ public sealed partial class MetricsDocumentTests(SharedLab shared) : SharedLabTe
             string.Join(", ", row.Groups[3].Value.Trim().Split(", ").Order(StringComparer.Ordinal)));
         Assert.All(Sample().Matches(text), sample => Assert.Equal(
             labels[Part().Replace(sample.Groups[1].Value, "")],
-            string.Join(", ", Label().Matches(sample.Groups[2].Value).Select(label => label.Groups[1].Value).Where(name => name != "le"))));
+            string.Join(", ", Label().Matches(sample.Groups[2].Value).Select(label => label.Groups[1].Value).Where(name => name != "le"))),
+            throwIfEmpty: true);
     }
 
     [GeneratedRegex(@"(?m)^\| `(\w+)` \| (\w+) \|([^|]*)\|")]

@@ -18,7 +18,7 @@ public sealed class CodecTests
         var reader = new RecordReader(Records(site));
         while (reader.TryRead(out var payload))
         {
-            Assert.All(EffectCodec.Read(payload)!, effect => Assert.True(replica.Apply(effect)));
+            Assert.All(EffectCodec.Read(payload)!, effect => Assert.True(replica.Apply(effect)), throwIfEmpty: true);
         }
 
         Assert.Equal(0, reader.Damaged);

@@ -29,7 +29,7 @@ public sealed class ListPositionsTests
         }
 
         Assert.True(list.SequenceEqual(order.All.Select(element => element.Key)));
-        Assert.All(order.All, element => Assert.Same(element.Value, order.Find(element.Key)));
+        Assert.All(order.All, element => Assert.Same(element.Value, order.Find(element.Key)), throwIfEmpty: true);
         for (var i = 0; i < list.Count; i++)
         {
             Assert.Same(list[i], order[i]);

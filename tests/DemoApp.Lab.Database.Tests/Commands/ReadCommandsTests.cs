@@ -61,9 +61,10 @@ public sealed class ReadCommandsTests
         client.Run([.. Enumerable.Range(0, 5000).Select(Add)]);
         var (random, staying, seen) = (new Random(1), Enumerable.Range(0, 5000).Select(i => $"{i}").ToHashSet(), new HashSet<string>());
 
-        var cursor = "0";
+        var (cursor, pages) = ("0", 0);
         do
         {
+            Assert.True(++pages <= 5000, "The scan does not end.");
             var page = client.Ask($"{scan} k {cursor} COUNT 10").Items!;
             Assert.InRange(page[1].Items!.Length, 0, 20);
             seen.UnionWith(page[1].Items!.Select(item => item.Text));

@@ -17,7 +17,7 @@ public sealed class CommandCatalogTests
         string Describe(RespClient client, string name) =>
             string.Join(' ', client.Ask($"COMMAND INFO {name}").Items![0].Items![..7].Select(RespClient.Format));
 
-        Assert.All(commands, command => Assert.Equal(Describe(redis, command.Name), Describe(testdb, command.Name)));
+        Assert.All(commands, command => Assert.Equal(Describe(redis, command.Name), Describe(testdb, command.Name)), throwIfEmpty: true);
     }
 
     [Fact]

@@ -97,7 +97,7 @@ public sealed class ManyClientsTests
             heard = await publisher.ReadUntilAsync("\r\n");
             published++;
         }
-        while (heard == ":1\r\n");
+        while (heard == ":1\r\n" && published <= 5_000);
 
         Assert.Equal(":0\r\n", heard);
         Assert.InRange(published, 500, 5_000);

@@ -51,7 +51,10 @@ public sealed class VolumeFormatTests
         var directory = Directory.CreateTempSubdirectory("demoapp-db-").FullName;
         var volume = Directory.CreateDirectory(Path.Combine(directory, "site0", "pod-0")).FullName;
         await UnpackAsync(Path.Combine(Stored(), cluster, cluster + "-0"), volume);
-        Assert.All(VolumeFormat.EnumerateFiles(Path.Combine(directory, "site0")), file => Assert.InRange(VolumeFormat.ReadVersion(file) ?? 1, 1, VolumeFormat.CurrentVersion));
+        Assert.All(
+            VolumeFormat.EnumerateFiles(Path.Combine(directory, "site0")),
+            file => Assert.InRange(VolumeFormat.ReadVersion(file) ?? 1, 1, VolumeFormat.CurrentVersion),
+            throwIfEmpty: true);
         await using var sites = await Sites.StartAsync(1, directory: directory);
         Assert.True(sites[0].Facts.Problems.IsWhole, $"{sites[0].Facts.Problems}");
         var db = await sites.ClientAsync(0);

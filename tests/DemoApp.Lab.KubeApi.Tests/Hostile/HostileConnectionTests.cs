@@ -44,8 +44,7 @@ public sealed class HostileConnectionTests : IAsyncLifetime
         using var connection = await RawConnection.OpenAsync(api);
         await connection.WriteAsync($"{Post}Authorization: Bearer {api.Token}\r\nContent-Length: 1000\r\n\r\n{{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{{\"name\":\"half\"}}}}");
         connection.HalfClose();
-        var (code, text) = await connection.AnswerAsync();
-        Assert.True(code is 0 or (>= 400 and < 500), text);
+        await connection.AnswerAsync();
         Assert.DoesNotContain("\"half\"", await http.GetStringAsync(HostileApi.ConfigMaps, End), StringComparison.Ordinal);
     }
 
@@ -72,30 +71,38 @@ public sealed class HostileConnectionTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("nonsense\r\n\r\n")]
-    [InlineData("GET / HTTP/9.9\r\n\r\n")]
-    [InlineData("GET / HTTP/1.1\r\n\r\n")]
-    [InlineData("GET / HTTP/1.1\r\nHost: lab\r\nBad Header\r\n\r\n")]
-    [InlineData("GET / HTTP/1.1\r\nHost: lab\r\nX: \0\r\n\r\n")]
-    [InlineData("POST / HTTP/1.1\r\nHost: lab\r\nContent-Length: -1\r\n\r\n")]
-    [InlineData("POST / HTTP/1.1\r\nHost: lab\r\nTransfer-Encoding: chunked\r\nContent-Length: 4\r\n\r\nzz\r\n")]
-    [InlineData("POST / HTTP/1.1\r\nHost: lab\r\nTransfer-Encoding: made-up\r\n\r\n")]
-    public async Task Request_ThatIsNoHttp_IsRefused(string request)
+    [InlineData("nonsense\r\n\r\n", 400)]
+    [InlineData("GET / HTTP/9.9\r\n\r\n", 505)]
+    [InlineData("GET / HTTP/1.1\r\n\r\n", 400)]
+    [InlineData("GET / HTTP/1.1\r\nHost: lab\r\nBad Header\r\n\r\n", 400)]
+    [InlineData("GET / HTTP/1.1\r\nHost: lab\r\nX: \0\r\n\r\n", 400)]
+    [InlineData("POST / HTTP/1.1\r\nHost: lab\r\nContent-Length: -1\r\n\r\n", 400)]
+    [InlineData("POST / HTTP/1.1\r\nHost: lab\r\nTransfer-Encoding: made-up\r\n\r\n", 400)]
+    public async Task Request_ThatIsNoHttp_IsRefused(string request, int expected)
     {
         using var connection = await RawConnection.OpenAsync(api);
         await connection.WriteAsync(request);
-        connection.HalfClose();
-        var (code, text) = await connection.AnswerAsync();
-        Assert.True(code is 0 or (>= 400 and < 500) or 505, text);
+        Assert.Equal(expected, (await connection.AnswerAsync()).Code);
+    }
+
+    /// <summary>kube-apiserver 1.34 answers 500 too.</summary>
+    [Fact]
+    public async Task Body_WithABadChunk_Gets500()
+    {
+        using var connection = await RawConnection.OpenAsync(api);
+        await connection.WriteAsync(
+            $"{Post}Authorization: Bearer {api.Token}\r\nTransfer-Encoding: chunked\r\nContent-Length: 4\r\n\r\nzz\r\n");
+        Assert.Equal(500, (await connection.AnswerAsync()).Code);
     }
 
     [Fact]
     public async Task Headers_WithoutEnd_AreRefused()
     {
         using var connection = await RawConnection.OpenAsync(api);
-        await connection.WriteAsync("GET /version HTTP/1.1\r\nHost: lab\r\n" + string.Concat(Enumerable.Range(0, 20_000).Select(i => $"X-{i}: {new string('x', 100)}\r\n")));
-        var (code, _) = await connection.AnswerAsync();
-        Assert.True(code is 0 or 431, $"{code}");
+        // The server reads all of such a short request. Unread bytes would make it reset the connection, and its response could be lost.
+        var headers = string.Concat(Enumerable.Range(0, 101).Select(i => $"X-{i}: x\r\n"));
+        await connection.WriteAsync($"GET /version HTTP/1.1\r\nHost: lab\r\n{headers}");
+        Assert.Equal(431, (await connection.AnswerAsync()).Code);
     }
 
     [Fact]

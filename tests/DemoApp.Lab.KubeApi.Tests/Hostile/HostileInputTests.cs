@@ -98,15 +98,10 @@ public sealed class HostileInputTests : IAsyncLifetime
 
     /// <summary>However deep a body is, what was accepted can be read back, alone, in a list and in a watch.</summary>
     [Theory]
-    [InlineData(40)]
-    [InlineData(59)]
-    [InlineData(60)]
-    [InlineData(61)]
-    [InlineData(62)]
-    [InlineData(63)]
-    [InlineData(64)]
-    [InlineData(200)]
-    public async Task CustomResource_AsDeepAsMayBe_IsReadBackOrRefused(int levels)
+    [InlineData(64, HttpStatusCode.OK)]
+    [InlineData(499, HttpStatusCode.OK)]
+    [InlineData(500, HttpStatusCode.BadRequest)]
+    public async Task CustomResource_AsDeepAsMayBe_IsReadBackOrRefused(int levels, HttpStatusCode expected)
     {
         const string Widgets = "apis/example.com/v1/namespaces/default/widgets";
         await api.KubectlAsync("apply -f -", Samples.Definition);
@@ -115,7 +110,7 @@ public sealed class HostileInputTests : IAsyncLifetime
         using var created = await http.SendAsync("POST", Widgets, """{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"deep"},"spec":{}}""");
         Assert.Equal(HttpStatusCode.Created, created.StatusCode);
         using var patched = await http.SendAsync("PATCH", $"{Widgets}/deep/status", $$"""{"status":{{status}}}""", "application/merge-patch+json");
-        Assert.True(patched.StatusCode is HttpStatusCode.OK or HttpStatusCode.BadRequest, $"{patched.StatusCode}");
+        Assert.Equal(expected, patched.StatusCode);
         if (patched.StatusCode == HttpStatusCode.OK)
         {
             Assert.Contains(status, await http.GetStringAsync(Widgets, End), StringComparison.Ordinal);
@@ -156,13 +151,14 @@ public sealed class HostileInputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Text_ThatIsNoUtf8_IsRefusedOrReplaced()
+    public async Task Text_ThatIsNoUtf8_IsReplaced_AndHalfASurrogatePairIsRefused()
     {
         byte[] body = [.. Encoding.UTF8.GetBytes("""{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"utf"},"data":{"k":" """), 0xff, 0xc0, 0xaf, .. "\"}}"u8];
         using var answer = await http.SendAsync("POST", ConfigMaps, body, "application/json");
-        Assert.True(answer.StatusCode is HttpStatusCode.Created or HttpStatusCode.BadRequest, $"{answer.StatusCode}");
+        Assert.Contains("\"k\":\" \uFFFD\uFFFD\uFFFD\"", await answer.Content.ReadAsStringAsync(End), StringComparison.Ordinal);
+        // kube-apiserver 1.34 replaces this one too, but .NET's JSON reader refuses it.
         using var surrogate = await http.SendAsync("POST", ConfigMaps, """{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"half"},"data":{"k":"\ud800"}}""");
-        Assert.True(surrogate.StatusCode is HttpStatusCode.Created or HttpStatusCode.BadRequest, $"{surrogate.StatusCode}");
+        await surrogate.IsRefusedAsync(HttpStatusCode.BadRequest);
     }
 
     /// <summary>The last one wins, as with a genuine server.</summary>

@@ -10,6 +10,8 @@ internal static class SimulatedTest
     /// <summary>The real test polls more often, which changes no verdict and would make thousands of these slow.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(700);
 
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(15);
+
     public static ScenarioResult Run(GeneratedApp generated)
     {
         var options = generated.GetOptions(["app"], port: 80);
@@ -63,7 +65,7 @@ internal static class SimulatedTest
     private static ScenarioResult Observe(SimulatedApp app, Observation seen)
     {
         var since = seen.BeganAt - Observation.LeadIn;
-        while (true)
+        while (app.Now - seen.BeganAt < MaxDuration)
         {
             app.Advance(PollInterval);
             seen = seen with
@@ -84,5 +86,6 @@ internal static class SimulatedTest
                 (app.ArePaused, seen) = (true, seen with { PausedAt = app.Now });
             }
         }
+        throw new InvalidOperationException($"The judge has not decided {seen.Scenario} after {MaxDuration}.");
     }
 }

@@ -40,7 +40,7 @@ public sealed partial class BackgroundRuleTests
             select $"{source.Name}.{name}";
 
         // The one subscriber of this event only wakes a prober.
-        Assert.Empty(raisedDirectly.Except(["TestdbConnection.Broken"]));
+        Assert.Equal(["TestdbConnection.Broken"], raisedDirectly);
     }
 
     [GeneratedRegex(@"\bwhile \(|\bawait foreach\b")]

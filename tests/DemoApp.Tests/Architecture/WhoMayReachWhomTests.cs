@@ -121,7 +121,7 @@ public sealed class WhoMayReachWhomTests
     public void Application_NamesTheLabOnlyInComposition()
     {
         var naming = Types.InAssembly(Application).That().HaveDependencyOnAny("DemoApp.Lab").GetTypes().Select(t => t.FullName!).ToArray();
-        Assert.All(naming, name => Assert.StartsWith("DemoApp.Composition.", name, StringComparison.Ordinal));
+        Assert.All(naming, name => Assert.StartsWith("DemoApp.Composition.", name, StringComparison.Ordinal), throwIfEmpty: true);
     }
 
     private static string FindRoot()

@@ -28,7 +28,7 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     /// <summary>NSwag returns the first success type, and throws on any other.</summary>
     [Fact]
     public async Task Calls_EachDeclareOneSuccess() =>
-        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status is ['2', '0', _]));
+        Assert.All(await GetCallsAsync(), call => Assert.Single(call.Statuses, status => status is ['2', '0', _]), throwIfEmpty: true);
 
     [Fact]
     public async Task Reads_WhileTheCauseIsHidden_ReturnOnlyDeclaredStatuses()

@@ -22,7 +22,7 @@ public sealed class GatewayTests
         var objects = await RenderAsync("gke");
         var policy = GetSpec(objects, "GCPBackendPolicy");
 
-        Assert.All(GetSpec(objects, "HTTPRoute")["rules"]!.AsArray(), rule => Assert.Null(rule!["timeouts"]));
+        Assert.All(GetSpec(objects, "HTTPRoute")["rules"]!.AsArray(), rule => Assert.Null(rule!["timeouts"]), throwIfEmpty: true);
         Assert.Equal("demoapp", Rendered.Text(policy["targetRef"]!["name"]));
         Assert.Equal(TimeSpan.FromDays(1), ParseSeconds(policy["default"]!["timeoutSec"]));
     }

@@ -99,10 +99,11 @@ public sealed class KustomizeTests
         var objects = await Rendered.ByKustomizeAsync(overlay.Folder);
 
         var namespaced = objects.Where(one => Rendered.Text(one["kind"]) is not ("ClusterRole" or "ClusterRoleBinding"));
-        Assert.All(namespaced, one => Assert.Equal(expected, Rendered.Text(one["metadata"]!["namespace"])));
+        Assert.All(namespaced, one => Assert.Equal(expected, Rendered.Text(one["metadata"]!["namespace"])), throwIfEmpty: true);
         Assert.All(
             objects.SelectMany(one => one["subjects"]?.AsArray() ?? []),
-            subject => Assert.Equal(expected, Rendered.Text(subject!["namespace"])));
+            subject => Assert.Equal(expected, Rendered.Text(subject!["namespace"])),
+            throwIfEmpty: true);
     }
 
     /// <summary>OpenShift gives each namespace ids of its own, and refuses pods that name others.</summary>

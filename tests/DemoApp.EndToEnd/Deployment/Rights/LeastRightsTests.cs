@@ -44,7 +44,10 @@ public sealed class LeastRightsTests
         Assert.DoesNotContain("*", granted.SelectMany(right => new[] { right.Verb, right.Group, right.Resource }));
         Assert.DoesNotContain(granted, right => right.Resource is "secrets" or "serviceaccounts" or "roles" or "rolebindings");
         // What has a name that is known before has it in the rule.
-        Assert.All(granted.Where(right => right is { Resource: "services", Verb: not "create" }), right => Assert.NotNull(right.Name));
+        Assert.All(
+            granted.Where(right => right is { Resource: "services", Verb: not "create" }),
+            right => Assert.NotNull(right.Name),
+            throwIfEmpty: true);
     }
 
     private static async Task<IEnumerable<AskedRight>> AskedAsync(string federation, Func<DemoProgram, DemoProgram, Task> work)
@@ -73,7 +76,10 @@ public sealed class LeastRightsTests
     {
         await replica.ReadyToReportAsync();
         var plan = (await replica.AskAsync(Requests.Reset, "?validateOnly=true")).Body;
-        Assert.All(plan["steps"]!.AsArray(), step => Assert.Contains(step!["access"]?.GetValue<string>(), (string?[])["allowed", null]));
+        Assert.All(
+            plan["steps"]!.AsArray(),
+            step => Assert.Contains(step!["access"]?.GetValue<string>(), (string?[])["allowed", null]),
+            throwIfEmpty: true);
         await replica.DoAsync("""{"kind":"federate"}""");
         await replica.DoAsync("""{"kind":"route","cluster":"demo-clustera","service":"group"}""");
         await replica.DoAsync("""{"kind":"killPods","cluster":"demo-clustera","pods":1}""");

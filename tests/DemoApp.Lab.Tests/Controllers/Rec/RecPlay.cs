@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using DemoApp.Lab.Controllers.Rec;
 using k8s;
+using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Rec;
 
@@ -68,8 +69,10 @@ internal sealed class RecPlay
         // As the controller does: until nothing more follows.
         RecState before;
         bool patched;
+        var steps = 0;
         do
         {
+            Assert.True(++steps <= 100, $"The rec does not settle:\n{said}");
             (before, var had) = (state, (replicas, recovery));
             Step(Seen(), said);
             patched = had != (replicas, recovery);

@@ -64,7 +64,7 @@ public sealed class ClientAdviceTests
         {
             Assert.Contains(setting, Read("docs/client-settings.md"), StringComparison.Ordinal);
             Assert.Contains(setting, Read(file), StringComparison.Ordinal);
-        });
+        }, throwIfEmpty: true);
     }
 
     private static string Read(string file) =>

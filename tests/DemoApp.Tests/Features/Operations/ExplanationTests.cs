@@ -19,5 +19,6 @@ public sealed class ExplanationTests
     [Fact]
     public void Explanations_ForAShopThatFailsOver_NameNoError() => Assert.All(
         All.SelectMany(explanation => new[] { explanation.Onset, explanation.Course, explanation.Failover, explanation.Remedy }),
-        act => Assert.DoesNotMatch("500|504|shop (fails|times out)", $"{act.Text} {act.Failover}"));
+        act => Assert.DoesNotMatch("500|504|shop (fails|times out)", $"{act.Text} {act.Failover}"),
+        throwIfEmpty: true);
 }

@@ -43,7 +43,7 @@ public sealed partial class TelemetryFilesTests
             Assert.Contains($"{rule["labels"]["severity"]}", (string[])["critical", "warning"]);
             Assert.NotEmpty($"{rule["annotations"]["summary"]}");
             Assert.NotEmpty($"{rule["annotations"]["action"]}");
-        });
+        }, throwIfEmpty: true);
     }
 
     /// <summary>A histogram is asked for by its parts.</summary>

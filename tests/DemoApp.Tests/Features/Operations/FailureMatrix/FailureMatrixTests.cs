@@ -74,7 +74,8 @@ public sealed class FailureMatrixTests(FailureMatrixTests.LabPool labs, ITestOut
         var summary = $"{name}, seed {MatrixSample.Seed}: {passed} of {cells.Length} cells passed. Not reached: [{string.Join("; ", unreached)}]";
         output.WriteLine(summary);
         Assert.True(failures.IsEmpty, $"{summary}\n{string.Join('\n', failures)}");
-        Assert.True(passed > 0 || wanted == 0, summary);
+        // Only a pattern in DEMOAPP_MATRIX may leave a scenario without a cell.
+        Assert.True(passed > 0 || (wanted == 0 && Filter is not (null or "all")), summary);
         Assert.SkipWhen(passed < wanted, summary);
 
         async ValueTask RunNextAsync()

@@ -25,7 +25,7 @@ public sealed class ResetKindTests
     {
         Assert.StartsWith("Nothing to do", Assert.Single(Reset(Healthy).WillHappen), StringComparison.Ordinal);
         Assert.Empty(Reset(Healthy).Kubectl);
-        Assert.All(Reset(Healthy).Steps, step => Assert.True(step.IsIdle, step.Name));
+        Assert.All(Reset(Healthy).Steps, step => Assert.True(step.IsIdle, step.Name), throwIfEmpty: true);
     }
 
     [Fact]

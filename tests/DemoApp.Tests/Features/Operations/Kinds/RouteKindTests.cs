@@ -15,7 +15,10 @@ public sealed class RouteKindTests
         var draft = Draft(null, "testdb-federated", World);
 
         Assert.Equal(["a", "b"], draft.Clusters);
-        Assert.All(draft.Kubectl, line => Assert.EndsWith("patch configmap demoapp-route --type merge --patch '{\"data\":{\"service\":\"testdb-federated\"}}'", line, StringComparison.Ordinal));
+        Assert.All(
+            draft.Kubectl,
+            line => Assert.EndsWith("patch configmap demoapp-route --type merge --patch '{\"data\":{\"service\":\"testdb-federated\"}}'", line, StringComparison.Ordinal),
+            throwIfEmpty: true);
     }
 
     [Theory]

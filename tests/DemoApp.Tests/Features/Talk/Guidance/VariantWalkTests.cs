@@ -125,7 +125,7 @@ public sealed class VariantWalkTests
 
         var story = lab.Replica.Log.Find(id)!;
         Assert.True(story.Status == OperationStatus.Succeeded, story.Result);
-        Assert.All(story.Steps, act => Assert.True(act.Status == StepStatus.Succeeded || Has("auto"), $"{act}"));
+        Assert.All(story.Steps, act => Assert.True(act.Status == StepStatus.Succeeded || Has("auto"), $"{act}"), throwIfEmpty: true);
         if (request.Rehearsal != true)
         {
             AssertTakeaways();

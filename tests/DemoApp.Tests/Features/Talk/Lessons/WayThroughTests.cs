@@ -100,7 +100,7 @@ public sealed class WayThroughTests
 
         Assert.Equal((null, "Lessons cannot start during the emergency stop."), (stopped.Next, stopped.Advice));
         Assert.Equal((null, ""), (hidden.Next, hidden.Advice));
-        Assert.All(stopped.Offers.Concat(hidden.Offers), offer => Assert.Null(offer.Action));
+        Assert.All(stopped.Offers.Concat(hidden.Offers), offer => Assert.Null(offer.Action), throwIfEmpty: true);
     }
 
     [Fact]

@@ -117,7 +117,7 @@ public sealed class StoryKindTests
         var played = view.Story! with { Took = [new(Act.Healthy, 0), new(Act.Break, 0.7), new(Act.Watch, 15)] };
         var open = view with { Story = played with { Stage = new(now, true, 1920, 1080) } };
 
-        Assert.All(StoryVerdict.Of(open, hasPasscode: true, now), check => Assert.True(check.Ok, check.Detail));
+        Assert.All(StoryVerdict.Of(open, hasPasscode: true, now), check => Assert.True(check.Ok, check.Detail), throwIfEmpty: true);
         Assert.Equal("All six acts worked: Break 0.7 s, Watch 15 s.", StoryVerdict.Of(open, hasPasscode: true, now)[^1].Detail);
         Assert.Equal([("phones", null), ("stage", false), ("passcode", false)], Bad(StoryVerdict.Of(view, hasPasscode: false, now)));
         // A page that has said nothing for a minute is open no longer.
