@@ -216,9 +216,9 @@ area() { # name -> runs its tests and ends
 }
 
 quick() {
-  # A wait fails first, and says what it saw. A test that hangs elsewhere is still named within two minutes.
+  # A wait fails first, and says what it saw. xunit looks for hung tests only once in max_seconds, so it names one within twice that time.
   export UNTIL_SECONDS=45
-  tier=Quick max_seconds=100
+  tier=Quick max_seconds=55
   build tests/quick.slnf || { fail "the build failed"; finish; }
   unit_tests
   slow_tests
