@@ -75,7 +75,7 @@ public sealed class LeastRightsTests
     private static async Task DoAllAsync(DemoProgram lab, DemoProgram replica)
     {
         await replica.ReadyToReportAsync();
-        var plan = (await replica.AskAsync(Requests.Reset, "?validateOnly=true")).Body;
+        var plan = (await replica.AskAsync(Requests.Break, "?validateOnly=true")).Body;
         Assert.All(
             plan["steps"]!.AsArray(),
             step => Assert.Contains(step!["access"]?.GetValue<string>(), (string?[])["allowed", null]),
