@@ -27,8 +27,8 @@ internal sealed partial class OperationRunner(
     {
         var execution = executions[view.Id] = new(view, steps, claim, isResumed, Time.GetTimestamp());
 
-        // This takes the log's lock. So a cancellation either has found the execution, or is seen here.
-        if (log.Change(view.Id, current => current) is not { IsRunning: true } || isStopping)
+        // A cancellation either has found the execution, or is seen here.
+        if (log.FindUnderLock(view.Id) is not { IsRunning: true } || isStopping)
         {
             execution.Abort.Cancel();
         }
@@ -176,8 +176,11 @@ internal sealed partial class OperationRunner(
             failure = e.Message;
         }
 
+        // A cancellation aborts the steps before it publishes its view, so they can end first.
+        var needsRollback = failure is not null || log.FindUnderLock(id) is { RollingBack: true };
+
         // A rollback would undo the work of a replica that has taken over.
-        if ((failure is not null || log.Find(id) is { RollingBack: true }) && registry.IsMine(id) && !execution.Claim.Lost.IsCompleted)
+        if (needsRollback && registry.IsMine(id) && !execution.Claim.Lost.IsCompleted)
         {
             var rollback = await run.RollBackAsync();
             log.Change(id, view => rollback.ApplyTo(End(view, OperationStatus.Failed, failure!)));

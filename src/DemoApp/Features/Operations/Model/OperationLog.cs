@@ -5,8 +5,8 @@ using DemoApp.Platform.Background;
 namespace DemoApp.Features.Operations.Model;
 
 /// <summary>
-/// Holds the operations of all replicas (a running background operation, then the newest first) and the emergency stop. Reading never
-/// waits. Events are raised in order and under a lock, so handlers must be quick.
+/// Holds the operations of all replicas (a running background operation, then the newest first) and the emergency stop. Of the reads,
+/// only <see cref="FindUnderLock"/> waits. Events are raised in order and under a lock, so handlers must be quick.
 /// </summary>
 internal sealed class OperationLog(ILogger<OperationLog>? logger = null)
 {
@@ -34,6 +34,15 @@ internal sealed class OperationLog(ILogger<OperationLog>? logger = null)
     public event Action? StopChanged;
 
     public OperationView? Find(string id) => Array.Find(current, known => known.Id == id);
+
+    /// <summary>Waits for a change that is in progress, whereas <see cref="Find"/> returns the view from before it.</summary>
+    public OperationView? FindUnderLock(string id)
+    {
+        lock (gate)
+        {
+            return Find(id);
+        }
+    }
 
     /// <summary>Returns the <see cref="OperationView.OrderedAt"/> of an operation that starts now.</summary>
     public DateTimeOffset? OrderAfterAll(DateTimeOffset now) =>

@@ -131,6 +131,29 @@ public sealed class EngineTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Cancellation_ThatTheStepsNoticeBeforeItIsPublished_IsRolledBackUnderTheSameLease()
+    {
+        var (log, runner) = (lab.Replica.Log, lab.Replica.Get<OperationRunner>());
+        var node = Assert.Single((await lab.Home.CoreV1.ListNodeAsync(cancellationToken: Ct)).Items);
+        var cordon = new V1Patch(new { spec = new { unschedulable = true } }, V1Patch.PatchType.MergePatch);
+        await lab.Home.CoreV1.PatchNodeAsync(cordon, node.Name(), cancellationToken: Ct);
+        var id = (await lab.WaitAsync(lab.Replica.Engine.StartAsync(new BreakRequest([A]), Presenter, null, Ct))).Id;
+        await lab.UntilAsync("pending pods", () => lab.Replica.State.Cluster(A).Pods.Any(pod => pod.Status == "Pending"));
+        log.BeforeEnd = view =>
+        {
+            // On a busy machine, the thread that cancels can lose its core here.
+            Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, Ct).Wait(Ct);
+            return view;
+        };
+
+        await lab.Replica.Engine.CancelAsync(id, "presenter", Ct);
+
+        // The replica's clock stands still, so no takeover can make up for a missing rollback.
+        await Until.TrueAsync("the end of the execution", () => !runner.IsExecuting(id));
+        Assert.Equal((OperationStatus.Cancelled, false), (log.Find(id)!.Status, log.Find(id)!.RollingBack));
+    }
+
+    [Fact]
     public async Task Break_ThatCannotBeCheckedAgainstOtherReplicas_StartsOnlyIfConfirmed()
     {
         lab.Replica.Intercept = (_, request, _, send) => request.RequestUri!.AbsolutePath.Contains("/leases", StringComparison.Ordinal)
