@@ -64,13 +64,13 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         },
         ct);
 
-    /// <summary>Returns whether the site's own database accepts a write, whichever route its shop takes.</summary>
-    public async Task<bool> AcceptsWritesAsync(string site, CancellationToken ct) =>
-        await CallAsync<object>(site, async database => await database.SetAddAsync(key, site), ct) is not null;
+    /// <summary>Writes to the site's own database, whichever route its shop takes. Returns null if it does not respond.</summary>
+    public Task<WriteReply?> ProbeWriteAsync(string site, CancellationToken ct) =>
+        CallAsync(site, database => ReadReplyAsync(database.SetAddAsync(key, site)), ct);
 
-    /// <summary>Stores a value of the given size in the site's own database, and returns whether that worked.</summary>
-    public async Task<bool> FillAsync(string site, string filler, int bytes, CancellationToken ct) =>
-        await CallAsync<object>(site, async database => await database.StringSetAsync(filler, new string('x', bytes)), ct) is true;
+    /// <summary>Stores a value of the given size in the site's own database. Returns null if it does not respond.</summary>
+    public Task<WriteReply?> FillAsync(string site, string filler, int bytes, CancellationToken ct) =>
+        CallAsync(site, database => ReadReplyAsync(database.StringSetAsync(filler, new string('x', bytes))), ct);
 
     /// <summary>Deletes the set and the filler from the site's own database, if that responds.</summary>
     public Task DeleteAsync(string site, string filler, CancellationToken ct) =>
@@ -81,6 +81,19 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         foreach (var connection in connections.Values)
         {
             await connection.DisposeAsync();
+        }
+    }
+
+    private static async Task<WriteReply> ReadReplyAsync(Task write)
+    {
+        try
+        {
+            await write;
+            return new(Error: null);
+        }
+        catch (RedisServerException e)
+        {
+            return new(e.Message);
         }
     }
 
@@ -112,6 +125,9 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         return null;
     }
 }
+
+/// <param name="Error">Why the database has rejected the write; null if it has accepted it.</param>
+internal sealed record WriteReply(string? Error);
 
 /// <param name="ExpiresAt">In Unix milliseconds, because a key may outlive the calendar of .NET; null if it does not expire.</param>
 internal sealed record StoredKey(string Name, long? ExpiresAt);

@@ -93,7 +93,7 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
         return new([.. lostKeys], missing.Values.Sum(), missing.Where(shop => databases.Contains(shop.Key)).Sum(shop => shop.Value));
     }
 
-    public Task<bool> AcceptsWritesAsync(string cluster, CancellationToken ct) => canary.AcceptsWritesAsync(cluster, ct);
+    public Task<WriteReply?> ProbeWriteAsync(string cluster, CancellationToken ct) => canary.ProbeWriteAsync(cluster, ct);
 
     public ValueTask DisposeAsync() => canary.DisposeAsync();
 

@@ -25,7 +25,7 @@ internal sealed class DrillJudge(DrillStore store, DrillSteps steps, IDrillLab l
         return new(await check.ReadObjectsAsync(ct), await FindLossAsync(drill, check, ct));
     }
 
-    /// <summary>Ends a drill whose shops work again. If the data cannot be read, that is left to the next check.</summary>
+    /// <summary>Ends a drill whose shops work again. If a read or a write gets no reply, that is left to the next check.</summary>
     /// <param name="seen">The last check, which has passed.</param>
     public async Task SolveAsync(DrillRecord drill, DateTimeOffset at, DrillCheck check, Observation seen, CancellationToken ct)
     {
@@ -39,7 +39,11 @@ internal sealed class DrillJudge(DrillStore store, DrillSteps steps, IDrillLab l
         List<string> readOnly = [];
         foreach (var name in world.Names.Except(down))
         {
-            if (!await check.AcceptsWritesAsync(name, ct))
+            if (await check.ProbeWriteAsync(name, ct) is not { } reply)
+            {
+                return;
+            }
+            if (reply.Error is not null)
             {
                 readOnly.Add(name);
             }

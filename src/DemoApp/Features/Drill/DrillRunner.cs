@@ -83,9 +83,12 @@ internal sealed class DrillRunner(
     {
         var drill = Current;
         await using var canary = steps.CreateCanary(drill);
-        if (!await canary.FillAsync(drill.Setup.Cluster, drill.Setup.Name, bytes, ct) && !states.Current.IsOutOfMemory(drill.Setup.Cluster))
+        var cluster = drill.Setup.Cluster;
+        var reply = await RetryAsync(
+            () => canary.FillAsync(cluster, drill.Setup.Name, bytes, ct), $"the database in {cluster} did not answer a write", ct);
+        if (reply.Error is { } error && !states.Current.IsOutOfMemory(cluster))
         {
-            throw new InvalidOperationException($"the database in {drill.Setup.Cluster} did not accept a write");
+            throw new InvalidOperationException($"the database in {cluster} rejected a write: {error.TrimEnd('.')}");
         }
     }
 
@@ -100,17 +103,25 @@ internal sealed class DrillRunner(
     /// <summary>Notes what exists, once. A drill that an earlier release began gets its baseline when it resumes.</summary>
     private async Task TakeBaselineAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)
     {
-        var (baseline, started) = (drill.Baseline, time.GetTimestamp());
-        while ((baseline ??= await check.ReadBaselineAsync(ct)) is null)
+        var baseline = drill.Baseline
+            ?? await RetryAsync(() => check.ReadBaselineAsync(ct), "the clusters and their data could not be read", ct);
+        store.Update(drill.Id, now => now with { Baseline = baseline });
+    }
+
+    /// <summary>Repeats a call until it gets a reply, because any call may time out on a busy machine.</summary>
+    private async Task<T> RetryAsync<T>(Func<Task<T?>> call, string timeoutReason, CancellationToken ct) where T : class
+    {
+        var started = time.GetTimestamp();
+        while (time.GetElapsedTime(started) < options.Deadline)
         {
-            if (time.GetElapsedTime(started) > options.Deadline)
+            if (await call() is { } reply)
             {
-                throw new TimeoutException($"the clusters and their data could not be read within {Wording.Duration(options.Deadline)}");
+                return reply;
             }
             await Task.Delay(CheckInterval, time, ct);
         }
 
-        store.Update(drill.Id, now => now with { Baseline = baseline });
+        throw new TimeoutException($"{timeoutReason} within {Wording.Duration(options.Deadline)}");
     }
 
     private async Task<DrillRecord> CreateAsync(string id, int? asked, CancellationToken ct)
