@@ -45,8 +45,7 @@ internal sealed record OutageWaits(string Site, DateTimeOffset Since, OutageWait
         {
             return $"A short timeout and a circuit breaker made the error fast: {Shop.Wait} instead of {Defaults.Wait}.";
         }
-        return $"A short timeout and a circuit breaker gave {Shop.Got} (wait: {Shop.Wait}). "
-            + $"The library's defaults gave {Defaults.Got} (wait: {Defaults.Wait}).";
+        return $"A short timeout and a circuit breaker gave {Shop.GotWithWait}. The library's defaults gave {Defaults.GotWithWait}.";
     }
 
     private string DescribeFailover() =>
@@ -69,17 +68,22 @@ internal sealed record OutageWait(int Requests, int Served, double P50Ms)
     public string Wait => LatencyText.Format(P50Ms);
 
     /// <summary>What most of the requests got, for people.</summary>
-    public string Got => this switch
-    {
-        { MostlyServed: true, Late: null, P50Ms: > NoticeableMs } => "a reply, perhaps after the outage",
-        { MostlyServed: true } => "a reply",
-        { MostlyFailed: true } => "an error",
-        _ => "no reply during the outage",
-    };
+    public string Got => Describe().Alone;
+
+    internal string GotWithWait => Describe().WithWait;
 
     internal bool MostlyServed => Served * 2 > Requests;
 
     internal bool MostlyFailed => (Requests - Served - (Late ?? 0)) * 2 >= Requests;
+
+    private (string Alone, string WithWait) Describe() => this switch
+    {
+        { MostlyServed: true, Late: null, P50Ms: > NoticeableMs } =>
+            ("a reply, perhaps after the outage", $"a reply in {Wait}, perhaps after the outage"),
+        { MostlyServed: true } => ("a reply", $"a reply in {Wait}"),
+        { MostlyFailed: true } => ("an error", $"an error in {Wait}"),
+        _ => ("no reply during the outage", $"no reply for {Wait}"),
+    };
 }
 
 /// <param name="Client">Names the test client by its mechanism.</param>

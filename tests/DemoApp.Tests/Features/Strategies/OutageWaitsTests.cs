@@ -37,9 +37,7 @@ public sealed class OutageWaitsTests
     [Theory]
     [InlineData(20, true, $"{FastError} A client with failover got a reply in 3.0 ms.")]
     [InlineData(20, false, FastError)]
-    [InlineData(4, false,
-        "A short timeout and a circuit breaker gave an error (wait: 0.2 ms). "
-        + "The library's defaults gave no reply during the outage (wait: 2 s).")]
+    [InlineData(4, false, "A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 2 s.")]
     [InlineData(1, true, "Too few requests were measured for a comparison.")]
     public void Summary_SaysOnlyWhatWasMeasured(int seconds, bool isPeerUp, string summary)
     {
@@ -61,6 +59,19 @@ public sealed class OutageWaitsTests
         Assert.Null((waits with { Shop = new(9, 0, 0.2) }).TimeoutSummary);
     }
 
+    /// <summary>The machine's speed decides which sentence the layout tests see, so this test bounds all of them.</summary>
+    [Fact]
+    public void TimeoutSummary_OfAnyTwoResults_FitsTheThreeLinesOfTheGuide()
+    {
+        OutageWait[] results = [new(50, 50, 888) { Late = 0 }, new(50, 0, 888) { Late = 0 }, new(50, 0, 888) { Late = 50 }];
+
+        var sentences = results.SelectMany(_ => results, (defaults, shop) => new OutageWaits("a", default, defaults, shop, null))
+            .Select(waits => waits.TimeoutSummary!).Distinct().ToArray();
+
+        Assert.Equal(9, sentences.Length);
+        Assert.All(sentences, sentence => Assert.True(sentence.Length <= 112, sentence));
+    }
+
     [Fact]
     public void Summary_OfErrorsThatAreFastForEveryClient_CreditsNoBreaker() =>
         Assert.DoesNotContain("made the error fast", new OutageWaits("a", default, new(50, 0, 0.9), new(50, 0, 0.1), null).Summary);
@@ -78,8 +89,13 @@ public sealed class OutageWaitsTests
     }
 
     [Fact]
-    public void SlowReplies_InAReportOfAnEarlierRelease_MayHaveComeAfterTheOutage() =>
-        Assert.Equal("a reply, perhaps after the outage", new OutageWait(25, 20, 2400).Got);
+    public void SlowReplies_InAReportOfAnEarlierRelease_MayHaveComeAfterTheOutage()
+    {
+        var waits = new OutageWaits("a", default, Defaults: new(25, 20, 2400), Shop: new(25, 0, 0.2), null);
+
+        Assert.Equal("a reply, perhaps after the outage", waits.Defaults.Got);
+        Assert.EndsWith("gave a reply in 2.4 s, perhaps after the outage.", waits.Summary, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Waits_OfAnOutage_OutlastLaterFailures_AndStayInTheirRun()
