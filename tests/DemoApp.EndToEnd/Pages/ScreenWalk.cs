@@ -141,6 +141,10 @@ internal sealed class ScreenWalk(DemoProgram lab, IPage console, IPage stage, Co
     private async Task BreakAtADeskAsync()
     {
         await using var application = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{lab.TestdbPorts[0]},name=orders-service");
+        // The tab Apps knows only the clients that a poll has found before the outage.
+        await Until.SeenAsync(
+            "the application in the list", () => lab.PageAsync("/api/v1/applications"),
+            page => page.Body.Contains("orders-service", StringComparison.Ordinal));
         await using var cordon = await Cordon.CreateAsync(lab);
         await using (var hasty = await lab.ReplicaAsync(null, "--Operations:Deadline=00:00:08"))
         {
