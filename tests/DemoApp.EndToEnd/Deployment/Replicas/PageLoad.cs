@@ -1,10 +1,16 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 
 namespace DemoApp.EndToEnd.Deployment.Replicas;
 
-/// <summary>Attendees who refresh and buy without pause; every answer is counted.</summary>
+/// <summary>Attendees who refresh without pause, and buy; every answer is counted.</summary>
 internal sealed class PageLoad : IAsyncDisposable
 {
+    /// <summary>
+    /// All share one cart, which takes 1,200 changes within twice Testdb:Deadline. With GenerousLimits, that is 150 a second.
+    /// </summary>
+    private const int MaxChangesPerSecond = 100;
+
     private readonly CancellationTokenSource end = new();
     private readonly HttpClient http;
     private readonly Task[] attendees;
@@ -14,7 +20,8 @@ internal sealed class PageLoad : IAsyncDisposable
     public PageLoad(Uri address, int count, bool buys)
     {
         http = new(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = address };
-        attendees = [.. Enumerable.Range(0, count).Select(_ => Task.Run(() => RefreshAsync(buys)))];
+        var changeInterval = TimeSpan.FromSeconds(count) / MaxChangesPerSecond;
+        attendees = [.. Enumerable.Range(0, count).Select(_ => Task.Run(() => RefreshAsync(buys, changeInterval)))];
     }
 
     public int Answered => Volatile.Read(ref answered);
@@ -30,13 +37,15 @@ internal sealed class PageLoad : IAsyncDisposable
         end.Dispose();
     }
 
-    private async Task RefreshAsync(bool buys)
+    private async Task RefreshAsync(bool buys, TimeSpan changeInterval)
     {
+        var sinceChange = Stopwatch.StartNew();
         while (!end.IsCancellationRequested)
         {
             await AskAsync(() => new(HttpMethod.Get, "/"), 200);
-            if (buys)
+            if (buys && sinceChange.Elapsed >= changeInterval)
             {
+                sinceChange.Restart();
                 await AskAsync(
                     () => new(HttpMethod.Post, "/api/v1/sites/demo-clustera/cart")
                     {
@@ -56,7 +65,8 @@ internal sealed class PageLoad : IAsyncDisposable
             Interlocked.Increment(ref answered);
             if ((int)answer.StatusCode != due)
             {
-                Failed.Enqueue($"{request.Method} {request.RequestUri}: {(int)answer.StatusCode}");
+                var body = await answer.Content.ReadAsStringAsync(end.Token);
+                Failed.Enqueue($"{request.Method} {request.RequestUri}: {(int)answer.StatusCode} {body[..Math.Min(body.Length, 300)]}");
             }
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
