@@ -14,6 +14,7 @@ export default [
   { ignores: ["**/node_modules/", "**/bin/", "**/obj/", "test-output/"] },
   { ...js.configs.recommended, files: SCRIPTS },
   { files: ["wwwroot/**/*.js"], languageOptions: { globals: { ...globals.browser, ...globals.serviceworker } } },
+  { files: ["tests/DemoApp.EndToEnd/Scenes/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["**/*.mjs", "bench/**", "supply/**"], languageOptions: { globals: globals.node } },
   {
     files: SCRIPTS,

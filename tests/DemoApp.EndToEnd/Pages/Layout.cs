@@ -28,16 +28,24 @@ internal static class Layout
     }
 
     /// <summary>Names each text and control that is cut off, covered or drawn over another, and a step of the guide that is too long.</summary>
-    public static Task<string[]> FindFaultsAsync(this IPage page) => page.ReadAsync<string[]>(FaultFinder);
+    public static Task<string[]> FindFaultsAsync(this IPage page) => page.FindFaultsAsync(mayScroll: false, opensFolds: false);
+
+    /// <param name="mayScroll">Whether the page may be higher than its window.</param>
+    /// <param name="opensFolds">Whether to look again with each fold of the guide and the open view opened.</param>
+    public static Task<string[]> FindFaultsAsync(this IPage page, bool mayScroll, bool opensFolds) =>
+        page.ReadAsync<string[]>(FaultFinder, new { mayScroll, opensFolds });
 
     /// <summary>Asks a page that may load itself anew at any moment, as a fail page does.</summary>
-    public static async Task<T> ReadAsync<T>(this IPage page, string script)
+    public static Task<T> ReadAsync<T>(this IPage page, string script) => page.ReadAsync<T>(script, null);
+
+    /// <inheritdoc cref="ReadAsync{T}(IPage, string)"/>
+    public static async Task<T> ReadAsync<T>(this IPage page, string script, object? argument)
     {
         while (true)
         {
             try
             {
-                return await page.EvaluateAsync<T>(script);
+                return await page.EvaluateAsync<T>(script, argument);
             }
             catch (PlaywrightException e) when (e.Message.Contains("context was destroyed", StringComparison.Ordinal))
             {

@@ -1,5 +1,8 @@
 using System.Net;
+using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Running;
+using DemoApp.EndToEnd.Scenes;
 using Microsoft.Playwright;
 using StackExchange.Redis;
 using Xunit;
@@ -7,135 +10,196 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Pages;
 
-/// <summary>Visits every screen of the console and the stage as a presenter would, and collects the faults of their layout.</summary>
-internal sealed class ScreenWalk(DemoProgram lab, IPage console, IPage stage, ContactSheet sheet)
+/// <summary>Takes a running program through every state of the screens as a presenter would, and records a scene of each.</summary>
+[StartsEarly(Minutes = 5)]
+[FullTier("It plays several outages, all lessons and a drill.")]
+public sealed class ScreenWalk : IAsyncDisposable
 {
+    /// <summary>Gives the stage its QR code. Nothing connects to it.</summary>
+    public const string PublicAddress = "--Stage:Address=https://shop.example.com/";
+
     private static readonly string[] Lessons = ["Lose one pod", "Break it again, prepared", "Cut the link"];
 
-    private readonly List<string> faults = [];
-
-    public static Windows Small { get; } = new((1366, 640), (1280, 720));
-
-    public static Windows Large { get; } = new((1440, 900), (1920, 1080));
+    private DemoProgram lab = null!;
+    private Browsers browsers = null!;
+    private SceneRecorder recorder = null!;
+    private IPage console = null!, stage = null!;
 
     private ILocator Filled => console.Locator(".guide-button:visible");
 
-    private ILocator Cue => console.Locator(".talk-instruction:visible");
-
-    public static async Task RunAsync(Windows windows, bool hasAttendees)
+    [Fact]
+    public async Task Talk_WithAnAttendee_ReachesEachScene()
     {
-        // A public address gives the stage its QR code. Nothing connects to it.
-        await using var lab = await DemoProgram.StartAsync("0.05", hasAttendees ? ["--Stage:Address=https://shop.example.com/"] : []);
-        await lab.ReadyToReportAsync();
-        await using var browsers = await Browsers.StartAsync();
-        var console = await browsers.OpenAsync(lab.SignInLink, windows.Console.Width, windows.Console.Height);
-        var stage = await browsers.OpenAsync($"{lab.Address}stage", windows.Stage.Width, windows.Stage.Height);
-        var sheet = new ContactSheet($"{windows.Console.Width}-{(hasAttendees ? "with" : "without")}-attendees");
-        var walk = new ScreenWalk(lab, console, stage, sheet);
-        if (hasAttendees)
-        {
-            var phone = await browsers.OpenAsync($"{lab.Address}", 390, 844);
-            await phone.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).ClickAsync();
-            await Expect(stage.Locator("#wall li")).ToHaveCountAsync(1);
-        }
-
-        try
-        {
-            await walk.PrepareAsync();
-            await walk.TalkAsync();
-            await walk.PlayLessonsAsync();
-            await walk.BreakAtADeskAsync();
-            await walk.DrillAsync();
-        }
-        finally
-        {
-            await sheet.DrawAsync(browsers);
-            TestContext.Current.TestOutputHelper!.WriteLine(string.Join('\n', walk.faults));
-        }
-        Assert.True(walk.faults.Count == 0, $"{walk.faults.Count} faults, which the test's output lists.");
+        await OpenWithAnAttendeeAsync();
+        await RehearseAsync();
+        await TalkAsync();
         browsers.AssertNoComplaints();
     }
 
-    private async Task PrepareAsync()
+    [Fact]
+    public async Task Outages_AtADesk_ReachEachScene()
+    {
+        await OpenWithAnAttendeeAsync("--Audience:Refresh=2");
+        await BreakAtADeskAsync();
+        await CauseANetworkFaultAsync();
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task EmergencyStop_AndThenADrill_ReachTheirScenes()
+    {
+        await OpenAsync(await DemoProgram.StartAsync("0.05", PublicAddress));
+        await Button("Emergency stop").ClickAsync();
+        await Expect(Button("Lift the stop")).ToBeVisibleAsync();
+        await recorder.RecordAsync("emergency-stop");
+        await Button("Lift the stop").ClickAsync();
+
+        await Until.SeenAsync(
+            "the drill to be accepted", () => lab.AskAsync("""{"kind":"drill","incident":1}"""),
+            answer => answer.Status == HttpStatusCode.Accepted);
+        await Expect(stage.Locator("body:not([data-preparing]) #headline")).ToContainTextAsync("Drill 0:");
+        // A drill chooses its cluster at random.
+        await Expect(stage.Locator("#diagram [data-shop=Silent]")).ToBeAttachedAsync();
+        await recorder.RecordAsync("drill");
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task Break_ThatTimesOut_ReachesItsScene()
+    {
+        await OpenAsync(await DemoProgram.StartAsync("0.05", PublicAddress, "--Operations:Deadline=00:00:08"));
+        await using var cordon = await Cordon.CreateAsync(lab);
+
+        await Browsers.PressAsync(console, "Break demo-clustera");
+        await Expect(console.Locator("#guide .result:visible")).ToContainTextAsync("Failed: timed out");
+        await RecordAsync("desk-failed-operation", shop: "Down");
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task Outage_InAnEmptyRoom_ReachesEachScene()
+    {
+        await OpenAsync(await DemoProgram.StartAsync("0.05"));
+        await Expect(Button("Start the talk")).ToBeEnabledAsync();
+        await recorder.RecordAsync("empty-room-start");
+
+        await Browsers.PressAsync(console, "Break demo-clustera");
+        await Browsers.PressAsync(console, "Fail over to demo-clusterb");
+        await Browsers.PressAsync(console, "Repair demo-clustera");
+        await RecordEndingAsync("empty-room-ending");
+        await Browsers.PressAsync(console, $"Next: {Lessons[0]}");
+        await RecordResultAsync("empty-room-lesson-result");
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task Outage_InOneOfFourClusters_ReachesItsScene()
+    {
+        await OpenAsync(await DemoProgram.StartAsync("0.05", "--Lab:Clusters=4"));
+
+        await Browsers.PressAsync(console, "Break demo-clustera");
+        await Expect(Filled).ToContainTextAsync("Fail over");
+        await RecordAsync("four-clusters-watch", shop: "Silent");
+        browsers.AssertNoComplaints();
+    }
+
+    [Fact]
+    public async Task Outages_OfAPlainRedis_ReachTheirScenes()
+    {
+        using var redis = new PlainRedis();
+        await redis.StartAsync();
+        var program = OwnSetup.Start("--redis", $"redis://{redis.Address}");
+        await program.BannerAsync();
+        await OpenAsync(program);
+
+        await redis.SignalAsync("STOP");
+        await RecordAsync("plain-redis-silent", shop: "Silent");
+        await redis.SignalAsync("KILL");
+        await RecordAsync("plain-redis-refused", shop: "Down");
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await (browsers?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (lab?.DisposeAsync() ?? ValueTask.CompletedTask);
+    }
+
+    private async Task OpenAsync(DemoProgram program)
+    {
+        lab = program;
+        await lab.ReadyToReportAsync();
+        browsers = await Browsers.StartAsync();
+        recorder = new(browsers, lab);
+        console = await browsers.OpenAsync(lab.SignInLink, 1440, 900);
+        stage = await browsers.OpenAsync($"{lab.Address}stage", 1280, 720);
+    }
+
+    private async Task OpenWithAnAttendeeAsync(params string[] settings)
+    {
+        await OpenAsync(await DemoProgram.StartAsync("0.05", [PublicAddress, .. settings]));
+        var phone = await browsers.OpenAsync($"{lab.Address}", 390, 844);
+        await phone.GetByRole(AriaRole.Button, new() { Name = "Add Majority Mug" }).ClickAsync();
+        await Expect(stage.Locator("#wall li")).ToHaveCountAsync(1);
+    }
+
+    private async Task RehearseAsync()
     {
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
-        await CheckBothAsync("start");
-        await Button(Lessons[1]).ClickAsync();
-        await CheckConsoleAsync("start, a lesson selected");
-        await Button(Lessons[1]).ClickAsync();
-
-        foreach (var form in (string[])["Break", "Fail over", "Repair", "Reset", "Scale"])
-        {
-            await console.OpenFormAsync(form);
-            await Expect(console.Locator(".other-actions :is(.plan-list li, .plan-reasons li, .plan-hint):visible").First).ToBeVisibleAsync();
-            await CheckConsoleAsync($"form {form}");
-        }
-        await console.BackToTheGuideAsync();
+        await recorder.RecordAsync("start");
 
         await Button("Rehearsal…").ClickAsync();
-        await CheckConsoleAsync("before the rehearsal");
         await using var cordon = await Cordon.CreateAsync(lab);
         await Browsers.PressAsync(console, "Rehearse");
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("no quorum");
-        await CheckAsync(console, "rehearsal");
+        await RecordAsync("rehearsal", shop: "Down");
         await cordon.LiftAsync();
         await Expect(console.Locator(".verdict li:visible")).ToHaveCountAsync(5);
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
-        await CheckConsoleAsync("checklist");
+        await RecordEndingAsync("checklist");
     }
 
     private async Task TalkAsync()
     {
         await using var cordon = await Cordon.CreateAsync(lab);
         await Browsers.PressAsync(console, "Start the talk");
-        await CheckActAsync("Healthy", "Press forward");
+        await RecordActAsync("Healthy", "Press forward", shop: "Serving");
         await Filled.ClickAsync();
-        await CheckActAsync("Break", "Waiting for the pods");
+        await RecordActAsync("Break", "Waiting for the pods", shop: "Down");
         await cordon.LiftAsync();
-        foreach (var act in (string[])["Watch", "Fail over", "Repair"])
+        foreach (var (act, shop) in ((string, string)[])[("Watch", "Silent"), ("Fail over", "Serving"), ("Repair", "Serving")])
         {
-            await CheckActAsync(act, "Press forward");
+            await RecordActAsync(act, "Press forward", shop);
             await Filled.ClickAsync();
         }
-        await Expect(stage.Locator("#closing")).ToContainTextAsync("shop downtime");
         await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
-        await CheckBothAsync("talk, takeaways");
+        await RecordEndingAsync("talk-takeaways");
 
-        async Task CheckActAsync(string act, string cue)
+        foreach (var (index, lesson) in Lessons.Index())
+        {
+            await PlayAsync(lesson, $"talk-lesson-{index + 1}");
+        }
+        // Back leads to the takeaways, which now offer no lesson.
+        await console.Keyboard.PressAsync("PageUp");
+        await Expect(console.Locator(".talk h2")).ToHaveTextAsync("Takeaways");
+        await RecordEndingAsync("talk-questions");
+
+        async Task RecordActAsync(string act, string cue, string shop)
         {
             await Expect(console.Locator(".talk h2")).ToContainTextAsync(act);
-            await Expect(Cue).ToContainTextAsync(cue);
-            await Expect(stage.Locator("#act")).ToHaveTextAsync(act);
-            await CheckBothAsync($"talk, {act}");
+            await Expect(console.Locator(".talk-instruction")).ToContainTextAsync(cue);
+            await RecordAsync($"talk-{act.ToLowerInvariant().Replace(' ', '-')}", shop);
         }
     }
 
-    private async Task PlayLessonsAsync()
+    private async Task PlayAsync(string lesson, string scene)
     {
-        foreach (var lesson in Lessons)
-        {
-            await PlayAsync(lesson, "talk");
-        }
-        await StartOverAsync();
-    }
-
-    private async Task PlayAsync(string lesson, string place)
-    {
-        // The cordon holds a lesson that deletes pods. The cut link lasts only seconds, so a slow machine may check its result twice.
+        // The cordon holds a lesson that deletes pods. A cut link lasts only seconds.
         await using var cordon = await Cordon.CreateAsync(lab);
         await Browsers.PressAsync(console, $"Next: {lesson}");
-        await Expect(Filled).Not.ToHaveTextAsync($"Next: {lesson}");
-        if (lesson == Lessons[0])
-        {
-            await Expect(console.GetByLabel("Auto-refresh phones")).ToHaveValueAsync(place == "talk" ? "2" : "0");
-        }
-        await CheckAsync(console, $"{place}, {lesson}");
-        await CheckAsync(stage, $"{place}, {lesson}");
+        await Expect(stage.Locator("#diagram :is([data-link=cut], [data-pod]:not([data-pod=ready]))").First).ToBeAttachedAsync();
+        await recorder.RecordAsync(scene);
         await cordon.LiftAsync();
-        await Expect(Button("Play it again")).ToBeAttachedAsync();
-        await Expect(console.Locator("#lesson svg").First).ToBeVisibleAsync();
-        await Expect(stage.Locator("#lesson svg").First).ToBeVisibleAsync();
-        await CheckBothAsync($"{place}, result of {lesson}");
+        await RecordResultAsync($"{scene}-result");
     }
 
     private async Task BreakAtADeskAsync()
@@ -146,51 +210,52 @@ internal sealed class ScreenWalk(DemoProgram lab, IPage console, IPage stage, Co
             "the application in the list", () => lab.PageAsync("/api/v1/applications"),
             page => page.Body.Contains("orders-service", StringComparison.Ordinal));
         await using var cordon = await Cordon.CreateAsync(lab);
-        await using (var hasty = await lab.ReplicaAsync(null, "--Operations:Deadline=00:00:08"))
-        {
-            await hasty.BeginAsync(Requests.Break);
-            await Expect(stage.Locator("#headline")).ToContainTextAsync("no quorum");
-            await CheckAsync(console, "desk, Break");
-            await Expect(console.Locator("#act .result")).ToContainTextAsync("Failed: timed out");
-            await CheckBothAsync("desk, a failed operation");
-        }
+        await Browsers.PressAsync(console, "Break demo-clustera");
+        await Expect(stage.Locator("#headline")).ToContainTextAsync("no quorum");
+        await RecordAsync("desk-break", shop: "Down");
         await cordon.LiftAsync();
 
         await Expect(Filled).ToHaveTextAsync("Fail over to demo-clusterb");
-        await CheckConsoleAsync("desk, Watch");
-        await Button("Start over").ClickAsync();
-        await Expect(console.GetByRole(AriaRole.Dialog)).ToContainTextAsync("Recovers testdb");
-        await CheckAsync(console, "desk, the plan of Start over");
-        await console.Keyboard.PressAsync("Escape");
+        await RecordAsync("desk-watch", shop: "Silent");
         await Filled.ClickAsync();
         await Expect(Filled).ToHaveTextAsync("Repair demo-clustera");
-        await CheckConsoleAsync("desk, Fail over");
-        await CheckTabsAsync();
+        await RecordAsync("desk-fail-over", shop: "Serving");
         await Filled.ClickAsync();
         await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
-        await Expect(console.Locator("#ending")).ToContainTextAsync("shop downtime");
-        await CheckBothAsync("desk, the ending");
-        await PlayAsync(Lessons[0], "desk");
-        await StartOverAsync();
-
-        await lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
-        await Expect(Filled).ToHaveTextAsync("End fault in demo-clustera");
-        await console.DatabaseIsAsync("Silent");
-        await CheckBothAsync("desk, a network fault");
-        await Filled.ClickAsync();
-        await Expect(console.Locator(".guide-figures")).ToContainTextAsync("shop downtime");
-        await Expect(console.Locator("#tables")).ToBeVisibleAsync();
-        await CheckBothAsync("desk, an ending without takeaways");
+        await RecordEndingAsync("desk-ending");
+        await PlayAsync(Lessons[0], "desk-lesson");
         await StartOverAsync();
     }
 
-    private async Task DrillAsync()
+    private async Task CauseANetworkFaultAsync()
+    {
+        await lab.DoAsync("""{"kind":"fault","clusters":["demo-clustera"],"fault":"silent"}""");
+        await Expect(Filled).ToHaveTextAsync("End fault in demo-clustera");
+        await RecordAsync("network-fault", shop: "Silent");
+        await Filled.ClickAsync();
+        await Expect(console.Locator(".guide-figures")).ToContainTextAsync("shop downtime");
+        await RecordEndingAsync("network-fault-ending");
+    }
+
+    /// <summary>Waits until the first cluster's shop has settled in that state, because the guide may move on before it does.</summary>
+    private async Task RecordAsync(string scene, string shop)
+    {
+        await stage.ShopsAreAsync(shop);
+        await recorder.RecordAsync(scene);
+    }
+
+    /// <summary>A report's figures can change until its run has ended.</summary>
+    private async Task RecordEndingAsync(string scene)
     {
         await Until.SeenAsync(
-            "the drill to be accepted", () => lab.AskAsync("""{"kind":"drill","incident":1}"""),
-            answer => answer.Status == HttpStatusCode.Accepted);
-        await Expect(stage.Locator("body:not([data-preparing]) #headline")).ToContainTextAsync("Drill 0:");
-        await CheckBothAsync("drill");
+            "the end of the run", () => lab.Http.GetStringAsync("/api/v1/report"), report => JsonNode.Parse(report)!.Status() == "ended");
+        await RecordAsync(scene, shop: "Serving");
+    }
+
+    private async Task RecordResultAsync(string scene)
+    {
+        await Expect(Button("Play it again")).ToBeAttachedAsync();
+        await RecordEndingAsync(scene);
     }
 
     private async Task StartOverAsync()
@@ -199,60 +264,5 @@ internal sealed class ScreenWalk(DemoProgram lab, IPage console, IPage stage, Co
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
     }
 
-    private async Task CheckTabsAsync()
-    {
-        foreach (var tab in (string[])["kubectl", "Charts", "Routes", "Apps", "Events", "Setup"])
-        {
-            await console.OpenViewAsync(tab);
-            var panel = console.Locator($"#view-{tab.ToLowerInvariant()}");
-            if (tab == "Setup")
-            {
-                await panel.GetByRole(AriaRole.Button).First.ClickAsync();
-            }
-            await Expect(panel.Locator(":is(td, li, canvas):visible").First).ToBeVisibleAsync();
-            await CheckWithFoldsAsync($"tab {tab}", panel);
-        }
-        await console.OpenViewAsync("Overview");
-    }
-
-    private async Task CheckBothAsync(string screen)
-    {
-        await CheckConsoleAsync(screen);
-        await CheckAsync(stage, screen);
-    }
-
-    private Task CheckConsoleAsync(string screen) => CheckWithFoldsAsync(screen, console.Locator("#guide"));
-
-    /// <summary>Opens each fold with the folds inside it. It sets the attribute, because a click would first scroll to the fold.</summary>
-    private async Task CheckWithFoldsAsync(string screen, ILocator part)
-    {
-        const string Toggle = "(fold, open) => [fold, ...fold.querySelectorAll('details')].forEach(inner => inner.open = open)";
-        await CheckAsync(console, screen);
-        // The rows of a list all have the same fold.
-        foreach (var fold in await part.Locator("details:visible:not(details details, .operations > li + li *)").ElementHandlesAsync())
-        {
-            await fold.EvaluateAsync(Toggle, true);
-            var summary = await fold.EvaluateAsync<string>("fold => fold.firstElementChild.textContent.slice(0, 40)");
-            await CheckAsync(console, $"{screen}, {summary}", fold);
-            await fold.EvaluateAsync(Toggle, false);
-            await console.EvaluateAsync("() => document.querySelectorAll('.guide-text, [role=tabpanel]').forEach(box => box.scrollTop = 0)");
-        }
-    }
-
-    /// <param name="subject">The screenshot is scrolled to it, after the check.</param>
-    private async Task CheckAsync(IPage page, string screen, IElementHandle? subject = null)
-    {
-        var title = $"{(page == stage ? "stage" : "console")}: {screen}";
-        var found = await page.FindFaultsAsync();
-        faults.AddRange(found.Distinct().Select(fault => $"{title}: {fault}"));
-        if (subject is not null)
-        {
-            await subject.EvaluateAsync("subject => subject.scrollIntoView({ block: 'nearest' })");
-        }
-        await sheet.AddAsync(page, title, hasFaults: found.Length > 0);
-    }
-
     private ILocator Button(string name) => console.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
-
-    internal sealed record Windows((int Width, int Height) Console, (int Width, int Height) Stage);
 }

@@ -76,7 +76,6 @@ public sealed class TalkTests
         await Expect(stage.Locator(".takeaways li")).ToHaveTextAsync(notes.Skip(1));
         await Expect(console.Locator(".talk-say strong")).ToHaveTextAsync(notes.Skip(1));
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("A short timeout and a circuit breaker");
-        await console.AssertFitsLaptopAsync();
         await axe.CheckAsync(stage, "closing screen");
         await axe.CheckAsync(console, "after the talk");
 
@@ -95,7 +94,6 @@ public sealed class TalkTests
             await Expect(console.Locator(".talk-say")).ToContainTextAsync(line);
             await Expect(console.Locator(".talk h2")).ToContainTextAsync(act);
             await Expect(stage.Locator("#act")).ToHaveTextAsync(act);
-            await console.AssertFitsLaptopAsync();
         }
     }
 
@@ -127,7 +125,6 @@ public sealed class TalkTests
         await Browsers.PressAsync(console, "Rehearse");
         var checks = console.Locator(".verdict li:visible");
         await Expect(checks).ToHaveCountAsync(5);
-        await console.AssertFitsLaptopAsync();
         await Expect(checks.Nth(0)).ToContainTextAsync("Phones cannot open the address on the stage.");
         await Expect(checks.Nth(1)).ToContainTextAsync("The stage page is open (1920 × 1080).");
         await Expect(checks.Nth(4)).ToContainTextAsync("All six acts worked");

@@ -1,12 +1,12 @@
 // Layout.cs runs this function in a page. It returns a line for each text or control that is cut off, covered or drawn over another.
 /* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, requestAnimationFrame */
-async () => {
+async ({ mayScroll, opensFolds }) => {
   const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog";
   const CONTROLS = "button, select, input, iframe, img, .uplot";
   const MAX_GUIDE_LINES = 3;
   /** Browsers round the edges of a box differently. */
   const SLACK = 1.5;
-  const WINDOW = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+  const WINDOW = { left: 0, top: mayScroll ? -Infinity : 0, right: innerWidth, bottom: mayScroll ? Infinity : innerHeight };
 
   const root = document.querySelector("dialog[open]") ?? document.body;
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip");
@@ -85,11 +85,28 @@ async () => {
     return lines > MAX_GUIDE_LINES ? [`${lines} lines: ${texts.map((text) => text.textContent).join(" ")}`] : [];
   }
 
-  // An SVG is redrawn two frames after its box has changed, so a fault counts only if it lasts longer.
+  /** An SVG is redrawn two frames after its box has changed, so a fault counts only if it lasts longer. */
+  async function findLasting() {
+    const before = [...findObscured(), ...findLongStep()];
+    if (before.length === 0) return [];
+    for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+    const withoutDigits = (fault) => fault.replace(/\d+/g, ""), earlier = new Set(before.map(withoutDigits));
+    return [...findObscured(), ...findLongStep()].filter((fault) => earlier.has(withoutDigits(fault)));
+  }
+
+  /** Opens each fold with the folds inside it. The rows of a list all have the same fold, so only the first is opened. */
+  async function findInFolds() {
+    const faults = [], outermost = "details:not([open], details details, .operations > li + li *)";
+    for (const fold of Array.from(root.querySelectorAll(outermost)).filter(isShown)) {
+      const all = [fold, ...fold.querySelectorAll("details")];
+      for (const inner of all) inner.open = true;
+      faults.push(...(await findLasting()).map((fault) => `with ${fold.firstElementChild.textContent.slice(0, 40)}: ${fault}`));
+      for (const inner of all) inner.open = false;
+    }
+    return faults;
+  }
+
   await document.fonts.ready;
-  const before = [...findObscured(), ...findLongStep()];
-  if (before.length === 0) return [];
-  for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
-  const withoutDigits = (fault) => fault.replace(/\d+/g, ""), earlier = new Set(before.map(withoutDigits));
-  return [...findObscured(), ...findLongStep()].filter((fault) => earlier.has(withoutDigits(fault)));
+  const faults = await findLasting();
+  return faults.length === 0 && opensFolds ? findInFolds() : faults;
 };

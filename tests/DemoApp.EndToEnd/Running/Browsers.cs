@@ -36,9 +36,23 @@ internal sealed class Browsers : IAsyncDisposable
     /// <param name="prepare">What has to be there before the page is asked for.</param>
     public async Task<IPage> OpenAsync(string address, BrowserNewContextOptions how, Func<IBrowserContext, Task>? prepare = null)
     {
+        var context = await CreateContextAsync(how);
+        await (prepare?.Invoke(context) ?? Task.CompletedTask);
+        var page = await CreatePageAsync(context);
+        await page.GotoAsync(address);
+        return page;
+    }
+
+    public async Task<IBrowserContext> CreateContextAsync(BrowserNewContextOptions how)
+    {
         var context = await browser.NewContextAsync(how);
         context.SetDefaultTimeout((float)Until.Timeout.TotalMilliseconds);
-        await (prepare?.Invoke(context) ?? Task.CompletedTask);
+        return context;
+    }
+
+    /// <summary>Returns an empty page whose errors count as complaints.</summary>
+    public async Task<IPage> CreatePageAsync(IBrowserContext context)
+    {
         var page = await context.NewPageAsync();
         page.PageError += (_, error) => complaints.Enqueue($"{page.Url}: {error}");
         page.Console += (_, message) =>
@@ -48,7 +62,6 @@ internal sealed class Browsers : IAsyncDisposable
                 complaints.Enqueue($"{page.Url}: {message.Text}");
             }
         };
-        await page.GotoAsync(address);
         return page;
     }
 
@@ -63,7 +76,12 @@ internal sealed class Browsers : IAsyncDisposable
     }
 
     /// <summary>No page threw anything or refused to load something, but for the answers that are the demo.</summary>
-    public void AssertNoComplaints() => Assert.True(complaints.IsEmpty, string.Join('\n', complaints));
+    public void AssertNoComplaints()
+    {
+        var text = string.Join('\n', complaints);
+        complaints.Clear();
+        Assert.True(text == "", text);
+    }
 
     /// <summary>Closes every page, because an open one keeps asking the program, and forgets their complaints.</summary>
     public async Task ClosePagesAsync()

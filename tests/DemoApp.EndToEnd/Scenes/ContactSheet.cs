@@ -2,7 +2,7 @@ using System.Net;
 using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
 
-namespace DemoApp.EndToEnd.Pages;
+namespace DemoApp.EndToEnd.Scenes;
 
 /// <summary>Keeps screenshots in a folder of test-output/layout, and draws them all into one picture beside that folder.</summary>
 internal sealed class ContactSheet

@@ -1,0 +1,71 @@
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+using Xunit;
+using static Microsoft.Playwright.Assertions;
+
+namespace DemoApp.EndToEnd.Pages;
+
+/// <summary>Follows the guide through a live outage, which proves that the server and the console fit together.</summary>
+[StartsEarly]
+public sealed class GuideButtonTests
+{
+    [Fact]
+    public async Task FilledButton_LeadsThroughTheOutage_AndStartOverLeadsBack()
+    {
+        await using var lab = await DemoProgram.StartAsync("0.05");
+        await lab.ReadyToReportAsync();
+        await using var browsers = await Browsers.StartAsync();
+        var axe = await Axe.LoadAsync();
+        var console = await browsers.OpenAsync(lab.SignInLink, 1366, 640);
+        var (filled, shop) = (console.Locator(".button:visible"), console.FrameLocator("iframe"));
+
+        await Expect(Button("Start the talk")).ToBeEnabledAsync();
+        Assert.DoesNotContain("KUBECONFIG", (await lab.PageAsync("/admin")).Body, StringComparison.Ordinal);
+        await CheckAsync("Break", "Break demo-clustera");
+        await axe.CheckAsync(console, "start");
+
+        await using var cordon = await Cordon.CreateAsync(lab);
+        await filled.PressAsync("Enter");
+        await CheckFailPageAsync("500");
+        await CheckAsync("Break", "Breaking demo-clustera …");
+
+        await cordon.LiftAsync();
+        await CheckAsync("Watch", "Fail over to demo-clusterb");
+        await CheckFailPageAsync("504");
+        await filled.ClickAsync();
+        await CheckAsync("Fail over", "Repair demo-clustera");
+        await filled.ClickAsync();
+        await Expect(console.Locator("#ending")).ToContainTextAsync("shop downtime");
+        await CheckAsync("The ending", "Next: Lose one pod");
+        await Button("Break it again, prepared").ClickAsync();
+        await Expect(filled).ToHaveTextAsync("Play this lesson");
+        Assert.DoesNotContain(await lab.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
+
+        await console.ClusterAction("Break").ClickAsync();
+        await Expect(filled).ToHaveTextAsync("Repair demo-clustera");
+        await console.StartOverAsync();
+        await Expect(Button("Start the talk")).ToBeEnabledAsync();
+        await Expect(filled).ToHaveTextAsync("Break demo-clustera");
+        await console.RunAndWaitForRequestAsync(() => Button("Refresh").ClickAsync(), request => request.IsNavigationRequest);
+        await console.OpenViewAsync("Routes");
+        await console.ReloadAsync();
+        await Expect(console.GetByRole(AriaRole.Tabpanel)).ToContainTextAsync("Test clients");
+        Assert.Empty(axe.Violations);
+        browsers.AssertNoComplaints();
+
+        ILocator Button(string name) => console.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+        async Task CheckAsync(string entry, string button)
+        {
+            await Expect(filled).ToHaveTextAsync(button);
+            await Expect(console.Locator(".entries [aria-current]")).ToHaveTextAsync(entry);
+        }
+
+        async Task CheckFailPageAsync(string status)
+        {
+            await Expect(shop.Locator("h1")).ToContainTextAsync(status);
+            await Expect(shop.Locator(".request")).ToBeInViewportAsync(new() { Ratio = 0.99f });
+            await Expect(shop.Locator("#pods")).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        }
+    }
+}

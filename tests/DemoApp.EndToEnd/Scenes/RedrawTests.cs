@@ -1,0 +1,134 @@
+using DemoApp.EndToEnd.Pages;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Scenes;
+
+/// <summary>What a person has opened, enlarged, typed or focused survives the next message and the next tick of the clock.</summary>
+[Collection(typeof(SceneDefinition))]
+public sealed class RedrawTests(SceneFixture scenes)
+{
+    [Fact]
+    public async Task QrCode_Enlarged_StaysLarge_UntilTheNextAct()
+    {
+        await using var stage = await scenes.OpenAsync("stage/talk-healthy");
+        var code = stage.Page.Locator("#invitation button");
+
+        await stage.Page.Keyboard.PressAsync("q");
+        await stage.ShowAsync("talk-healthy");
+        await stage.AdvanceAsync(seconds: 3);
+        Assert.Equal("true", await code.GetAttributeAsync("aria-pressed"));
+
+        await stage.ShowAsync("talk-break");
+        Assert.Equal("false", await code.GetAttributeAsync("aria-pressed"));
+    }
+
+    [Fact]
+    public async Task FilledButton_KeepsTheFocus_AndNothingMoves_ThroughTheOutage()
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.Page.Locator(".guide-button:visible").FocusAsync();
+        var first = await ReadEdgesAsync();
+        List<string> focused = [];
+
+        foreach (var scene in (string[])["desk-break", "desk-watch", "desk-fail-over", "desk-ending"])
+        {
+            await console.ShowAsync(scene);
+            focused.Add(await console.Page.EvaluateAsync<string>("() => document.activeElement.innerText"));
+            // A browser's rounding differs by fractions of a pixel.
+            Assert.Equal(first, await ReadEdgesAsync(), (before, now) => Math.Abs(before - now) < 0.5);
+        }
+
+        Assert.Equal(["Breaking demo-clustera …", "Fail over to demo-clusterb", "Repair demo-clustera", "Next: Lose one pod"], focused);
+
+        Task<double[]> ReadEdgesAsync() => console.Page.Locator("#tables, #bands, .cluster-actions button")
+            .EvaluateAllAsync<double[]>("parts => parts.flatMap(part => Object.values(part.getBoundingClientRect().toJSON()))");
+    }
+
+    [Fact]
+    public async Task OpenFoldAndTab_StayOpen_WhenTheTalkMovesOn()
+    {
+        await using var console = await scenes.OpenAsync("console/talk-watch");
+        await console.Page.GetByText("Questions that audiences ask").ClickAsync();
+        await console.Page.OpenViewAsync("kubectl");
+
+        await console.ShowAsync("talk-fail-over");
+
+        Assert.True(await console.Page.Locator(".talk-questions details").First.IsVisibleAsync());
+        Assert.True(await console.Page.Locator("#view-kubectl").IsVisibleAsync());
+    }
+
+    [Fact]
+    public async Task Form_KeepsItsTabAndItsChoice_WhenAnOutageBegins()
+    {
+        await using var console = await scenes.OpenAsync("console/start.form-break");
+        var second = console.Page.Locator(".other-actions").GetByLabel("demo-clusterb");
+        await second.CheckAsync();
+
+        await console.ShowAsync("desk-watch");
+
+        Assert.True(await second.IsCheckedAsync());
+        Assert.True(await second.EvaluateAsync<bool>("box => box === document.activeElement"));
+    }
+
+    [Theory]
+    [InlineData("console/emergency-stop", "Reason (shown to everyone)")]
+    [InlineData("visitor/drill", "Team")]
+    [InlineData("visitor/desk-watch", "Passcode")]
+    public async Task Field_KeepsItsTextAndTheFocus(string screen, string label)
+    {
+        await using var page = await scenes.OpenAsync(screen);
+        var field = page.Page.GetByLabel(label);
+        await field.FillAsync("half a sent");
+
+        await page.ShowAsync(Screens.Find(screen).Scene);
+        await page.AdvanceAsync(seconds: 3);
+        await page.Page.Keyboard.TypeAsync("ence");
+
+        Assert.Equal("half a sentence", await field.InputValueAsync());
+    }
+
+    [Fact]
+    public async Task Shop_AfterItsScreenWasLocked_GoesOnRefreshing()
+    {
+        // The scene and the rendering program both tell the phones to refresh every two seconds.
+        await using var phone = await scenes.OpenAsync(new Screen(PageKind.Phone, "talk-watch"));
+        await phone.Page.EvaluateAsync("""
+            () => {
+              const { open } = XMLHttpRequest.prototype;
+              XMLHttpRequest.prototype.open = function (...call) { window.refreshes = (window.refreshes ?? 0) + 1; open.apply(this, call); };
+            }
+            """);
+
+        await phone.LockAsync(seconds: 30);
+        var atUnlock = await phone.Page.EvaluateAsync<int>("() => refreshes");
+        await phone.AdvanceAsync(seconds: 10);
+
+        Assert.Equal(1, atUnlock);
+        Assert.InRange(await phone.Page.EvaluateAsync<int>("() => refreshes") - atUnlock, 4, 6);
+    }
+
+    [Fact]
+    public async Task FailPage_AfterItsScreenWasLocked_GoesOnCounting()
+    {
+        await using var phone = await scenes.OpenAsync("phone/plain-redis-refused");
+
+        await phone.LockAsync(seconds: 150);
+        await phone.AdvanceAsync(seconds: 60);
+
+        Assert.Equal("3 min", await phone.Page.Locator("#since").InnerTextAsync());
+    }
+
+    [Theory]
+    [InlineData("console/start")]
+    [InlineData("console/desk-watch")]
+    [InlineData("console/desk-ending")]
+    public async Task Console_WithTheSystemsFonts_IsWhole(string screen)
+    {
+        await using var console = await scenes.OpenAsync(screen);
+        await console.Page.EvaluateAsync("() => document.querySelector('link[href$=\"fonts.css\"]').remove()");
+        await console.ResizeAsync(new(1366, 640));
+
+        Assert.Empty(await console.Page.FindFaultsAsync());
+    }
+}

@@ -1,0 +1,39 @@
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json.Nodes;
+using DemoApp.EndToEnd.Running;
+
+namespace DemoApp.EndToEnd.Scenes;
+
+/// <summary>Records a scene: it opens each of the scene's screens, and keeps the program's response to each call that they make.</summary>
+internal sealed class SceneRecorder(Browsers browsers, DemoProgram program)
+{
+    private static readonly string Folder =
+        Environment.GetEnvironmentVariable("SCENES") == "record" ? Scene.Folder : Repository.Output("scenes");
+
+    private readonly ScenePlayer player = new(browsers, program);
+
+    public async Task RecordAsync(string name)
+    {
+        var (scene, screens) = (new Scene(), Screens.All.Where(screen => screen.Scene == name).ToArray());
+        // The snapshots come first, because some states last only seconds.
+        foreach (var viewer in screens.Select(screen => screen.Page.Viewer).Distinct())
+        {
+            scene.Responses[viewer][Call.Feed] = await AskAsync(viewer, Call.Parse(Call.Feed));
+        }
+        foreach (var screen in screens)
+        {
+            await using var page = await player.OpenAsync(screen, scene, call => AskAsync(screen.Page.Viewer, call));
+        }
+        scene.Save(Folder, name);
+    }
+
+    private async Task<CallResponse> AskAsync(Viewer viewer, Call call)
+    {
+        using var request = new HttpRequestMessage(new(call.Method), call.Url);
+        request.Content = call.Body is null ? null : new StringContent(call.Body, Encoding.UTF8, "application/json");
+        request.Headers.Authorization = viewer == Viewer.Presenter ? new("Bearer", DemoProgram.Passcode) : null;
+        using var response = await program.Http.SendAsync(request);
+        return new((int)response.StatusCode, await response.Content.ReadFromJsonAsync<JsonNode>());
+    }
+}

@@ -1,0 +1,78 @@
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+
+namespace DemoApp.EndToEnd.Scenes;
+
+/// <param name="LastToLoad">Selects an element that the page has only when all its modules have run.</param>
+internal sealed record PageKind(string Name, string Path, Viewer Viewer, string LastToLoad, Windows Windows)
+{
+    public static PageKind Console { get; } = new("console", "/admin", Viewer.Presenter, "#timeline-title", Windows.Console);
+
+    public static PageKind VisitorsConsole { get; } = Console with { Name = "visitor", Viewer = Viewer.Visitor };
+
+    public static PageKind Stage { get; } = new("stage", "/stage", Viewer.Visitor, "#diagram > svg", Windows.Stage);
+
+    /// <summary>The shop, or the fail page if the rendering program's database is down.</summary>
+    public static PageKind Phone { get; } = new("phone", "/", Viewer.Visitor, "body.live", Windows.Phone);
+}
+
+/// <summary>A page with a scene.</summary>
+/// <param name="Part">Names what <paramref name="Open"/> opens.</param>
+internal sealed record Screen(PageKind Page, string Scene, string? Part = null, Func<ScenePage, Task>? Open = null)
+{
+    public string Name => $"{Page.Name}/{Scene}{(Part is null ? "" : $".{Part}")}";
+}
+
+/// <summary>Lists every screen that the tests read and measure. <c>ScreenWalk</c> records their scenes.</summary>
+internal static class Screens
+{
+    private static readonly PageKind Console = PageKind.Console, Stage = PageKind.Stage, Visitor = PageKind.VisitorsConsole;
+
+    private static readonly string[] OnConsoleAndStage =
+    [
+        "start", "checklist", "talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair", "talk-takeaways",
+        "talk-lesson-1", "talk-lesson-1-result", "talk-lesson-2", "talk-lesson-2-result", "talk-lesson-3", "talk-lesson-3-result",
+        "desk-failed-operation", "desk-watch", "desk-ending", "desk-lesson", "desk-lesson-result", "network-fault", "network-fault-ending",
+        "emergency-stop", "drill", "empty-room-start", "empty-room-ending", "empty-room-lesson-result", "four-clusters-watch",
+        "plain-redis-refused", "plain-redis-silent",
+    ];
+
+    public static IReadOnlyList<Screen> All { get; } =
+    [
+        .. OnConsoleAndStage.SelectMany(scene => (Screen[])[new(Console, scene), new(Stage, scene)]),
+        new(Console, "rehearsal"), new(Console, "desk-break"), new(Console, "desk-fail-over"),
+        new(Console, "start", "lesson-selected", page => page.Button("Break it again, prepared").ClickAsync()),
+        .. from form in (string[])["Break", "Fail over", "Repair", "Reset", "Scale"]
+           select new Screen(Console, "start", $"form-{ToFileName(form)}", page => page.Page.OpenFormAsync(form)),
+        new(Console, "start", "rehearsal", page => page.Button("Rehearsal…").ClickAsync()),
+        new(Console, "checklist", "rehearsal", page => page.Button("Rehearsal…").ClickAsync()),
+        new(Console, "talk-watch", "folds", OpenFoldsAsync),
+        new(Console, "talk-takeaways", "form-break", page => page.Page.OpenFormAsync("Break")),
+        new(Console, "desk-watch", "folds", OpenFoldsAsync),
+        new(Console, "desk-watch", "start-over", page => page.Button("Start over").ClickAsync()),
+        new(Console, "desk-ending", "lesson-selected", page => page.Button("Cut the link").ClickAsync()),
+        .. from tab in (string[])["kubectl", "Charts", "Routes", "Apps", "Events", "Setup"]
+           select new Screen(Console, "desk-fail-over", $"tab-{ToFileName(tab)}", page => OpenTabAsync(page, tab)),
+        new(Visitor, "start"), new(Visitor, "desk-watch"), new(Visitor, "desk-ending"), new(Visitor, "drill"),
+        new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
+    ];
+
+    public static Screen Find(string name) => All.Single(screen => screen.Name == name);
+
+    private static string ToFileName(string label) => label.ToLowerInvariant().Replace(' ', '-');
+
+    private static Task OpenFoldsAsync(ScenePage page) => page.Page.EvaluateAsync(
+        "() => document.querySelectorAll('#guide details:not([name])').forEach(fold => fold.open = true)");
+
+    private static async Task OpenTabAsync(ScenePage page, string tab)
+    {
+        await page.Page.OpenViewAsync(tab);
+        var panel = page.Page.GetByRole(AriaRole.Tabpanel, new() { Name = tab });
+        if (tab == "Setup")
+        {
+            await page.Button("Check the setup").ClickAsync();
+        }
+        await page.AdvanceAsync(seconds: 1);
+        await panel.Locator(":is(td, li, canvas):visible").First.WaitForAsync();
+    }
+}

@@ -1,0 +1,97 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph:
+        - text: The outage
+        - link "Replay":
+          - /url: /replay/20270104-033257-demo-clustera
+        - link "Report":
+          - /url: /report/20270104-033257-demo-clustera
+      - list "Steps":
+        - listitem:
+          - button "✓ The ending" [expanded]
+          - heading "The outage is over." [level=2]
+          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+          - group:
+            - 'button "Next: Lose one pod"'
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod" [expanded]
+          - paragraph: It first undoes the failover. One database pod is deleted. The others keep the quorum, and it returns without a person.
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail back"
+          - button "Repair" [disabled]
+          - button "Break"
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - region "Takeaways":
+        - list:
+          - listitem: Ready pods are not a working database.
+          - listitem: Every call needs a timeout.
+          - listitem: The replica has to exist before the outage.
+        - list:
+          - listitem: 46 s shop downtime
+      - list:
+        - listitem: "Shop in demo-clustera, over 2 min 3 s: 200 for at least 6 s, then 500 for 27 s, then 504 for 19 s, then 200 for 1 min 11 s."
+        - listitem: "Database in demo-clustera, over 2 min 3 s: serving for at least 6 s, then down for 26 s, then silent for 1 min 26 s, then down for 0.4 s, then serving for 3 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 · 27 s | 504 · 19 s | 200 | Database | down · 26 s | silent · 1 min 26 s | 0:00 | 0:30 | 1:00 | 1:30 | Break | Fail over | Repair

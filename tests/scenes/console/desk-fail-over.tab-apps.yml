@@ -1,0 +1,82 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview"
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps" [selected]
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: ✓ Watch
+        - listitem:
+          - paragraph: Fail over
+          - heading "A replica brings the shop back." [level=2]
+          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - group:
+            - button "Repair demo-clustera"
+          - group: The same with kubectl
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Apps":
+      - region "Apps connected to testdb":
+        - heading "Apps connected to testdb" [level=2]
+        - region "Apps connected to testdb, by cluster":
+          - table:
+            - rowgroup "demo-clustera":
+              - 'row "demo-clustera Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."':
+                - 'rowheader "demo-clustera Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."':
+                  - code: demo-clustera
+                  - text: "Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."
+              - row "demoapp-shop this shop, for comparison Connections none for 50 s Commands/s 0":
+                - cell:
+                  - strong
+              - row "orders-service SE.Redis 3.4.35.20751 Connections none for 50 s Commands/s 0":
+                - cell:
+                  - strong
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

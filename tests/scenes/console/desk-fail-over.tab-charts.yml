@@ -1,0 +1,83 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview"
+    - tab "kubectl"
+    - tab "Charts" [selected]
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: ✓ Watch
+        - listitem:
+          - paragraph: Fail over
+          - heading "A replica brings the shop back." [level=2]
+          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - group:
+            - button "Repair demo-clustera"
+          - group: The same with kubectl
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Charts":
+      - region "Charts":
+        - heading "Charts" [level=2]
+        - paragraph: 200 500 504 429 and other
+        - text: Last
+        - combobox "Last":
+          - option "5 min" [selected]
+          - option "15 min"
+          - option "60 min"
+        - paragraph: The built-in visitor checks every second what a request to the shop would get. It is not an attendee.
+        - region "Charts for demo-clustera":
+          - heading "demo-clustera" [level=3]:
+            - code: demo-clustera
+        - region "Charts for demo-clusterb":
+          - heading "demo-clusterb" [level=3]:
+            - code: demo-clusterb
+        - group: ▸ Show as a table
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,142 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview"
+    - tab "kubectl" [selected]
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: ✓ Watch
+        - listitem:
+          - paragraph: Fail over
+          - heading "A replica brings the shop back." [level=2]
+          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - group:
+            - button "Repair demo-clustera"
+          - group: The same with kubectl
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "kubectl":
+      - article "demo-clustera":
+        - heading "demo-clustera" [level=2]
+        - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+        - region "The rec of demo-clustera":
+          - table:
+            - rowgroup:
+              - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+            - rowgroup:
+              - row "demo-clustera 3 7.22.0-28 Running Valid 4m46s":
+        - paragraph: $ kubectl get pods
+        - region "The pods of demo-clustera":
+          - table:
+            - rowgroup:
+              - row "NAME READY STATUS RESTARTS AGE":
+            - rowgroup:
+              - row "demo-clustera-0 2/2 Running 0 49s":
+              - row "demo-clustera-1 2/2 Running 0 28s":
+              - row "demo-clustera-2 2/2 Running 0 27s":
+              - row "demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 4m46s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 4m46s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 4m46s":
+        - heading "testdb endpoints" [level=3]
+        - paragraph: 10.244.0.18:11069
+        - paragraph: "Last probe: accepts connections but does not answer within 4000 ms"
+        - heading "testdb-federated endpoints" [level=3]
+        - list:
+          - listitem:
+            - text: local
+            - code: 10.244.0.18
+            - text: "Silent demo-clustera-0: accepts connections but does not answer within 4000 ms"
+          - listitem:
+            - text: remote
+            - code: 10.244.1.2
+            - text: "Serving demo-clusterb/demo-clusterb-0: 25 ms"
+        - heading "route" [level=3]
+        - paragraph:
+          - text: The shop connects via
+          - code: testdb-federated
+      - article "demo-clusterb":
+        - heading "demo-clusterb" [level=2]
+        - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
+        - region "The rec of demo-clusterb":
+          - table:
+            - rowgroup:
+              - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+            - rowgroup:
+              - row "demo-clusterb 3 7.22.0-28 Running Valid 4m46s":
+        - paragraph: $ kubectl get pods
+        - region "The pods of demo-clusterb":
+          - table:
+            - rowgroup:
+              - row "NAME READY STATUS RESTARTS AGE":
+            - rowgroup:
+              - row "demo-clusterb-0 2/2 Running 0 4m46s":
+              - row "demo-clusterb-1 2/2 Running 0 4m46s":
+              - row "demo-clusterb-2 2/2 Running 0 4m46s":
+              - row "demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 4m46s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 4m46s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 4m46s":
+        - heading "testdb endpoints" [level=3]
+        - paragraph: 10.244.1.2:11069
+        - heading "testdb-federated endpoints" [level=3]
+        - list:
+          - listitem:
+            - text: remote
+            - code: 10.244.0.18
+            - text: "Silent demo-clustera/demo-clustera-0: accepts connections but does not answer within 4000 ms"
+          - listitem:
+            - text: local
+            - code: 10.244.1.2
+            - text: "Serving demo-clusterb-0: 25 ms"
+        - heading "route" [level=3]
+        - paragraph:
+          - text: The shop connects via
+          - code: testdb
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,104 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview"
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup" [selected]
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: ✓ Watch
+        - listitem:
+          - paragraph: Fail over
+          - heading "A replica brings the shop back." [level=2]
+          - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
+          - group:
+            - button "Repair demo-clustera"
+          - group: The same with kubectl
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Setup":
+      - group:
+        - button "Check the setup"
+        - status: 1 of 10 checks failed at 03:33:47.
+      - heading "demo-clustera" [level=2]
+      - list:
+        - listitem:
+          - text: "passed: The API server responds."
+          - paragraph
+        - listitem:
+          - text: "passed: The rec demo-clustera in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to break the cluster."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to repair the database."
+          - paragraph
+        - listitem:
+          - text: "failed: The database has not served since a cluster recovery."
+          - paragraph: Repair it on the console, or with kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover db testdb only_configuration; kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
+      - heading "demo-clusterb" [level=2]
+      - list:
+        - listitem:
+          - text: "passed: The API server responds."
+          - paragraph
+        - listitem:
+          - text: "passed: The rec demo-clusterb in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to break the cluster."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to repair the database."
+          - paragraph
+        - listitem:
+          - text: "passed: The database responds at 127.0.0.1:…."
+          - paragraph
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,110 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: Watch
+          - heading "The pods are back. The database is not." [level=2]
+          - group:
+            - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
+            - button "Fail over to demo-clusterb"
+          - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+          - group:
+            - button "Undo"
+          - group: The same with kubectl
+        - listitem:
+          - paragraph: Fail over
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over"
+          - button "Repair"
+          - button "Break" [disabled]
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 4m24s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Running 0 27s":
+            - row "demo-clustera-1 2/2 Running 0 6s":
+            - row "demo-clustera-2 2/2 Running 0 5s":
+      - list:
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 27 s, then 504 for 1 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 25 s, then down for 15 s, then serving for 58 s, then down for 26 s, then silent for 2 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clustera | Shop | 200 | 500 · 27 s | Database | serving | down · 15 s | serving | down · 26 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break

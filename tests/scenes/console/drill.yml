@@ -1,0 +1,110 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: Watch
+          - heading "The pods are back. The database is not." [level=2]
+          - paragraph: Now that the pods in demo-clusterb are back, the database waits for a repair. The shop times out with 504.
+          - group:
+            - button "Running a drill …" [disabled]
+          - list:
+            - listitem: wait until the shops serve and replicate
+          - group:
+            - button "Cancel"
+        - listitem:
+          - paragraph: Fail over
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break" [disabled]
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break" [disabled]
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 50s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clusterb-0 2/2 Running 0 10s":
+            - row "demo-clusterb-1 2/2 Running 0 7s":
+            - row "demo-clusterb-2 2/2 Running 0 6s":
+      - list:
+        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 36 s, then 500 for 8 s, then 504 for 2 s."
+        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 36 s, then down for 8 s, then silent for 2 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera"
+      - option "demo-clusterb" [selected]
+    - button "Refresh"
+    - iframe
+  - paragraph: No attendees yet
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

@@ -1,0 +1,78 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph:
+        - text: The outage
+        - link "Replay":
+          - /url: /replay/20270104-034012-demo-clustera
+        - link "Report":
+          - /url: /report/20270104-034012-demo-clustera
+      - list "Steps":
+        - listitem:
+          - button "✓ Back to the ending"
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "✓ Lose one pod" [expanded]
+          - heading "One lost pod cost 1 second." [level=2]
+          - paragraph: Another pod took over, and the lost one returned without a person.
+          - group:
+            - 'button "Next: Break it again, prepared"'
+            - button "Play it again"
+        - listitem:
+          - button "Break it again, prepared" [expanded]
+          - paragraph: The failover is set up first. Then all database pods are deleted, and repaired.
+        - listitem:
+          - button "Cut the link"
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: 9 s shop downtime, all pods lost
+        - listitem: 1 s shop downtime, one pod lost
+      - list:
+        - listitem: "Shop in demo-clustera, over 19 s: 200 for at least 5 s, then 500 for 6 s, then 504 for 2 s, then 200 for 5 s."
+        - listitem: "Database in demo-clustera, over 19 s: serving for at least 5 s, then down for 6 s, then silent for 4 s, then down for 0.3 s, then serving for 2 s."
+      - list:
+        - listitem: "Shop in demo-clustera, over 19 s: 200 for 14 s, then 500 for 0.5 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera, over 19 s: serving for 11 s, then down for 0.6 s, then serving for 2 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: No attendees yet
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 6 s | 504 | 200 | Database | serving | down · 6 s | silent · 4 s | serving | −0:05 | 0:00 | 0:05 | 0:10
+# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | −0:05 | 0:00 | 0:05 | 0:10

@@ -1,0 +1,101 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Lose one pod" [level=2]
+      - timer "Length of the talk": 0:55
+      - paragraph:
+        - text: This time I delete only one pod.
+        - strong: The others are still a majority
+        - text: ", so they take over."
+      - heading "One pod is lost. The others are a quorum." [level=2]
+      - paragraph: They take over, and the pod returns without a person.
+      - group:
+        - button "Lose one pod …" [disabled]
+      - paragraph: Press nothing. The lesson ends by itself.
+      - list:
+        - listitem: "demo-clustera: wait for the new pod · 0 of 1 ready"
+      - group:
+        - button "Cancel"
+      - group: Questions that audiences ask
+      - group: Lessons, replay and report
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break" [disabled]
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break" [disabled]
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m18s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Terminating 0 55s":
+            - row "demo-clustera-1 2/2 Running 0 48s":
+            - row "demo-clustera-2 2/2 Running 0 47s":
+      - list:
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 32 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 1 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 21 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill

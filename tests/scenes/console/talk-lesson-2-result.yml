@@ -1,0 +1,70 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Break it again, prepared" [level=2]
+      - timer "Length of the talk": 1:49
+      - paragraph:
+        - strong: Prepared, losing all pods cost no downtime.
+      - paragraph:
+        - text: The database was down again, but the shop was not.
+        - strong: A failover is cheap if you prepare it.
+      - heading "Prepared, losing all pods cost no downtime." [level=2]
+      - paragraph: "The failover was in place, so another cluster served the shop. Failed requests: 11 of 23 before, 0 of 11 now."
+      - group:
+        - 'button "Next: Cut the link"'
+        - button "Play it again"
+      - paragraph: Press forward (→) to start Cut the link.
+      - group: Questions that audiences ask
+      - group: Lessons, replay and report
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: 24 s shop downtime, unprepared
+        - listitem: 0 s shop downtime, prepared
+      - list:
+        - listitem: "Shop in demo-clustera, over 51 s: 200 for at least 5 s, then 500 for 12 s, then 504 for 11 s, then 200 for 22 s."
+        - listitem: "Database in demo-clustera, over 51 s: serving for at least 5 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 11 s."
+      - list:
+        - listitem: "Shop in demo-clustera, over 51 s: 200 for at least 28 s."
+        - listitem: "Database in demo-clustera, over 51 s: serving for at least 6 s, then down for 15 s, then serving for 7 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: Unprepared: demo-clustera | Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45
+# drawn: Prepared: demo-clustera | Shop | 200 | Database | serving | down · 15 s | serving | 0:00 | 0:15 | 0:30 | 0:45

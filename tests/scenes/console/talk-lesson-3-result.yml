@@ -1,0 +1,64 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Cut the link" [level=2]
+      - timer "Length of the talk": 2:20
+      - paragraph:
+        - strong: The counts drifted apart, and met again.
+      - paragraph:
+        - text: The link is back, and
+        - strong: the databases have merged their counts
+        - text: . Active-Active lost no visit.
+      - heading "The counts drifted apart, and met again." [level=2]
+      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 80. During it: 36 in demo-clustera and 17 in demo-clusterb."
+      - group:
+        - button "Start over"
+        - button "Play it again"
+      - paragraph: Press forward (→) for the takeaways.
+      - group: Questions that audiences ask
+      - group: Lessons, replay and report
+    - button "Other failures…"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: 135 visits in each database
+        - listitem: 0 visits lost
+      - list:
+        - listitem: While the link was cut, the counts reached 116 in demo-clustera and 96 in demo-clusterb. At the end, there were 135 in both.
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: link cut | demo-clustera: 116 | demo-clusterb: 96 | 135 in both | 0:00 | 0:11

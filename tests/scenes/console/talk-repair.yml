@@ -1,0 +1,99 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Repair, act 5 of 6" [level=2]
+      - timer "Length of the talk": 0:39
+      - paragraph:
+        - text: The operator restores the cluster, but
+        - strong: the database needs its own recovery
+        - text: ", from a snapshot on its disk or from another cluster."
+      - paragraph: The database catches up with what was written meanwhile, and serves again.
+      - group:
+        - button "Next act"
+      - paragraph: Press forward (→) for the takeaways. That also resets everything.
+      - heading "It takes a person to repair the database." [level=2]
+      - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
+      - group: The same with kubectl
+      - group: Pause, stop, clock and notes
+      - group: Questions that audiences ask
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 0 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail back"
+          - button "Repair" [disabled]
+          - button "Break" [disabled]
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m2s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Running 0 39s":
+            - row "demo-clustera-1 2/2 Running 0 32s":
+            - row "demo-clustera-2 2/2 Running 0 31s":
+      - list:
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 16 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 5 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 21 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair

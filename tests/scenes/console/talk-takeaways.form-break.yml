@@ -1,0 +1,140 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Takeaways" [level=2]
+      - timer "Length of the talk": 0:48
+      - paragraph: Here are three things to take home.
+      - paragraph:
+        - strong: Ready pods are not a working database.
+      - paragraph:
+        - strong: Every call needs a timeout.
+      - paragraph:
+        - strong: The replica has to exist before the outage.
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
+      - tablist "Operations":
+        - tab "Break" [selected]
+        - tab "Fail over"
+        - tab "Repair"
+        - tab "Reset"
+        - tab "Scale"
+      - tabpanel "Break":
+        - group:
+          - group "Clusters":
+            - text: Clusters
+            - checkbox "demo-clustera" [checked]
+            - text: demo-clustera
+            - checkbox "demo-clusterb"
+            - text: demo-clusterb
+          - group "Failure":
+            - text: Failure
+            - radio "Full outage (cluster recovery)" [checked]
+            - text: Full outage (cluster recovery)
+            - radio "Kill 1 pod"
+            - text: Kill 1 pod
+            - radio "Kill 2 pods"
+            - text: Kill 2 pods
+            - radio "Kill 3 pods"
+            - text: Kill 3 pods
+            - radio "Silent database"
+            - text: Silent database
+            - radio "Slow database"
+            - text: Slow database
+            - radio "Replication link cut"
+            - text: Replication link cut
+            - radio "Dead connections"
+            - text: Dead connections
+          - text: Time limit
+          - combobox "Time limit":
+            - option "none" [selected]
+            - option "fail over after 1 min"
+            - option "fail over after 2 min"
+            - option "fail over after 5 min"
+            - option "repair after 1 min"
+            - option "repair after 2 min"
+            - option "repair after 5 min"
+          - button "Break demo-clustera"
+        - heading "What will happen" [level=3]
+        - list:
+          - listitem: "Deletes all database pods in demo-clustera. testdb refuses connections: attendees see 500."
+          - listitem: "The pods come back one by one. Once the first is ready, testdb accepts connections but never responds: attendees see 504."
+          - listitem: The cluster is back after 2 to 3 s. testdb stays silent until you repair it.
+          - listitem: demo-clusterb keeps serving.
+        - heading "kubectl equivalent" [level=3]
+        - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
+        - button "Copy the kubectl equivalent": Copy
+        - status
+        - group: What this teaches
+    - button "Back to the guide"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - region "Takeaways":
+        - list:
+          - listitem: Ready pods are not a working database.
+          - listitem: Every call needs a timeout.
+          - listitem: The replica has to exist before the outage.
+        - list:
+          - listitem: 24 s shop downtime
+          - listitem: 11 of 23 requests failed
+          - listitem: 0 writes lost
+      - list:
+        - listitem: "Shop in demo-clustera, over 51 s: 200 for at least 5 s, then 500 for 12 s, then 504 for 11 s, then 200 for 22 s."
+        - listitem: "Database in demo-clustera, over 51 s: serving for at least 5 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 11 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 2 ms
+# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45 | Break | Fail over | Repair | Reset

@@ -1,0 +1,175 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Watch, act 3 of 6" [level=2]
+      - timer "Length of the talk": 0:15
+      - paragraph: Every pod is green.
+      - paragraph:
+        - strong: The pods are back, but the database is not.
+      - paragraph:
+        - text: The shop's probe times out, so its
+        - strong: circuit breaker
+        - text: is open, and nobody waits for the 504.
+      - group:
+        - button "Next act"
+      - paragraph: Press forward (→) to start Fail over.
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "Now that the pods in demo-clustera are back, the database waits for a repair. The Service has an endpoint, but nothing replies: 504."
+      - group:
+        - text: The same with kubectl
+        - code: export KUBECONFIG=…
+        - button "Copy the command": Copy
+        - status
+        - code: kubectl --context demo-clustera -n redis label svc testdb federation=yes
+        - button "Copy the command": Copy
+        - status
+        - code: "printf %s '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clustera -n redis apply -f -"
+        - button "Copy the command": Copy
+        - status
+        - code: "kubectl --context demo-clustera -n redis patch configmap demoapp-route --type merge --patch '{\"data\":{\"service\":\"testdb-federated\"}}'"
+        - button "Copy the command": Copy
+        - status
+        - code: kubectl --context demo-clusterb -n redis label svc testdb federation=yes
+        - button "Copy the command": Copy
+        - status
+        - code: "printf %s '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clusterb -n redis apply -f -"
+        - button "Copy the command": Copy
+        - status
+      - group:
+        - text: Pause, stop, clock and notes
+        - group:
+          - button "Pause"
+          - button "Stop the story": Stop
+          - button "Restart clock"
+        - paragraph:
+          - text: Keep
+          - link "the replay":
+            - /url: /replay
+          - text: open as a fallback.
+        - group:
+          - text: The lines of all acts
+          - paragraph:
+            - strong: "Healthy:"
+            - text: Scan the code, and put something in your cart. The shop runs in 2 clusters, each with its own copy of a Redis database. The copies are
+            - strong: Active-Active
+            - text: ": each takes writes, and sends them to the others. Every page view writes to that database."
+          - paragraph:
+            - strong: "Break:"
+            - text: Now I delete the database's pods.
+            - strong: No pod, no quorum, no database.
+            - text: "Its Service has no endpoint: 500."
+          - paragraph:
+            - strong: "Watch:"
+            - text: "Kubernetes is bringing the pods back. The Service has an endpoint again, but nothing answers: 504."
+          - paragraph:
+            - strong: "Watch:"
+            - text: Every pod is green.
+            - strong: The pods are back, but the database is not.
+            - text: The shop's probe times out, so its
+            - strong: circuit breaker
+            - text: is open, and nobody waits for the 504.
+          - paragraph:
+            - strong: "Fail over:"
+            - strong: Another cluster has had the data all along.
+            - text: Nobody restarted anything, and your cart is still there. The broken database is still out.
+          - paragraph:
+            - strong: "Repair:"
+            - text: The operator restores the cluster, but
+            - strong: the database needs its own recovery
+            - text: ", from a snapshot on its disk or from another cluster. The database catches up with what was written meanwhile, and serves again."
+          - paragraph:
+            - strong: "Reset:"
+            - text: Here are three things to take home.
+            - strong: Ready pods are not a working database.
+            - strong: Every call needs a timeout.
+            - strong: The replica has to exist before the outage.
+      - group:
+        - text: Questions that audiences ask
+        - group: Is this real?
+        - group: Was my data lost?
+        - group: Why does the operator not repair the database?
+        - group: Why 500 first, and then 504?
+        - group: Why does a timeout come so fast?
+        - group: The federated service has two endpoints, and one is silent. Why do half of the requests not hang?
+        - group: Why not fail over from the start?
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over"
+          - button "Repair"
+          - button "Break" [disabled]
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clustera"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clustera 3 7.22.0-28 Running Valid 98s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clustera-0 2/2 Running 0 15s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
+      - list:
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 3 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees 504
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off"
+      - option "every second"
+      - option "every 2 s" [selected]
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clustera | Shop | 200 | 500 · 12 s | Database | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Break

@@ -1,0 +1,25 @@
+- banner:
+  - link "Quorum Supply":
+    - /url: /
+  - paragraph:
+    - text: Down for
+    - time: …
+- status
+- main:
+  - 'heading "500 : Redis is not reachable" [level=1]'
+  - paragraph: This is part of the demo. Your network is fine.
+- region "Live status":
+  - heading "Your request" [level=2]
+  - term: Shop
+  - definition: did not try, because its circuit breaker is open.
+  - term: Database
+  - definition: "last probe: no connection."
+  - heading "What happens next" [level=2]
+  - status: This page returns to the shop once Redis replies.
+  - paragraph
+- contentinfo:
+  - text: trace
+  - code: …
+  - text: … UTC
+  - link "Console":
+    - /url: /admin

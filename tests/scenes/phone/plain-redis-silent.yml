@@ -1,0 +1,25 @@
+- banner:
+  - link "Quorum Supply":
+    - /url: /
+  - paragraph:
+    - text: Silent for
+    - time: …
+- status
+- main:
+  - 'heading "504 : gateway timeout" [level=1]'
+  - paragraph: This is part of the demo. Your network is fine.
+- region "Live status":
+  - heading "Your request" [level=2]
+  - term: Shop
+  - definition: did not try, because its circuit breaker is open.
+  - term: Database
+  - definition: "last probe: no reply within 4 s."
+  - heading "What happens next" [level=2]
+  - status: This page returns to the shop once Redis replies.
+  - paragraph
+- contentinfo:
+  - text: trace
+  - code: …
+  - text: … UTC
+  - link "Console":
+    - /url: /admin

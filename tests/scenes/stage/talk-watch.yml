@@ -1,0 +1,22 @@
+- banner:
+  - heading "The pods are back. The database is not." [level=1]
+  - paragraph: "Now that the pods in demo-clustera are back, the database waits for a repair. The Service has an endpoint, but nothing replies: 504."
+  - paragraph: LAB Watch
+  - img "Act 3 of 6"
+  - status
+- main:
+  - list:
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+- region "History and attendees":
+  - list:
+    - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 3 s."
+    - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 3 s."
+  - paragraph: 1 attendee sees 504
+  - figure "Open the shop shop.example.com":
+    - button "QR code of the shop's address":
+      - img "QR code of the shop's address"
+    - strong: Open the shop
+    - code: shop.example.com
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clustera | Shop | 200 | Database | −2:00 | −1:00 | now

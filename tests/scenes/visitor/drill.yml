@@ -1,0 +1,102 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Sign in":
+    - /url: /admin/sign-in
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "The database is out." [level=2]
+      - paragraph: The database in demo-clusterb accepts connections but does not respond. The shop times out with 504.
+      - heading "The cause is hidden" [level=2]
+      - paragraph: Only the presenter sees what was done. When a shop fails, find the cause and submit it here.
+      - form "Your finding":
+        - group:
+          - text: Team
+          - textbox "Team"
+          - text: Cluster
+          - combobox "Cluster":
+            - option "Choose a cluster" [selected]
+            - option "demo-clustera"
+            - option "demo-clusterb"
+          - text: Kind
+          - combobox "Kind":
+            - option "Not sure (counts as incomplete)" [selected]
+            - option "An unfinished cluster recovery"
+            - option "Deleted database pods"
+            - option "A network fault between shop and database"
+            - option "A cut replication link"
+            - option "A missing federation label"
+            - option "A database at its memory limit"
+            - option "A Kubernetes node out of service"
+            - option "A Service that selects no pod"
+          - text: Cause
+          - textbox "Cause"
+          - button "Submit finding"
+      - heading "Sign in as the presenter" [level=2]
+      - text: Passcode
+      - textbox "Passcode"
+      - button "Sign in"
+      - paragraph:
+        - text: Look for the line
+        - code: Passcode
+        - text: in the terminal where DemoApp started. If you set
+        - code: Presenter:Passcode
+        - text: ", use that."
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 2 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group
+      - paragraph: "$ kubectl get rec # the Redis Enterprise cluster in demo-clusterb"
+      - region "The rec of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME NODES VERSION STATE SPEC STATUS AGE":
+          - rowgroup:
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 50s":
+      - paragraph: "$ kubectl get pods # only the database's pods"
+      - region "The pods of the outage's cluster":
+        - table:
+          - rowgroup:
+            - row "NAME READY STATUS RESTARTS AGE":
+          - rowgroup:
+            - row "demo-clusterb-0 2/2 Running 0 10s":
+            - row "demo-clusterb-1 2/2 Running 0 7s":
+            - row "demo-clusterb-2 2/2 Running 0 6s":
+      - list:
+        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 36 s, then 500 for 8 s, then 504 for 2 s."
+        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 36 s, then down for 8 s, then silent for 2 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera"
+      - option "demo-clusterb" [selected]
+    - button "Refresh"
+    - iframe
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent for 2 s | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
+# drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now
