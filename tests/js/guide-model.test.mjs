@@ -1,0 +1,112 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { NO_CHOICES, updateChoices } from "../../wwwroot/js/console/guide/choices.js";
+import { guideOf } from "../../wwwroot/js/console/guide/model.js";
+import { followInvitation } from "../../wwwroot/js/console/talk/invitation.js";
+import { forwardCommand } from "../../wwwroot/js/shared/lessons.js";
+import { followCaption } from "../../wwwroot/js/shared/room-caption.js";
+import { loadScene, SCENES } from "./scenes.mjs";
+
+const cues = ["healthy", "break", "watch", "federate", "repair", "reset"].map((act) => ({ act, sees: act, say: [{ text: act, when: "Any" }] }));
+const speaker = { notes: { cues, lessons: [], questions: [] }, hasPhones: true };
+
+function modelOf(scene, { isPresenter = true, isOnTop = false, laterMs = 0, mode, ...choices } = {}) {
+  const { feed: recorded, now } = loadScene(scene), feed = { ...recorded, mode: mode ?? recorded.mode };
+  const ending = feed.outage.screen === "Live" ? null : feed.outage.ending;
+  const room = { ...followCaption()(feed), ending, waits: "", now: now + laterMs };
+  return { feed, ...guideOf(feed, room, { choices: { ...NO_CHOICES, ...choices }, isPresenter, speaker, isOnTop }) };
+}
+
+function choicesAfter(scenes, first = {}) {
+  const follow = followCaption();
+  return scenes.map((name) => loadScene(name).feed).reduce(
+    (choices, feed, i) => ({ ...updateChoices(choices, feed, follow(feed).story), ...(i === 0 ? first : {}) }), NO_CHOICES);
+}
+
+for (const [scene, mode, label, hasStartOver] of [
+  ["start", "desk", "Break demo-clustera", false],
+  ["desk-break", "desk", "Breaking demo-clustera …", true],
+  ["desk-watch", "desk", "Fail over to demo-clusterb", true],
+  ["desk-fail-over", "desk", "Repair demo-clustera", true],
+  ["desk-ending", "desk", "Next: Lose one pod", true],
+  ["talk-watch", "talk", "Next act", true],
+  ["talk-takeaways", "finale", "Next: Lose one pod", true],
+  ["talk-lesson-1", "finale", "Lose one pod …", true],
+  ["talk-lesson-2-result", "finale", "Next: Cut the link", true],
+  ["talk-lesson-3-result", "finale", "Back to the takeaways", true],
+  ["talk-questions", "finale", "", true],
+  ["plain-redis-silent", "plain", "", false],
+]) {
+  test(`Guide_In_${scene}_HasItsModeAndItsButton`, () => {
+    const model = modelOf(scene);
+    assert.deepEqual(
+      [model.mode, model.step.label, model.filled, model.startOver !== null], [mode, label, label === "" ? null : "step", hasStartOver]);
+  });
+}
+
+test("FilledButton_InATalk_DoesWhatForwardDoes_AndNeverStartsOver", () => {
+  const finales = SCENES.map((scene) => modelOf(scene)).filter(({ mode }) => mode === "finale");
+  const commandOf = ({ press }) => ({ lesson: "start", reset: "reset" })[press?.action?.request.kind] ?? (press ? "close" : "wait");
+
+  assert.deepEqual(finales.map(({ step }) => commandOf(step)), finales.map(({ feed }) => forwardCommand(feed)));
+  assert.deepEqual(new Set(finales.map(({ step }) => commandOf(step))), new Set(["start", "close", "wait"]));
+  assert.deepEqual(["talk-break", "talk-watch"].map((scene) => modelOf(scene).step.press), [{ command: "wait" }, { command: "next" }]);
+});
+
+test("FilledButton_OnRealClusters_StartsTheLessonThatForwardDoesNot", () => {
+  const { step, feed } = modelOf("talk-lesson-1-result", { mode: "real" });
+  assert.deepEqual([step.press.action.request.kind, forwardCommand(feed)], ["lesson", "close"]);
+});
+
+test("OpenForm_HasTheFilledButton_InEveryScene", () => {
+  assert.deepEqual(new Set(SCENES.map((scene) => modelOf(scene, { panel: "other" }).filled)), new Set(["form"]));
+  const choices = [{ panel: "rehearsal" }, { panel: "checklist" }, { panel: "more", isOnTop: true }, { panel: "other", hasDialog: true }];
+  assert.deepEqual(choices.map((choice) => modelOf("start", choice).filled), ["rehearse", "talk", "step", "dialog"]);
+  assert.deepEqual(["start", "drill"].map((scene) => modelOf(scene, { isPresenter: false }).filled), ["signIn", "finding"]);
+});
+
+test("Guide_IsAStrip_OnlyOnTop_AndWithoutAPanel", () => {
+  const browsers = [{ isOnTop: true }, { isOnTop: true, panel: "more" }, { panel: "more" }, { isOnTop: true, panel: "other", isPresenter: false }];
+  assert.deepEqual(
+    browsers.map((browser) => modelOf("start", browser)).map(({ isStrip, panel }) => [isStrip, panel]),
+    [[true, null], [false, "more"], [false, null], [true, null]]);
+});
+
+test("SelectedLesson_IsOfferedAtAnEnding_AndOnlyDescribedBefore", () => {
+  const atEnding = modelOf("talk-takeaways", { lesson: "cut-the-link" }), before = modelOf("start", { lesson: "cut-the-link" });
+  assert.deepEqual([atEnding.mode, atEnding.entries.open, atEnding.step.label], ["desk", "cut-the-link", "Play this lesson"]);
+  assert.deepEqual([before.entries.open, before.entries.note.id, before.step.label], ["break", "cut-the-link", "Break demo-clustera"]);
+});
+
+test("Announcement_NamesTheHeadlineAndAFailure_AndDoesNotTick", () => {
+  assert.deepEqual(modelOf("desk-watch", { isPresenter: false }).announcement.headline, "The pods are back. The database is not.");
+  assert.deepEqual(modelOf("talk-watch").announcement, { headline: "Watch, act 3 of 6. The pods are back. The database is not.", failure: "" });
+  assert.match(modelOf("desk-failed-operation").announcement.failure, /demo-clustera: Failed: timed out/);
+  for (const scene of SCENES) assert.deepEqual(modelOf(scene, { laterMs: 61_000 }).announcement, modelOf(scene).announcement, scene);
+});
+
+test("Choices_EndWhenTheGuideMovesOn_ButAFormStaysOpen", () => {
+  const pick = ({ panel, lesson }) => [panel, lesson];
+  assert.deepEqual(pick(choicesAfter(["start", "start"], { panel: "more", lesson: "cut-the-link" })), ["more", "cut-the-link"]);
+  assert.deepEqual(pick(choicesAfter(["start", "desk-watch"], { panel: "more", lesson: "cut-the-link" })), [null, null]);
+  assert.equal(choicesAfter(["start", "talk-healthy"], { panel: "more" }).panel, null);
+  assert.equal(choicesAfter(["start", "desk-watch"], { panel: "rehearsal" }).panel, null);
+  assert.equal(choicesAfter(["start", "desk-watch"], { panel: "other" }).panel, "other");
+});
+
+test("Checklist_OpensOnlyInABrowserThatSawTheRehearsal", () => {
+  assert.deepEqual([choicesAfter(["rehearsal", "checklist"]).panel, choicesAfter(["checklist"]).panel], ["checklist", null]);
+});
+
+test("Invitation_AfterAFailedRequest_IsAskedForAgain", async (t) => {
+  const responses = [new Response("", { status: 502 }), Response.json({ startWith: [] })];
+  const fetch = t.mock.method(globalThis, "fetch", async () => responses.shift());
+  const invitation = followInvitation(), seen = [];
+
+  for (let tick = 0; tick < 3; tick++) {
+    await invitation.update("epoch");
+    seen.push(invitation.missingSettings());
+  }
+
+  assert.deepEqual([seen, fetch.mock.callCount()], [[null, [], []], 2]);
+});

@@ -1,0 +1,145 @@
+// @ts-check
+// Turns the feed and this browser's choices into what the guide shows. The server decides what is offered, and the page draws this. Pure.
+import { forwardCommand, forwardLine, isFinale, nextLesson } from "../../shared/lessons.js";
+import { forwardCommand as storyCommand, isTold, nextLine } from "../../shared/story.js";
+import { scriptOf } from "../talk/script.js";
+import { guideWords, lessonNote } from "./guide-words.js";
+
+/** @import { Action, Ending, Feed, Guide, GuideEntry, Lesson, Story } from "../../../../tests/checks/types/api.js" */
+/** @import { Choices, Panel } from "./choices.js" */
+/**
+ * What the feed says, as the console and the stage read it.
+ * @typedef {object} Room
+ * @property {import("../../shared/caption.js").Caption} caption
+ * @property {Story | null} story the running story, or else the last one
+ * @property {Lesson | null} lesson
+ * @property {Ending | null} ending
+ * @property {string} waits the measured sentence about the outage's waits, or ""
+ * @property {number} now the server's time in milliseconds
+ */
+/**
+ * @typedef {object} Browser
+ * @property {Choices} choices
+ * @property {boolean} isPresenter
+ * @property {import("../talk/script.js").Speaker | null} speaker null until the presenter's controls have loaded
+ * @property {boolean} isOnTop whether the guide lies above the view, because it has no room at its side
+ */
+/**
+ * "finale" is a talk's takeaways, and the lessons that follow them. "plain" is a Redis without Kubernetes, whose guide the server renders.
+ * @typedef {"plain" | "visitor" | "desk" | "talk" | "finale"} Mode
+ * @typedef {"step" | "form" | "rehearse" | "talk" | "dialog" | "finding" | "signIn"} Filled
+ * @typedef {{ action: Action } | { command: "next" | "resume" | "wait" } | { closesLesson: true }} Press
+ * @typedef {{ advice: string, label: string, press: Press | null }} Step Without a label there is no button, and without a press it waits.
+ * @typedef {ReturnType<typeof guideOf>} GuideModel
+ */
+
+/** @type {Step} */
+const NO_STEP = { advice: "", label: "", press: null };
+/** @type {Record<Panel, Filled | null>} */
+const FILLED_IN_PANEL = { more: null, other: "form", rehearsal: "rehearse", checklist: "talk" };
+
+/** @param {Feed} feed @param {Room} room @param {Browser} browser */
+export function guideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) {
+  const { guide, lessons: menu, screen } = feed.outage, { story, lesson, ending } = room;
+  const isAtEnding = screen !== "Live" && Boolean(menu);
+  const preview = guide?.lessons.find(({ id }) => isPresenter && isAtEnding && id === choices.lesson) ?? null;
+  const mode = modeOf(feed, story, isPresenter, preview), isSpoken = mode === "talk" || mode === "finale";
+  const panel = isPresenter && (isOnTop || choices.panel !== "more") ? choices.panel : null;
+  const step = stepOf(feed, room, mode, preview);
+  const words = guideWords(feed, { ...room, preview, hasAdvice: mode === "desk" || mode === "finale" });
+  const script = isSpoken && speaker !== null ? scriptOf(feed, room, speaker) : null;
+  // A talk's lines say what the caption says, unless something happens that is no part of the story.
+  const showsCaption = !isSpoken || (!isFinale(feed) && room.caption.act === null);
+  const offer = menu?.offers.find(({ id }) => id === (preview?.id ?? guide?.current));
+
+  return {
+    mode,
+    panel,
+    /** On top, the guide is a strip with only the current step, until a panel is opened. */
+    isStrip: isOnTop && panel === null,
+    filled: filledOf(feed, { isPresenter, hasDialog: choices.hasDialog, panel, step }),
+    preview,
+    words,
+    showsCaption,
+    showsFigures: ending !== null && ending.takeaways.length === 0 && lesson === null && preview === null,
+    hasResult: lesson === null ? Boolean(ending?.takeaways.length) : lesson.finishedAt !== null,
+    script,
+    step,
+    cue: cueOf(feed, room, mode),
+    again: mode !== "talk" && offer?.played ? offer.action : null,
+    startOver: guide?.startOver ?? (isSpoken && isStartOver(guide?.next.action) ? guide?.next.action ?? null : null),
+    entries: {
+      ...entriesOf(guide, mode, lesson === null || (isPresenter && isAtEnding)),
+      open: preview?.id ?? guide?.current ?? null,
+      note: lessonNote(feed, choices.lesson),
+      reopens: isAtEnding,
+    },
+    /** What a screen reader is told when it changes. Neither text has a clock in it. */
+    announcement: {
+      headline: [script && `${script.title}${script.position}.`, words.headline].filter(Boolean).join(" "),
+      failure: failureOf(feed),
+    },
+  };
+}
+
+/** @param {Feed} feed @param {Story | null} story @param {boolean} isPresenter @param {GuideEntry | null} preview @returns {Mode} */
+function modeOf(feed, story, isPresenter, preview) {
+  if (!feed.outage.guide) return "plain";
+  if (!isPresenter) return "visitor";
+  if (isTold(story)) return "talk";
+  return isFinale(feed) && preview === null ? "finale" : "desk";
+}
+
+/** @param {Feed} feed @param {Room} room @param {Mode} mode @param {GuideEntry | null} preview @returns {Step} */
+function stepOf(feed, { story, now }, mode, preview) {
+  const { guide, lessons: menu } = feed.outage;
+  if (!guide || mode === "visitor") return NO_STEP;
+  if (mode === "talk" && story !== null) return { advice: "", label: "Next act", press: { command: storyCommand(story, now) } };
+
+  const offer = menu?.offers.find(({ id }) => id === preview?.id);
+  if (offer) return { advice: offer.unavailable ?? "", label: "Play this lesson", press: offer.action && { action: offer.action } };
+
+  const { advice, action, waiting } = guide.next;
+  if (isFinale(feed) && nextLesson(feed) === null) {
+    if (forwardCommand(feed) === "close") return { advice, label: "Back to the takeaways", press: { closesLesson: true } };
+    // One tap must not wipe the closing screen before the questions.
+    if (isStartOver(action)) return { ...NO_STEP, advice };
+  }
+  if (action) return { advice, label: action.label, press: { action } };
+  return { advice, label: waiting ? `${waiting} …` : "", press: null };
+}
+
+/** @param {Action | null | undefined} action */
+function isStartOver(action) {
+  return action?.request.kind === "reset";
+}
+
+/**
+ * Names the one filled button.
+ * @param {Feed} feed
+ * @param {{ isPresenter: boolean, hasDialog: boolean, panel: Panel | null, step: Step }} state
+ * @returns {Filled | null}
+ */
+function filledOf({ hiddenMode }, { isPresenter, hasDialog, panel, step }) {
+  if (!isPresenter) return hiddenMode ? "finding" : "signIn";
+  if (hasDialog) return "dialog";
+  return (panel && FILLED_IN_PANEL[panel]) ?? (step.label === "" ? null : "step");
+}
+
+/** Says what the clicker's forward key does. @param {Feed} feed @param {Room} room @param {Mode} mode */
+function cueOf(feed, { story, now }, mode) {
+  if (mode === "talk" && story !== null) return nextLine(story, now);
+  return mode === "finale" ? forwardLine(feed) : "";
+}
+
+/** @param {Guide | null} guide @param {Mode} mode @param {boolean} hasSteps During a lesson, nobody can go back to the ending. */
+function entriesOf(guide, mode, hasSteps) {
+  if (!guide || mode === "talk") return { steps: [], lessons: [] };
+  return { steps: hasSteps ? guide.steps : [], lessons: mode === "visitor" ? [] : guide.lessons };
+}
+
+/** @param {Feed} feed */
+function failureOf({ operations }) {
+  const latest = operations.find((operation) => !isTold(operation));
+  return latest?.status === "failed" && !latest.outdated ? `${latest.verbs.title}: ${latest.result}` : "";
+}

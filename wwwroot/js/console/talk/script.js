@@ -1,0 +1,46 @@
+// @ts-check
+// What the presenter says now: in an act, at the takeaways, or in a lesson after them. Pure.
+import { TITLES } from "../../shared/acts.js";
+import { mechanismOf } from "../../shared/failover-words.js";
+import { isFinale } from "../../shared/lessons.js";
+import { actPosition, currentAct } from "../../shared/story.js";
+import { clusterState } from "../../shared/words.js";
+import { cueOf, finaleOf, linesOf, upcomingCue } from "./cues.js";
+
+/** @import { Feed } from "../../../../tests/checks/types/api.js" */
+/** @typedef {{ notes: import("./cues.js").Notes, hasPhones: boolean }} Speaker */
+/**
+ * @typedef {object} Script
+ * @property {string} title
+ * @property {string} position completes the title
+ * @property {string[]} lines
+ * @property {string[]} all the lines of all acts, while the story runs
+ * @property {string} upcoming what the room will see next without a press, or ""
+ * @property {string} startedAt
+ * @property {string | null} brokenAt
+ */
+
+/** @param {Feed} feed @param {import("../guide/model.js").Room} room @param {Speaker} speaker @returns {Script | null} */
+export function scriptOf(feed, { story, ending, lesson, waits }, { notes, hasPhones }) {
+  if (ending !== null && isFinale(feed)) {
+    // After a reload, the feed may no longer list the story.
+    const startedAt = story !== null && story.id === ending.story ? story.startedAt : ending.beganAt;
+    const { title, lines } = finaleOf(notes, { takeaways: ending.takeaways, waits, lesson });
+    return { title, position: "", lines, all: [], upcoming: "", startedAt, brokenAt: ending.beganAt };
+  }
+  if (story === null) return null;
+
+  const act = currentAct(story), broken = feed.clusters.find(({ name }) => name === story.story.cluster);
+  const refuses = broken !== undefined && clusterState(broken) === "Down";
+  const setup = { hasPhones, clusters: feed.clusters.length, refuses, mechanism: mechanismOf(broken) };
+  const upcoming = upcomingCue(notes.cues, act, story);
+  return {
+    title: TITLES[act],
+    position: `, ${actPosition(act, story)}`,
+    lines: linesOf(cueOf(notes.cues, act, story), setup),
+    all: notes.cues.map((cue) => `**${TITLES[cue.act]}:** ${linesOf(cue, setup).join(" ")}`),
+    upcoming: upcoming ? `Next: ${upcoming.sees}` : "",
+    startedAt: story.startedAt,
+    brokenAt: story.story.brokenAt,
+  };
+}
