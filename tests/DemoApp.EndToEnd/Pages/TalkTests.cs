@@ -64,7 +64,7 @@ public sealed class TalkTests
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator("#ending")).ToBeVisibleAsync();
         await Expect(console.Locator(".talk h2")).ToHaveTextAsync("Takeaways");
-        await Expect(console.Locator(".lesson-cue")).ToHaveTextAsync("Press forward (→) to start Lose one pod.");
+        await Expect(console.Locator(".talk-instruction")).ToHaveTextAsync("Press forward (→) to start Lose one pod.");
         await Expect(console.GetByRole(AriaRole.Timer)).Not.ToHaveTextAsync("0:00");
         await Expect(console.GetByText("Questions that audiences ask")).ToBeVisibleAsync();
         await Expect(stage.Locator("#closing .step")).ToHaveTextAsync(["Break", "Fail over", "Repair", "Reset"]);

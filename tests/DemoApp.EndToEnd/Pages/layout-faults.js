@@ -1,7 +1,12 @@
-// Layout.cs runs this function in a page. It returns a line for each text or control that is cut off, covered or drawn over another.
+// Layout.cs runs this function in a page. It returns a line for each text or control that is cut off, covered or drawn over another,
+// for a page that scrolls, and for a console with several filled buttons.
 /* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, requestAnimationFrame */
 async ({ mayScroll, opensFolds }) => {
   const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog";
+  /** Where the guide lies on top, an opened fold or form may take the view's room. With more clusters, the overview may scroll. */
+  const OPENED = `.guide:is(:not([data-panel=none]), [data-filled=finding], [data-form=strip]:has(details[open]),
+    #stop:has(.stop:not([hidden])) + [data-form=strip])`;
+  const MAY_SCROLL_IF_CROWDED = `${OPENED}, ${OPENED} + .panes #view-overview, [data-diagram=wide] #view-overview`;
   const CONTROLS = "button, select, input, iframe, img, .uplot";
   const MAX_GUIDE_LINES = 3;
   /** Browsers round the edges of a box differently. */
@@ -43,11 +48,14 @@ async ({ mayScroll, opensFolds }) => {
   function clip(box, element) {
     let seen = box, isCut = false, canScroll = false;
     for (let parent = element; parent !== document.body; parent = parent.parentElement) {
-      if (getComputedStyle(parent).overflowX === "visible") continue;
+      const { overflowX, display } = getComputedStyle(parent);
+      if (overflowX === "visible" || display === "contents") continue;
       const frame = parent.getBoundingClientRect();
       // The guide's filled button is the exception: nobody may have to scroll to it.
-      canScroll ||= parent.matches(MAY_SCROLL) && !element.closest(".guide .button, .guide-button");
-      isCut ||= !isWithinX(seen, frame) || (!canScroll && !isWithinY(seen, frame));
+      canScroll ||= parent.matches(`${MAY_SCROLL}, ${MAY_SCROLL_IF_CROWDED}`) && !element.closest(".guide-button");
+      // On a phone, a wide table scrolls in its own box.
+      const mayBeWider = mayScroll && parent.matches(".table-scroll, .prompt, .terminal td");
+      isCut ||= (!mayBeWider && !isWithinX(seen, frame)) || (!canScroll && !isWithinY(seen, frame));
       seen = intersect(seen, frame);
     }
     isCut ||= hasArea(seen) && !(isWithinX(seen, WINDOW) && isWithinY(seen, WINDOW));
@@ -79,19 +87,30 @@ async ({ mayScroll, opensFolds }) => {
   /** A refusal or a failure keeps its whole reason, and the server then offers no button. */
   function findLongStep() {
     const step = document.querySelector("[aria-label=Steps] .entry-panel:has(.guide-button:not([hidden]))");
-    const texts = Array.from(step?.querySelectorAll("#caption > p, .guide-next > p") ?? []).filter(isShown);
+    const texts = Array.from(step?.querySelectorAll("#caption > p, .guide-advice") ?? []).filter(isShown);
     const lines = texts.map((text) => Math.round(text.offsetHeight / parseFloat(getComputedStyle(text).lineHeight)))
       .reduce((sum, count) => sum + count, 0);
     return lines > MAX_GUIDE_LINES ? [`${lines} lines: ${texts.map((text) => text.textContent).join(" ")}`] : [];
   }
 
+  function findPageFaults() {
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    const filled = Array.from(document.querySelectorAll(".console .button")).filter(isShown).map((button) => button.textContent);
+    return [
+      scrollWidth > innerWidth && "the page scrolls sideways", !mayScroll && scrollHeight > innerHeight && "the page scrolls",
+      filled.length > 1 && `filled buttons: ${filled.join(", ")}`,
+    ].filter(Boolean);
+  }
+
+  const findAll = () => [...findObscured(), ...findLongStep(), ...findPageFaults()];
+
   /** An SVG is redrawn two frames after its box has changed, so a fault counts only if it lasts longer. */
   async function findLasting() {
-    const before = [...findObscured(), ...findLongStep()];
+    const before = findAll();
     if (before.length === 0) return [];
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
     const withoutDigits = (fault) => fault.replace(/\d+/g, ""), earlier = new Set(before.map(withoutDigits));
-    return [...findObscured(), ...findLongStep()].filter((fault) => earlier.has(withoutDigits(fault)));
+    return findAll().filter((fault) => earlier.has(withoutDigits(fault)));
   }
 
   /** Opens each fold with the folds inside it. The rows of a list all have the same fold, so only the first is opened. */

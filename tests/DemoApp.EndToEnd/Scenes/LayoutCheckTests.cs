@@ -25,13 +25,14 @@ public sealed class LayoutCheckTests
             <ol aria-label="Steps"><li class="entry-panel" style="line-height: 20px">
               <div id="caption"><p>a<br>b<br>c<br>d</p></div><button class="guide-button">Go</button>
             </li></ol>
+            <p class="console"><b class="button">this</b> <b class="button">that</b></p>
             <p style="margin-top: 600px">below</p>
             """);
 
         Assert.Equal(
             [
                 "cut off: clipped", "cut off: shortened", "covered: hidden by a box", "drawn over first: second", "cut off: nested",
-                "cut off: below", "cut off: button", "4 lines: abcd",
+                "cut off: below", "cut off: button", "4 lines: abcd", "the page scrolls", "filled buttons: this, that",
             ],
             await page.FindFaultsAsync());
     }

@@ -40,7 +40,7 @@ internal static class Screens
     public static IReadOnlyList<Screen> All { get; } =
     [
         .. OnConsoleAndStage.SelectMany(scene => (Screen[])[new(Console, scene), new(Stage, scene)]),
-        new(Console, "rehearsal"), new(Console, "desk-break"), new(Console, "desk-fail-over"),
+        new(Console, "rehearsal"), new(Console, "desk-break"), new(Console, "desk-fail-over"), new(Console, "talk-questions"),
         new(Console, "start", "lesson-selected", page => page.Button("Break it again, prepared").ClickAsync()),
         .. from form in (string[])["Break", "Fail over", "Repair", "Reset", "Scale"]
            select new Screen(Console, "start", $"form-{ToFileName(form)}", page => page.Page.OpenFormAsync(form)),
@@ -53,6 +53,10 @@ internal static class Screens
         new(Console, "desk-ending", "lesson-selected", page => page.Button("Cut the link").ClickAsync()),
         .. from tab in (string[])["kubectl", "Charts", "Routes", "Apps", "Events", "Setup"]
            select new Screen(Console, "desk-fail-over", $"tab-{ToFileName(tab)}", page => OpenTabAsync(page, tab)),
+        new(Console, "start", "strip", page => page.ResizeAsync(Windows.HalfALaptop)),
+        new(Console, "start", "more", page => OpenInHalfALaptopAsync(page, page.Button("Lessons and more"))),
+        new(Console, "talk-watch", "more", page => OpenInHalfALaptopAsync(page, page.Button("Notes and more"))),
+        new(Console, "desk-watch", "tab-shop", page => OpenInHalfALaptopAsync(page, page.Page.Locator("#tab-shop"))),
         new(Visitor, "start"), new(Visitor, "desk-watch"), new(Visitor, "desk-ending"), new(Visitor, "drill"),
         new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
     ];
@@ -63,6 +67,12 @@ internal static class Screens
 
     private static Task OpenFoldsAsync(ScenePage page) => page.Page.EvaluateAsync(
         "() => document.querySelectorAll('#guide details:not([name])').forEach(fold => fold.open = true)");
+
+    private static async Task OpenInHalfALaptopAsync(ScenePage page, ILocator button)
+    {
+        await page.ResizeAsync(Windows.HalfALaptop);
+        await button.ClickAsync();
+    }
 
     private static async Task OpenTabAsync(ScenePage page, string tab)
     {

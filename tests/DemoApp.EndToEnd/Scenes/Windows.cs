@@ -11,11 +11,23 @@ internal sealed record Window(int Width, int Height, bool MayScroll = false)
 /// <param name="Full">The further sizes of the full tier.</param>
 internal sealed record Windows(Window[] Ci, Window[] Full)
 {
-    public static Windows Console { get; } = new([new(1440, 900), new(1366, 640)], []);
+    public static Window HalfALaptop { get; } = new(683, 640);
+
+    public static Window UprightPhone { get; } = new(390, 664, MayScroll: true);
+
+    public static Windows Console { get; } = new(
+        [new(1440, 900), new(1366, 640), HalfALaptop],
+        [
+            new(640, 600), new(720, 800), new(960, 600), new(960, 950), new(820, 1180), new(1024, 768), new(1093, 512), new(1280, 590),
+            new(1536, 730), new(2560, 1300), .. ChooseSizes(count: 5, new Random(1)), UprightPhone, new(320, 568, MayScroll: true),
+        ]);
 
     public static Windows Stage { get; } = new([new(1280, 720)], [new(1920, 1080)]);
 
-    public static Windows Phone { get; } = new([new(390, 664, MayScroll: true)], [new(320, 568, MayScroll: true), new(844, 390, MayScroll: true)]);
+    public static Windows Phone { get; } = new([UprightPhone], [new(320, 568, MayScroll: true), new(844, 390, MayScroll: true)]);
 
     public Window Main => Ci[0];
+
+    private static IEnumerable<Window> ChooseSizes(int count, Random random) =>
+        Enumerable.Range(0, count).Select(_ => new Window(random.Next(683, 1537), random.Next(600, 1181)));
 }

@@ -2,6 +2,7 @@
 // The entry point of /admin. It subscribes to the feed and passes it on to the parts of the page.
 import { subscribe } from "../shared/live.js";
 import { whoAmI } from "../shared/api.js";
+import { waitSentence } from "../shared/ending.js";
 import { followCaption } from "../shared/room-caption.js";
 import { createConnection } from "./common/connection.js";
 import { orReload } from "./common/lazy.js";
@@ -11,6 +12,7 @@ import { createHeader } from "./header/console-header.js";
 import { forgetOn, sessionEnded } from "./header/session.js";
 import { createStop } from "./header/stop.js";
 import { createOperations } from "./operations/operations.js";
+import { placeOf } from "./layout.js";
 import { createNotices } from "./overview/notices.js";
 import { createOverview } from "./overview/overview.js";
 import { createShopPanel } from "./shop/shop-panel.js";
@@ -25,15 +27,18 @@ const onSignedOut = () => void setSignedIn(false);
 
 const header = createHeader(byId("head")), connection = createConnection();
 const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
-const shop = createShopPanel(byId("shop"), byId("shop-toggle"));
-const guide = createGuide(byId("entries"), { onChange: tick, onReopen: (entry) => presenter?.controls?.reopen(entry) });
+const views = createViews(byId("tabs"));
+const shop = createShopPanel({ panel: byId("shop"), toggle: byId("shop-toggle"), panes: byId("panes") }, views);
+const guide = createGuide(
+  { guide: byId("guide"), entries: byId("entries"), announcements: byId("announcements") },
+  { onChange: tick, onReopen: (entry) => presenter?.controls?.reopen(entry) });
 const overview = createOverview(
   {
-    diagram: byId("diagram"), tables: byId("tables"), ending: byId("ending"), bands: byId("bands"), lesson: byId("lesson"),
-    figures: guide.figures,
+    view: byId("view-overview"), diagram: byId("diagram"), tables: byId("tables"), ending: byId("ending"), bands: byId("bands"),
+    lesson: byId("lesson"), figures: guide.figures,
   },
   (action) => presenter?.controls?.startAction(action));
-const follow = followCaption(), reader = createReader(byId("reader")), views = createViews(byId("tabs"));
+const follow = followCaption(), reader = createReader(byId("reader"));
 
 /** @type {ReturnType<typeof import("./presenter.js").createPresenter> | null} */
 let presenter = null;
@@ -68,7 +73,6 @@ function show() {
   if (feed === null) return;
   header.showFeed(feed);
   stop.show(feed);
-  reader.show(feed);
   operations.show(feed);
   tick();
 }
@@ -77,15 +81,21 @@ function show() {
 function tick() {
   const feed = currentFeed();
   if (live === null || feed === null) return;
-  const room = follow(feed), now = /** @type {number} */ (live.now()), { since } = live;
+  const now = /** @type {number} */ (live.now()), { since } = live;
   const ending = feed.outage.screen === "Live" ? null : feed.outage.ending ?? null, report = overview.showEnding(ending);
-  const shown = guide.show(feed, { ...room, ending, report }, { isPresenter: signedIn, lost });
+  const room = { ...follow(feed), ending, waits: ending === null ? "" : waitSentence(report, ending), now };
+  const speaker = presenter?.controls?.speaker() ?? null, isOnTop = placeOf(byId("guide")) === "top";
+  const model = guide.show(feed, room, { isPresenter: signedIn, speaker, isOnTop, report, lost });
+  reader.show(feed, model);
+  // A presenter sees each result at its button, and a strip has no room for the list.
+  const operationsHost = byId(signedIn || isOnTop ? "view-events" : "reader-operations");
+  if (operations.element.parentElement !== operationsHost) operationsHost.prepend(operations.element);
   const hasButtons = signedIn && !document.body.dataset.plain;
-  overview.show(feed, { now, since, lost, hasButtons, report, lesson: shown.preview === null ? room.lesson : null });
+  overview.show(feed, { now, since, lost, hasButtons, report, lesson: model.preview === null ? room.lesson : null });
   if (!lost) shop.show(feed.clusters);
   notices.show(feed, since, lost);
   void views.show(feed, since, lost);
-  presenter?.show(feed, { ...room, ...shown, now });
+  presenter?.show(feed, room, model);
 }
 
 async function checkSession() {
@@ -103,7 +113,7 @@ async function setSignedIn(value) {
       guide: byId("guide"), talk: byId("talk"), panels: byId("guide-panels"), entry: guide.controls, foot: byId("guide-foot"),
       room: byId("room"), setup: byId("view-setup"),
     };
-    if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut, onDeselect: guide.deselect });
+    if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut, onChoice: guide.choose });
   }
   if (!signedIn) {
     presenter?.remove();
@@ -113,10 +123,9 @@ async function setSignedIn(value) {
   header.showPresenter(signedIn);
   stop.showPresenter(signedIn);
   operations.showPresenter(signedIn);
-  // A presenter sees each result at its button, so the list moves to the view Events.
-  byId(signedIn ? "view-events" : "reader-operations").prepend(operations.element);
   show();
 }
 
 document.addEventListener("visibilitychange", () => { if (document.visibilityState === "visible") void checkSession(); });
+addEventListener("resize", tick);
 void setSignedIn(!byId("sign-out").hidden);

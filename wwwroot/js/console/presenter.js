@@ -9,7 +9,7 @@ import { createSetupCheck } from "./views/setup-check.js";
 
 /**
  * @param {import("./guide/controls.js").Hosts & { room: HTMLElement, setup: HTMLElement }} hosts
- * @param {{ onSignedOut: () => void, onDeselect: () => void }} handlers
+ * @param {import("./guide/controls.js").Handlers} handlers
  */
 export function createPresenter(hosts, handlers) {
   const rate = createRefreshRate(handlers), signInHint = Array.from(hosts.setup.children);
@@ -19,9 +19,9 @@ export function createPresenter(hosts, handlers) {
   hosts.setup.replaceChildren(createSetupCheck(handlers));
   return {
     controls,
-    /** @param {Feed} feed @param {import("./guide/controls.js").State} state */
-    show(feed, state) {
-      controls?.show(feed, state);
+    /** @param {Feed} feed @param {import("./guide/model.js").Room} room @param {import("./guide/model.js").GuideModel} model */
+    show(feed, room, model) {
+      controls?.show(feed, room, model);
       rate.show(feed);
     },
     remove() {

@@ -10,3 +10,9 @@ export function setPress(button, onPress) {
   // The first click may change what is under the pointer, so the second click of a double click must not count.
   button.onclick = (event) => { if (event.detail <= 1) onPress?.(); };
 }
+
+/** @param {Element} button @param {boolean} isFilled */
+export function setFilled(button, isFilled) {
+  button.classList.toggle("button", isFilled);
+  button.classList.toggle("button-quiet", !isFilled);
+}

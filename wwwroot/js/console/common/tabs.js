@@ -19,14 +19,15 @@ export function createTabs(list, onSelect) {
     onSelect(selected.name);
   }
 
-  tabs.forEach((tab, i) => {
+  for (const tab of tabs) {
     tab.addEventListener("click", () => select(tab.name));
     tab.addEventListener("keydown", (event) => {
       if (event.defaultPrevented || event.altKey || !(event.key in STEPS)) return;
-      const neighbour = tabs[(i + STEPS[event.key] + tabs.length) % tabs.length];
+      const shown = tabs.filter(({ hidden }) => !hidden);
+      const neighbour = shown[(shown.indexOf(tab) + STEPS[event.key] + shown.length) % shown.length];
       neighbour.focus();
       select(neighbour.name);
     });
-  });
+  }
   return select;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The kubectl lines of the current step. The break's line is the workshop's own, so it stays outside the fold.
+// The kubectl lines of the current step. The break's line is the workshop's own, so it stays outside the fold where there is room.
 import { el, setText } from "../../shared/dom.js";
 import { showCopyLines } from "../common/copy-line.js";
 
@@ -8,20 +8,22 @@ import { showCopyLines } from "../common/copy-line.js";
 /** @param {string | undefined} kubeconfig The shell line that points kubectl at the lab. */
 export function createCommands(kubeconfig) {
   const visible = el("div.copy-lines"), folded = el("div.copy-lines"), summary = el("summary");
-  const fold = el("details.fold", {}, summary, folded);
+  const fold = el("details.fold", {}, summary, folded), element = el("div.commands", { hidden: true }, visible, fold);
   return {
-    element: el("div.commands", {}, visible, fold),
-    /** @param {Feed} feed @param {Guide} guide @param {boolean} isStoryRunning */
-    show({ operations, outage }, { next, current }, isStoryRunning) {
+    element,
+    /** @param {Feed} feed @param {Guide} guide @param {import("./model.js").GuideModel} model */
+    show({ operations, outage }, { next, current }, { mode, isStrip }) {
       const isBreaking = operations.some(({ kind, status }) => kind === "break" && status === "running");
-      const isOutside = !isStoryRunning && current === "break" && (isBreaking || next.action?.request.kind === "break");
+      const isBreak = current === "break" && (isBreaking || next.action?.request.kind === "break");
+      const isOutside = isBreak && mode === "desk" && !isStrip;
       const lines = outage.screen === "Live" ? next.kubectl : [];
       const inFold = isOutside ? [] : [...lines];
       if (kubeconfig) inFold.unshift(kubeconfig);
       showCopyLines(visible, isOutside ? lines : [], "the kubectl equivalent", 1);
       showCopyLines(folded, inFold, "the command", Infinity);
       setText(summary, isOutside ? "Point kubectl at the lab" : "The same with kubectl");
-      fold.hidden = lines.length === 0 || inFold.length === 0;
+      element.hidden = lines.length === 0;
+      fold.hidden = inFold.length === 0;
     },
   };
 }

@@ -1,55 +1,108 @@
 // @ts-check
-// Puts the presenter's controls into the guide, and hands a clicker's keys to the talk or to the lessons.
+// Puts the presenter's controls into the guide, and sends what its buttons and a clicker's keys ask for.
+import { cancelOperation, closeLesson, showLessonResult, tellStory } from "../../shared/api.js";
 import { isForClicker } from "../../shared/keys.js";
-import { isTold } from "../../shared/story.js";
+import { createLessonClicker, isFinale } from "../../shared/lessons.js";
+import { clickerWord } from "../../shared/story.js";
 import { createActionDialog } from "../operations/action-dialog.js";
+import { followInvitation } from "../talk/invitation.js";
 import { createTalkView } from "../talk/talk-view.js";
 import { createCommands } from "./commands.js";
 import { createFoot } from "./foot.js";
-import { createLessonControls } from "./lesson-controls.js";
 import { createNextStep } from "./next-step.js";
 
-/** @import { Feed } from "../../../../tests/checks/types/api.js" */
+/** @import { Call, Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
+/** @import { GuideModel, Press, Room } from "./model.js" */
 /** @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot", HTMLElement>} Hosts `guide` carries the server's texts in its dataset. */
-/** @typedef {import("./guide.js").Room & import("./guide.js").Shown & { now: number }} State `now` is the server's time. */
+/** @typedef {{ onSignedOut: () => void, onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
 
-/** @param {Hosts} hosts @param {{ onSignedOut: () => void, onDeselect: () => void }} handlers */
-export function createGuideControls(hosts, { onSignedOut, onDeselect }) {
+/** @param {Hosts} hosts @param {Handlers} handlers */
+export function createGuideControls(hosts, { onSignedOut, onChoice }) {
   const { dataset } = hosts.guide, notes = JSON.parse(dataset.notes ?? "{}"), explanations = JSON.parse(dataset.explanations ?? "[]");
-  const dialog = createActionDialog({ onSignedOut }), onAction = dialog.start;
-  const talk = createTalkView({ notes, onSignedOut }), lessons = createLessonControls({ onDeselect, onSignedOut });
-  const next = createNextStep({ onAction, onSignedOut }), commands = createCommands(dataset.kubeconfig);
-  const foot = createFoot({ onAction, onSignedOut, explanations });
-  let isStoryRunning = false;
+  const dialog = createActionDialog({ onSignedOut, onToggle: (hasDialog) => onChoice({ hasDialog }) });
+  const talk = createTalkView({ notes, onCommand: tell }), next = createNextStep({ onPress, onSignedOut });
+  const commands = createCommands(dataset.kubeconfig), foot = createFoot({ onAction: dialog.start, onChoice, onSignedOut, explanations });
+  const lessons = createLessonClicker(), invitation = followInvitation();
+  /** @type {{ feed: Feed, room: Room, model: GuideModel } | null} */
+  let shown = null;
 
-  /** @param {KeyboardEvent} event */
+  /** @param {Call<unknown>} request */
+  async function send(request) {
+    const response = await request;
+    if (response.status === 401) return onSignedOut();
+    next.showError(response.ok ? "" : response.sentence);
+  }
+
+  /** @param {"next" | "pause" | "resume" | "stop" | "wait"} command */
+  function tell(command) {
+    const id = shown?.room.story?.id;
+    if (command === "wait") next.markCue();
+    else void send(command === "stop" ? cancelOperation(id) : tellStory(id, command));
+  }
+
+  /** @param {Press} press */
+  function onPress(press) {
+    if ("action" in press) dialog.start(press.action);
+    else if ("command" in press) tell(press.command);
+    else void send(closeLesson());
+  }
+
+  /** Outside a talk the keys are left to the page, so that they scroll it. @param {KeyboardEvent} event */
   function onKey(event) {
-    if (isForClicker(event)) (isStoryRunning ? talk : lessons).onKey(event);
+    if (shown === null || !isForClicker(event)) return;
+    if (shown.model.mode === "talk") onTalkKey(event, shown.room);
+    else if (isFinale(shown.feed)) onFinaleKey(event, shown.model);
+  }
+
+  /** @param {KeyboardEvent} event @param {Room} room */
+  function onTalkKey(event, { story, now }) {
+    const command = clickerWord(event, story, true, now);
+    if (command === null) return;
+    event.preventDefault();
+    if (!event.repeat) tell(command);
+  }
+
+  /** @param {KeyboardEvent} event @param {GuideModel} model */
+  function onFinaleKey(event, { preview }) {
+    const command = lessons.commandOf(event, canScroll(hosts.guide));
+    if (command === "scroll") next.showError("Page Down scrolls this window. To start the lesson, press → or the button.");
+    if (command === null || command === "scroll") return;
+    event.preventDefault();
+    // The clicker starts the lesson that the stage announces, so the guide first has to show that one.
+    if (preview !== null) onChoice({ lesson: null });
+    else if (!event.repeat && command !== "wait") void send(lessons.send(command));
+  }
+
+  /** After a click with the mouse in a talk, Space must not press that button again. @param {MouseEvent} event */
+  function releaseFocus({ target, detail: clicks }) {
+    if (shown?.model.mode === "talk" && clicks > 0 && target instanceof Element) target.closest("button")?.blur();
   }
 
   // Capturing lets the clicker take the arrow keys before the tabs do.
   document.addEventListener("keydown", onKey, { capture: true });
+  hosts.entry.onclick = releaseFocus;
   hosts.talk.replaceChildren(talk.element);
-  hosts.entry.replaceChildren(next.buttons, ...lessons.elements, ...next.progress, commands.element, ...talk.folds);
-  hosts.entry.hidden = true;
+  hosts.entry.replaceChildren(...next.elements, commands.element, ...talk.folds);
   hosts.panels.replaceChildren(...foot.panels);
   hosts.foot.replaceChildren(...foot.elements);
 
   return {
     startAction: dialog.start,
-    reopen: lessons.reopen,
-    /** @param {Feed} feed @param {State} state */
-    show(feed, { story, lesson, preview, finale, waits, now }) {
+    /** @param {GuideEntry} entry */
+    reopen: ({ id }) => send(id === "ending" ? closeLesson() : showLessonResult(id)),
+    /** @returns {import("../talk/script.js").Speaker} */
+    speaker: () => ({ notes, hasPhones: invitation.missingSettings()?.length === 0 }),
+    /** @param {Feed} feed @param {Room} room @param {GuideModel} model */
+    show(feed, room, model) {
       const { guide } = feed.outage;
-      hosts.entry.hidden = !guide;
       if (!guide) return;
-      isStoryRunning = isTold(story);
-      void talk.checkPhones(feed.epoch);
-      talk.show(story, { finale: finale && { ending: finale, waits, lesson }, clusters: feed.clusters, now });
-      lessons.show(feed, { preview, hasCue: finale !== null && !isStoryRunning });
-      next.show(feed, guide, { preview, isStoryRunning });
-      commands.show(feed, guide, isStoryRunning);
-      foot.show(feed, guide, story);
+      shown = { feed, room, model };
+      void invitation.update(feed.epoch);
+      lessons.show(feed);
+      if (model.script !== null) talk.show(model.script, room);
+      next.show(feed, guide, model);
+      commands.show(feed, guide, model);
+      foot.show(feed, guide, model, { story: room.story, missingSettings: invitation.missingSettings() });
       dialog.show(feed);
     },
     remove() {
@@ -58,4 +111,10 @@ export function createGuideControls(hosts, { onSignedOut, onDeselect }) {
       for (const host of [hosts.talk, hosts.panels, hosts.entry, hosts.foot]) host.replaceChildren();
     },
   };
+}
+
+/** Returns whether the page or the guide has something to scroll. @param {Element} guide */
+function canScroll(guide) {
+  const boxes = [guide, ...guide.querySelectorAll(".guide-text"), document.documentElement];
+  return boxes.some(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1);
 }

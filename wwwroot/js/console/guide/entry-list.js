@@ -3,19 +3,20 @@
 import { el, keyed, setNotice, setText } from "../../shared/dom.js";
 import { setPress } from "../common/buttons.js";
 
-/** @import { Guide, GuideEntry } from "../../../../tests/checks/types/api.js" */
+/** @import { GuideEntry } from "../../../../tests/checks/types/api.js" */
 
 /**
  * @param {HTMLElement} host
- * @param {{ panel: HTMLElement, links: HTMLElement, onSelect: (entry: GuideEntry) => void }} parts `links` stand beside the first heading.
+ * @param {{ panel: HTMLElement, links: HTMLElement, onSelect: (entry: GuideEntry, reopens: boolean) => void }} parts
+ *   `links` stand beside the first heading.
  */
 export function createEntryList(host, { panel, links, onSelect }) {
   const steps = el("ol.entries", { "aria-label": "Steps" }), lessons = el("ol.entries", { "aria-label": "Lessons" });
   const stepsHeading = el("p.entries-heading", { hidden: true }, "The outage", links);
-  const lessonsHeading = el("p.entries-heading", { hidden: true }, "Lessons"), withoutEntry = el("div", {}, panel);
-  const list = el("div", {}, stepsHeading, steps, lessonsHeading, lessons);
+  const lessonsHeading = el("p.entries-heading", { hidden: true }, "Lessons"), withoutEntry = el("div.without-entry", {}, panel);
+  const list = el("div.entry-list", {}, stepsHeading, steps, lessonsHeading, lessons);
   const fold = el("details.fold", { hidden: true }, el("summary", {}, "Lessons, replay and report"));
-  host.append(withoutEntry, list, fold);
+  host.append(list, withoutEntry, fold);
 
   /**
    * A browser drops the focus when its element moves, but the keyboard must stay on the filled button.
@@ -24,24 +25,21 @@ export function createEntryList(host, { panel, links, onSelect }) {
    */
   function movePanel(parent, focused) {
     if (panel.parentElement !== parent) parent.append(panel);
-    if (focused instanceof HTMLElement && focused !== document.activeElement && panel.contains(focused)) focused.focus();
+    if (focused instanceof HTMLElement && focused !== document.activeElement && panel.contains(focused)) focused.focus({ preventScroll: true });
   }
 
   return {
-    /**
-     * @param {Pick<Guide, "steps" | "lessons">} entries
-     * @param {{ open: string | null, note: { id: string, text: string } | null, isFolded: boolean }} state
-     *   The note stands below an entry that is not open. After a talk the list is folded, and no entry holds the panel.
-     */
-    show(entries, { open, note, isFolded }) {
+    /** After a talk the list is folded. Then, and in a strip, no entry holds the panel. @param {import("./model.js").GuideModel} model */
+    show({ entries, mode, panel: openPanel, isStrip }) {
+      const { open, note } = entries, isFolded = mode === "finale" && openPanel !== "more";
       const focused = document.activeElement, all = [...entries.steps, ...entries.lessons];
       const items = [
         ...keyed(steps, entries.steps.map(({ id }) => id), (id) => createItem(id === "ending")),
         ...keyed(lessons, entries.lessons.map(({ id }) => id), () => createItem(true)),
       ].map(({ node }) => node);
       fold.hidden = !isFolded;
-      const parent = isFolded ? fold : host;
-      if (list.parentElement !== parent) parent.append(list);
+      if (isFolded && list.parentElement !== fold) fold.append(list);
+      if (!isFolded && list.parentElement !== host) host.prepend(list);
       stepsHeading.hidden = entries.steps.length === 0;
       lessonsHeading.hidden = entries.lessons.length === 0;
 
@@ -55,9 +53,9 @@ export function createEntryList(host, { panel, links, onSelect }) {
         setNotice(below, entry.id === note?.id && !isOpen ? note.text : "");
         if (row.tagName !== "BUTTON") return;
         row.ariaExpanded = String(isOpen || !below.hidden);
-        setPress(row, () => onSelect(entry));
+        setPress(row, () => onSelect(entry, entries.reopens));
       });
-      const openItem = isFolded ? undefined : items[all.findIndex(({ id }) => id === open)];
+      const openItem = isFolded || isStrip ? undefined : items[all.findIndex(({ id }) => id === open)];
       movePanel(openItem ?? withoutEntry, focused);
     },
   };

@@ -1,7 +1,6 @@
 // @ts-check
-// The foot of the guide, which never scrolls: the talk's start and Start over. It opens two panels that take the list's place.
-import { el, setNotice } from "../../shared/dom.js";
-import { isTold } from "../../shared/story.js";
+// The foot of the guide, which never scrolls: the talk's start and Start over. It opens the panels that take the list's place.
+import { el, setNotice, setText } from "../../shared/dom.js";
 import { setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { createOtherActions } from "../operations/other-actions.js";
@@ -10,56 +9,52 @@ import { createStartPanel } from "../talk/start-panel.js";
 /** @import { Action, Feed, Guide, Story } from "../../../../tests/checks/types/api.js" */
 
 /**
- * @param {{ onAction: (action: Action) => void, onSignedOut: () => void,
+ * @param {import("./controls.js").Handlers & { onAction: (action: Action) => void,
  *   explanations: import("../operations/explanations.js").Explanation[] }} options
  */
-export function createFoot({ onAction, onSignedOut, explanations }) {
+export function createFoot({ onAction, onChoice, onSignedOut, explanations }) {
   const start = createStartPanel({ onSignedOut }), other = createOtherActions({ onSignedOut, explanations });
+  const toMore = createButton("", () => open("more")), back = createButton("Back to the guide", () => open(null));
   const toOther = createButton("Other failures…", () => open("other")), toRehearsal = createButton("Rehearsal…", () => open("rehearsal"));
-  const back = createButton("Back to the guide", () => open(null)), startOver = createButton("Start over");
+  const startOver = createButton("Start over"), startOverGroup = controls("div", startOver);
   const unfinished = el("p.act-error.story-bar", { hidden: true });
-  /** @type {"other" | "rehearsal" | null} */
-  let panel = null;
-  let canStart = false, wasRehearsing = false;
+  const row = el("div.button-row.guide-buttons", {}, toMore, back, toOther, toRehearsal, startOverGroup);
 
-  /** @param {typeof panel} next */
-  function open(next) {
-    panel = next;
-    render();
-    (panel === null ? toOther : back).focus({ preventScroll: true });
+  /** The pressed button disappears, so the focus moves to the one that leads back. @param {import("./choices.js").Panel | null} panel */
+  function open(panel) {
+    onChoice({ panel });
+    [back, toMore, toOther].find(({ hidden }) => !hidden)?.focus({ preventScroll: true });
   }
 
-  function render() {
-    other.setOpen(panel === "other");
-    start.panel.hidden = panel !== "rehearsal";
-    start.element.hidden = !canStart || panel === "other";
-    back.hidden = panel === null;
-    toOther.hidden = panel !== null;
-    toRehearsal.hidden = panel !== null || !canStart;
-  }
-
-  render();
-  startOver.hidden = true;
   return {
     panels: [unfinished, other.element, start.panel],
-    elements: [start.element, el("div.button-row.guide-buttons", {}, back, toOther, toRehearsal, controls("div", startOver))],
-    /** @param {Feed} feed @param {Guide} guide @param {Story | null} story */
-    show(feed, { startOver: reset, offersStory }, story) {
-      canStart = offersStory;
-      if (isTold(story)) wasRehearsing = Boolean(story?.story.rehearsal);
-      if (!canStart && panel === "rehearsal") panel = null;
-      // A rehearsal ends with its checklist.
-      if (canStart && wasRehearsing) [panel, wasRehearsing] = [story?.story.verdict.length ? "rehearsal" : panel, false];
-      render();
-      if (canStart) start.show(feed);
-      else start.clear();
-      other.show(feed);
-      setNotice(unfinished, story && needsAttention(story, feed) ? `The story ended early. ${story.result}` : "");
-      startOver.hidden = reset === null;
+    elements: [start.notes, el("div.foot-buttons", {}, start.buttons, row)],
+    /**
+     * @param {Feed} feed
+     * @param {Guide} guide
+     * @param {import("./model.js").GuideModel} model
+     * @param {{ story: Story | null, missingSettings: string[] | null }} state
+     */
+    show(feed, { offersStory }, { mode, panel, isStrip, filled, startOver: reset }, { story, missingSettings }) {
+      const hasList = !isStrip && (panel === null || panel === "more");
+      toMore.hidden = !isStrip;
+      setText(toMore, mode === "talk" ? "Notes and more" : "Lessons and more");
+      back.hidden = panel === null;
+      toOther.hidden = !hasList;
+      toRehearsal.hidden = !hasList || !offersStory;
+      startOverGroup.hidden = reset === null;
       setPress(startOver, reset && (() => {
-        panel = null;
+        onChoice({ panel: null });
         onAction(reset);
       }));
+
+      start.panel.hidden = panel !== "rehearsal" && panel !== "checklist";
+      start.notes.hidden = start.buttons.hidden = !offersStory || panel === "other";
+      if (offersStory) start.show(feed, { filled, isStrip, missingSettings });
+      else start.clear();
+      other.setOpen(panel === "other");
+      other.show(feed);
+      setNotice(unfinished, story && needsAttention(story, feed) ? `The story ended early. ${story.result}` : "");
     },
   };
 }

@@ -1,51 +1,63 @@
 // @ts-check
-// The one filled button, with the server's advice and the progress of what it has started.
-import { el, setSentence } from "../../shared/dom.js";
-import { setPress } from "../common/buttons.js";
+// The guide's button, with the clicker's cue and the progress of what the button has started.
+import { el, mark, setNotice, setSentence } from "../../shared/dom.js";
+import { setFilled, setPress } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { limitNote, showSteps } from "../operations/operations.js";
 import { createResultLine } from "../operations/result-line.js";
 import { progressOf } from "./progress.js";
 
-/** @import { Action, Feed, Guide, GuideEntry } from "../../../../tests/checks/types/api.js" */
+/** @import { Feed, Guide } from "../../../../tests/checks/types/api.js" */
+/** @import { GuideModel, Press } from "./model.js" */
 
-/** @param {{ onAction: (action: Action) => void, onSignedOut: () => void }} options */
-export function createNextStep({ onAction, onSignedOut }) {
-  const advice = el("p"), label = el("span"), button = el("button.button.guide-button", { type: "button" }, label);
+/** An error is about one press. If DemoApp stays away, the console's banner says so. */
+const ERROR_MS = 5000;
+
+/** @param {{ onPress: (press: Press) => void, onSignedOut: () => void }} options */
+export function createNextStep({ onPress, onSignedOut }) {
+  const label = el("span"), button = el("button.guide-button", { type: "button" }, label);
   const again = el("button.button-quiet", { type: "button" }, "Play it again");
+  const buttons = controls("div.guide-next", button, again, el("p.talk-offline", {}, "The talk continues when DemoApp is back."));
+  const cue = el("p.talk-instruction"), upcoming = el("p.talk-next.small.soft"), error = el("p.act-error", { role: "alert", hidden: true });
   const result = createResultLine({ onSignedOut }), steps = el("ol.steps"), limit = el("p.small");
-  const progress = el("div.guide-progress", {}, steps, result.element), buttons = controls("div.guide-next", advice, button, again);
+  const progress = el("div.guide-progress", {}, steps, result.element);
+  const step = el("div.guide-step", {}, buttons, cue, error, upcoming);
+  let errorTimer = 0;
 
-  /** @param {string | null} why @param {string} text @param {Action | null} action */
-  function showButton(why, text, action) {
-    setSentence(advice, why);
-    setSentence(label, text);
-    button.hidden = text === "";
-    setPress(button, action && (() => onAction(action)));
-  }
-
-  /** @param {Feed} feed @param {Guide} guide @param {boolean} isStoryRunning */
-  function showProgress(feed, guide, isStoryRunning) {
-    const shown = progressOf(feed, guide);
-    result.show(isStoryRunning ? null : shown.result, feed.operations, false);
+  /** @param {Feed} feed @param {Guide} guide @param {GuideModel} model */
+  function showProgress(feed, guide, { mode }) {
+    const shown = progressOf(feed, guide), operation = mode === "talk" ? null : shown.result;
+    result.show(operation, feed.operations, false);
     showSteps(steps, shown.steps);
+    progress.hidden = operation === null && shown.steps.length === 0;
     setSentence(limit, limitNote(shown.limited, feed.operations));
   }
 
   return {
-    buttons,
-    progress: [progress, limit],
-    /** @param {Feed} feed @param {Guide} guide @param {{ preview: GuideEntry | null, isStoryRunning: boolean }} state */
-    show(feed, guide, { preview, isStoryRunning }) {
-      const { next } = guide, offer = feed.outage.lessons?.offers.find(({ id }) => id === (preview?.id ?? guide.current));
-      const replay = offer?.played ? offer.action : null;
-      buttons.hidden = isStoryRunning;
-      if (preview && offer) showButton(offer.unavailable, "Play this lesson", offer.action);
-      else if (next.action) showButton(next.advice, next.action.label, next.action);
-      else showButton(next.advice, next.waiting ? `${next.waiting} …` : "", null);
+    elements: [step, progress, limit],
+    /** Lights up the cue after a press that came too early. */
+    markCue: () => mark(cue),
+    /** @param {string} text */
+    showError(text) {
+      setNotice(error, text);
+      clearTimeout(errorTimer);
+      errorTimer = setTimeout(() => { error.hidden = true; }, ERROR_MS);
+    },
+    /** @param {Feed} feed @param {Guide} guide @param {GuideModel} model */
+    show(feed, guide, model) {
+      const { step: { label: text, press }, again: replay } = model;
+      setSentence(label, text);
+      button.hidden = text === "";
+      setFilled(button, model.filled === "step");
+      setPress(button, press && (() => onPress(press)));
+      if (press && "command" in press && press.command === "wait") button.ariaDisabled = "true";
       again.hidden = replay === null;
-      setPress(again, replay && (() => onAction(replay)));
-      showProgress(feed, guide, isStoryRunning);
+      setPress(again, replay && (() => onPress({ action: replay })));
+      buttons.hidden = button.hidden && again.hidden;
+      step.hidden = buttons.hidden && model.cue === "";
+      setSentence(cue, model.cue);
+      setSentence(upcoming, model.script?.upcoming);
+      showProgress(feed, guide, model);
     },
   };
 }

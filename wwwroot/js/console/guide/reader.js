@@ -1,5 +1,6 @@
 // @ts-check
 // The panel for visitors who are not signed in. The server renders the passcode form.
+import { setFilled } from "../common/buttons.js";
 import { createFindingForm } from "./finding-form.js";
 
 /** @import { Feed } from "../../../../tests/checks/types/api.js" */
@@ -12,8 +13,9 @@ export function createReader(panel) {
   part("hidden-cause").append(finding.element);
 
   return {
-    /** @param {Feed} feed */
-    show(feed) {
+    /** @param {Feed} feed @param {import("./model.js").GuideModel} model */
+    show(feed, { filled }) {
+      setFilled(/** @type {Element} */ (part("sign-in").querySelector("button")), filled === "signIn");
       part("operations").hidden = feed.hiddenMode === true;
       part("hidden-cause").hidden = feed.hiddenMode !== true;
       finding.show(feed);

@@ -8,8 +8,8 @@ import { createPlanner } from "./planner.js";
 
 /** @import { Action, Feed, OperationRequest } from "../../../../tests/checks/types/api.js" */
 
-/** @param {{ onSignedOut: () => void }} options */
-export function createActionDialog({ onSignedOut }) {
+/** @param {{ onSignedOut: () => void, onToggle: (isOpen: boolean) => void }} options */
+export function createActionDialog({ onSignedOut, onToggle }) {
   /** @type {OperationRequest | null} */
   let request = null;
   let isLab = false, isUnderWay = false, isBusy = false;
@@ -19,7 +19,12 @@ export function createActionDialog({ onSignedOut }) {
   const form = el("form.act-body", { onsubmit }, title, planner.reasons, planner.effects, planner.guard, planner.error,
     el("div.dialog-buttons", {}, cancel, controls("div", confirm)));
   /** @type {HTMLDialogElement} */
-  const dialog = el("dialog.action-dialog", { "aria-labelledby": "action-title", onclose: () => dialog.remove() }, form);
+  const dialog = el("dialog.action-dialog", { "aria-labelledby": "action-title", onclose }, form);
+
+  function onclose() {
+    dialog.remove();
+    onToggle(false);
+  }
 
   function render() {
     confirm.disabled = !planner.canStart();
@@ -47,6 +52,7 @@ export function createActionDialog({ onSignedOut }) {
     if (response) setNotice(planner.error, response.sentence);
     document.body.append(dialog);
     dialog.showModal();
+    onToggle(true);
   }
 
   return {

@@ -13,7 +13,7 @@ import { createClusterActions } from "./cluster-actions.js";
 /** @import { Action, Ending, Feed, Lesson, Report, Since } from "../../../../tests/checks/types/api.js" */
 
 /**
- * @param {Record<"diagram" | "tables" | "ending" | "bands" | "lesson" | "figures", HTMLElement>} hosts
+ * @param {Record<"view" | "diagram" | "tables" | "ending" | "bands" | "lesson" | "figures", HTMLElement>} hosts
  *   `figures` gets the figures of an ending without takeaways.
  * @param {(action: Action) => void} onAction
  */
@@ -43,6 +43,7 @@ export function createOverview(hosts, onAction) {
       hosts.diagram.removeAttribute("aria-busy");
       showLessonResult(lesson);
       hosts.ending.hidden = summary.takeaways.hidden || lesson !== null;
+      hosts.view.toggleAttribute("data-ending", !hosts.ending.hidden);
       if (cluster) showTables(cluster, since, lost);
       const showsEndpoints = feed.outage.phase === "FailingOver" && cluster?.route.service !== GROUP && !feed.hiddenMode;
       federated.show(showsEndpoints ? cluster?.federated : null);

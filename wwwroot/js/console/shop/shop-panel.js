@@ -1,15 +1,19 @@
 // @ts-check
-// The column with the shop's page: which cluster's shop it shows, and whether it is shown at all.
+// The shop's page: which cluster's shop it shows, and whether it has a column, a tab, or is hidden.
 import { el, keyed, setText } from "../../shared/dom.js";
 import { getPreference, setPreference } from "../../shared/preferences.js";
 import { createShopFrame } from "../../shared/shop-frame.js";
+import { placeOf } from "../layout.js";
 
 /** @import { Cluster } from "../../../../tests/checks/types/api.js" */
 
 const PREFERENCE = "console-shop";
 
-/** @param {HTMLElement} panel @param {HTMLElement} toggle */
-export function createShopPanel(panel, toggle) {
+/**
+ * @param {Record<"panel" | "toggle" | "panes", HTMLElement>} hosts The views and the shop's page share `panes`.
+ * @param {ReturnType<typeof import("../views/views.js").createViews>} views
+ */
+export function createShopPanel({ panel, toggle, panes }, views) {
   const list = /** @type {HTMLSelectElement} */ (panel.querySelector("select"));
   const frame = createShopFrame(/** @type {HTMLElement} */ (panel.querySelector(".phone")));
   /** @type {Cluster[]} */
@@ -18,28 +22,31 @@ export function createShopPanel(panel, toggle) {
   list.addEventListener("change", load);
   panel.querySelector("button")?.addEventListener("click", load);
   toggle.addEventListener("click", () => {
-    setPreference(PREFERENCE, panel.hidden ? "shown" : "hidden");
+    setPreference(PREFERENCE, isWanted() ? "hidden" : "shown");
     show(clusters);
-    panel.scrollIntoView({ block: "nearest" });
+    if (panes.dataset.shop === "tab") views.select("shop");
   });
+  // A page that has no box is unloaded, so that it makes no requests.
+  new ResizeObserver(() => requestAnimationFrame(() => show(clusters))).observe(panel);
 
   function load() {
     if (list.selectedIndex >= 0) frame.load(clusters[list.selectedIndex]);
   }
 
-  /** By default the shop is shown if it fits beside the diagram, which is wider for more than two clusters. */
-  function isShown() {
-    const choice = getPreference(PREFERENCE);
-    if (choice !== null) return choice === "shown";
-    return matchMedia(`(min-width: ${clusters.length > 2 ? 112 : 80}rem)`).matches;
+  function isWanted() {
+    return getPreference(PREFERENCE) !== "hidden";
   }
 
   /** @param {Cluster[]} next */
   function show(next) {
     clusters = next;
-    panel.hidden = !isShown();
-    setText(toggle, panel.hidden ? "Show shop" : "Hide shop");
-    if (panel.hidden) return frame.hide();
+    panes.dataset.diagram = clusters.length > 2 ? "wide" : "narrow";
+    const place = isWanted() ? placeOf(panel) : "none";
+    panes.dataset.shop = place;
+    panel.role = place === "tab" ? "tabpanel" : null;
+    views.offerShop(place === "tab");
+    setText(toggle, isWanted() ? "Hide shop" : "Show shop");
+    if (panel.offsetParent === null) return frame.hide();
     frame.show(clusters);
     keyed(list, clusters.map(({ name }) => name), (name) => el("option", {}, name));
     if (list.value !== frame.site()) list.value = frame.site();

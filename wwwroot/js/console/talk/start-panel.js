@@ -1,8 +1,8 @@
 // @ts-check
 // The ways to start a story. Everything that has a good default is in a panel of its own.
-import { getInvitation } from "../../shared/api.js";
 import { el, sentence, setSentence } from "../../shared/dom.js";
 import { rooted } from "../../shared/root.js";
+import { setFilled } from "../common/buttons.js";
 import { controls } from "../common/connection.js";
 import { createChoices, createSelect } from "../common/form-fields.js";
 import { createPlanner } from "../operations/planner.js";
@@ -37,20 +37,14 @@ export function createStartPanel({ onSignedOut }) {
     controls("div.button-row", rehearse, el("p.small.soft", {}, "checks your setup in about a minute")),
     cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
     el("details.fold", {}, el("summary", {}, "What will happen in the talk"), planner.effects));
-  const element = el("div.start", {},
+  const notes = el("div.start", {},
     el("p.start-hint.small.soft", {}, "The talk takes five minutes, and tells you what to say. ", stage, " on the projector. ", phones),
-    real, warnings, planner.reasons, planner.error, controls("div.button-row", planner.guard, talk, play));
+    real, warnings, planner.reasons, planner.error, planner.guard);
   /** @type {Feed} */
   let feed;
 
   mode.show(Object.keys(MODES), ["once"], (value) => MODES[value]);
   pause.show(Object.keys(PAUSES), "PT10S", (value) => `${PAUSES[value]} between acts`);
-  void getInvitation().then((invitation) => {
-    if (invitation === null) return;
-    setSentence(phones, phonesHint(invitation.startWith));
-    // Without phones, the room sees the shop only if the stage shows it.
-    if (invitation.startWith.length > 0) stage.search = "shop";
-  });
 
   /** @param {Partial<Plan>} plan */
   function onPlan(plan) {
@@ -71,13 +65,20 @@ export function createStartPanel({ onSignedOut }) {
   }
 
   return {
-    element,
+    notes,
+    buttons: controls("div.button-row", talk, play),
     panel,
     /** Drops the last refusal, which would show for a moment when the buttons return. */
     clear: () => planner.reasons.replaceChildren(),
-    /** @param {Feed} next */
-    show(next) {
+    /** @param {Feed} next @param {{ filled: string | null, isStrip: boolean, missingSettings: string[] | null }} state */
+    show(next, { filled, isStrip, missingSettings }) {
       feed = next;
+      setFilled(talk, filled === "talk");
+      setFilled(rehearse, filled === "rehearse");
+      play.hidden = isStrip;
+      setSentence(phones, missingSettings && phonesHint(missingSettings));
+      // Without phones, the room sees the shop only if the stage shows it.
+      stage.search = missingSettings?.length ? "shop" : "";
       cluster.show(feed.clusters.map(({ name }) => name), cluster.value());
       planner.observe(feed);
     },

@@ -1,5 +1,5 @@
 // @ts-check
-// The tabs of the middle column. The URL's fragment names the open view, so a reload keeps it.
+// The tabs of the views, and of the shop's page where it has no column. The URL's fragment names the open view, so a reload keeps it.
 import { orReload } from "../common/lazy.js";
 import { createTabs } from "../common/tabs.js";
 
@@ -14,6 +14,7 @@ export function createViews(tabs) {
 
   const select = createTabs(tabs, (name) => {
     history.replaceState(null, "", name === "overview" ? location.pathname + location.search : `#${name}`);
+    document.body.dataset.view = name;
     for (const panel of panels) panel.hidden = panel.id !== `view-${name}`;
   });
   select(location.hash.slice(1));
@@ -24,6 +25,12 @@ export function createViews(tabs) {
   });
 
   return {
+    select,
+    /** When the shop's open tab goes, the overview takes its place. @param {boolean} hasTab */
+    offerShop(hasTab) {
+      /** @type {HTMLElement} */ (tabs.querySelector("[name=shop]")).hidden = !hasTab;
+      if (!hasTab && document.body.dataset.view === "shop") select("overview");
+    },
     /** @param {Feed} feed @param {Since} since @param {boolean} lost */
     async show(feed, since, lost) {
       if (!isLoading) {

@@ -1,0 +1,132 @@
+using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Scenes;
+
+/// <summary>What the console shows in which window. <see cref="ScreenTests"/> checks that whatever it shows is whole.</summary>
+[Collection(typeof(SceneDefinition))]
+public sealed class ConsoleWindowTests(SceneFixture scenes)
+{
+    private static readonly string[] Parts = ["#diagram", "#ending", "#bands", "#tables", "#shop", "#tab-shop"];
+
+    [Theory]
+    [InlineData("desk-watch", 640, 600, "#diagram #tab-shop")]
+    [InlineData("desk-watch", 683, 640, "#diagram #bands #tab-shop")]
+    [InlineData("desk-watch", 960, 950, "#diagram #bands #tables #shop")]
+    [InlineData("desk-watch", 1093, 512, "#diagram #bands #tab-shop")]
+    [InlineData("desk-watch", 1180, 820, "#diagram #bands #tables #tab-shop")]
+    [InlineData("desk-watch", 1280, 590, "#diagram #bands #tables #shop")]
+    [InlineData("desk-ending", 683, 640, "#diagram #ending #tab-shop")]
+    [InlineData("four-clusters-watch", 1366, 900, "#diagram #bands #tables #tab-shop")]
+    [InlineData("four-clusters-watch", 1920, 1080, "#diagram #bands #tables #shop")]
+    public async Task Overview_HasThePartsThatFit(string scene, int width, int height, string parts)
+    {
+        await using var console = await scenes.OpenAsync($"console/{scene}");
+
+        await console.ResizeAsync(new(width, height));
+
+        Assert.Equal(parts, await ReadPartsAsync(console));
+    }
+
+    [Fact]
+    public async Task Shop_OnceHidden_StaysHiddenInEveryWindow_AndOpensItsTabWhenShown()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+
+        await ToggleAsync("Hide shop");
+        Assert.Equal("#diagram #bands #tables", await ReadPartsAsync(console));
+        await console.ResizeAsync(Windows.HalfALaptop);
+        Assert.Equal("#diagram #bands", await ReadPartsAsync(console));
+        await ToggleAsync("Show shop");
+        Assert.Equal("#shop #tab-shop", await ReadPartsAsync(console));
+        await console.ResizeAsync(Windows.Console.Main);
+        Assert.Equal("#diagram #bands #tables #shop", await ReadPartsAsync(console));
+
+        async Task ToggleAsync(string label)
+        {
+            await console.Page.OpenMenuAsync();
+            await console.Button(label).ClickAsync();
+        }
+    }
+
+    [Fact]
+    public async Task Text_OnALargeMonitor_GrowsWithTheDiagram()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        var onALaptop = await MeasureAsync();
+
+        await console.ResizeAsync(new(2560, 1300));
+
+        // The window is 1.44 times as high.
+        Assert.InRange(await MeasureAsync() / onALaptop, 1.35, 1.55);
+
+        async Task<float> MeasureAsync() => (await console.Page.Locator("#diagram text").First.BoundingBoxAsync())!.Height;
+    }
+
+    [Fact]
+    public async Task Talk_OnAPhone_KeepsItsLinesAndItsButtonInView_AndNoPressMovesThePage()
+    {
+        await using var console = await scenes.OpenAsync("console/start");
+        await console.ResizeAsync(Windows.UprightPhone);
+        await console.Page.EvaluateAsync("() => scrollTo(0, 40)");
+        await console.Button("Start the talk").ClickAsync();
+
+        foreach (var scene in (string[])["talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair", "talk-takeaways"])
+        {
+            await console.ShowAsync(scene);
+            Assert.Equal(40, await console.Page.EvaluateAsync<int>("() => scrollY"));
+            await Assertions.Expect(console.Page.Locator(".talk-say")).ToBeInViewportAsync(new() { Ratio = 0.99f });
+            await Assertions.Expect(console.Page.Locator(".guide-button")).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        }
+    }
+
+    [Fact]
+    public async Task Focus_MovedBackwardsOnAPhone_StaysBelowTheHeader()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        await console.ResizeAsync(Windows.UprightPhone);
+        await console.Page.GetByText("The same with kubectl").FocusAsync();
+        await console.Page.Locator(".guide-button").EvaluateAsync("button => scrollBy(0, button.getBoundingClientRect().top)");
+
+        await console.Page.Keyboard.PressAsync("Shift+Tab");
+
+        var (button, header) = (await console.Page.Locator(":focus").BoundingBoxAsync(), await console.Page.Locator(".console-title").BoundingBoxAsync());
+        Assert.InRange(button!.Y, header!.Y + header.Height, Windows.UprightPhone.Height);
+    }
+
+    [Fact]
+    public async Task FilledButton_AfterTheLastLesson_ClosesItsResult()
+    {
+        await using var console = await scenes.OpenAsync("console/talk-lesson-3-result");
+
+        await console.Page.Locator(".button:visible").ClickAsync();
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.Equal([new("DELETE", "/api/v1/lessons", null)], console.Commands);
+    }
+
+    [Fact]
+    public async Task LiveRegion_ChangesOnceForEachHeadline_AndNotWithTheClock()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        await console.Page.Locator("#announcements").EvaluateAsync("""
+            region => {
+              window.said = [];
+              const note = changes => said.push(...changes.map(({ target }) => target.textContent));
+              new MutationObserver(note).observe(region, { subtree: true, childList: true, characterData: true });
+            }
+            """);
+
+        foreach (var scene in (string[])["desk-watch", "desk-fail-over", "desk-ending"])
+        {
+            await console.ShowAsync(scene);
+            await console.AdvanceAsync(seconds: 5);
+        }
+
+        Assert.Equal(["A replica brings the shop back.", "The outage is over."], await console.Page.EvaluateAsync<string[]>("() => said"));
+    }
+
+    private static Task<string> ReadPartsAsync(ScenePage console) => console.Page.EvaluateAsync<string>(
+        "parts => parts.filter(part => document.querySelector(part).checkVisibility({ visibilityProperty: true })).join(' ')", Parts);
+}
