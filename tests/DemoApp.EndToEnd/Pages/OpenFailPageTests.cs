@@ -28,10 +28,14 @@ public sealed class OpenFailPageTests(SharedLab shared) : SharedLabTests(shared)
         };
 
         await Expect(page.Locator(".request")).ToContainTextAsync("has no endpoint");
+        await Expect(page.Locator("#return")).ToContainTextAsync("This page returns");
+        await Translator.TranslateAsync(page);
         await cordon.LiftAsync();
         await Expect(page).ToHaveTitleAsync("504: gateway timeout");
         await Expect(page.Locator("[data-kind=NoAnswer] .request")).ToContainTextAsync("has 1 endpoint");
         Assert.DoesNotContain("reload", requests);
+        await Expect(page.Locator(".calm")).ToHaveTextAsync("THIS IS PART OF THE DEMO. YOUR NETWORK IS FINE.");
+        await Expect(page.Locator("#return")).ToContainTextAsync("THIS PAGE RETURNS");
 
         // The page's requests keep failing, as at another replica, while its feed reports the failover.
         var failure = await page.APIRequest.GetAsync(address);

@@ -107,5 +107,22 @@ public sealed class PhoneTests(PagesLab lab) : PagesLabTests(lab)
             """, isHidden);
     }
 
+    [Fact]
+    public async Task TranslatedShop_KeepsItsTranslation_ExceptWhereAValueChanges()
+    {
+        var page = await Lab.OpenAsync();
+        await Add(page, "mug").ClickAsync();
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("1 item");
+        await Translator.TranslateAsync(page);
+
+        await Add(page, "lamp").ClickAsync();
+
+        await Expect(page.Locator("#cart .total")).ToContainTextAsync("2 items");
+        await Expect(page.Locator("#line-mug .line-name")).ToHaveTextAsync("MAJORITY MUG");
+        await Expect(page.Locator("#line-mug .quantity")).ToHaveAttributeAsync("aria-label", "QUANTITY OF MAJORITY MUG");
+        await Expect(page.Locator("#cart-bar button")).ToHaveTextAsync("PLACE ORDER");
+        await Expect(page.Locator("#state")).ToHaveTextAsync("SERVING");
+    }
+
     private static ILocator Add(IPage page, string product) => page.Locator($"#product-{product} button");
 }

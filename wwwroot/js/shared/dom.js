@@ -1,5 +1,8 @@
 // The few verbs the console needs of the document. Text only ever enters as text.
+import { recordText, setText } from "./dom/text.js";
 import { stateWord } from "./words.js";
+
+export { setText };
 
 /** el("p.soft", { id: "x", title: "…", onclick }, "text", node, …): the classes ride on the tag name. */
 export function el(tagAndClasses, attributes = {}, ...children) {
@@ -21,14 +24,6 @@ export function loadStyle(href) {
   return new Promise((done) => { document.head.append(el("link", { rel: "stylesheet", href, onload: done, onerror: done })); });
 }
 
-/** Sets the text and says whether it was another before. */
-export function setText(node, text) {
-  const next = text ?? "";
-  if (node.textContent === next) return false;
-  node.textContent = next;
-  return true;
-}
-
 const WHOLE = /(\S+-\S+|\d+(?:\.\d+)? m?s\b[.,;:]?)/;
 
 /** Text in which names and figures stay whole: no line breaks within demo-clustera or 17 s. */
@@ -38,9 +33,9 @@ export function sentence(text) {
 
 /** As setText, with names that stay whole. */
 export function setSentence(node, text) {
-  if (node.textContent === (text ?? "")) return false;
-  node.replaceChildren(...sentence(text));
-  return true;
+  const hasChanged = recordText(node, text ?? "");
+  if (hasChanged) node.replaceChildren(...sentence(text));
+  return hasChanged;
 }
 
 /** As setSentence, for a line such as an error that is hidden while it has no text. */

@@ -1,5 +1,6 @@
 // @ts-check
 // Describes SVG as plain data and patches it into the page. Nodes are reused, so CSS transitions and animations keep running.
+import { setText } from "./dom/text.js";
 import { afterFontsLoad } from "./fonts.js";
 
 /** @typedef {{ tag: string, attributes: Record<string, string | number>, children: (Shape | null)[] | string }} Shape */
@@ -95,7 +96,7 @@ function patch(node, { attributes, children }) {
     if (node.getAttribute(name) !== text) node.setAttribute(name, text);
   }
   if (typeof children === "string") {
-    if (node.textContent !== children) node.textContent = children;
+    setText(node, children);
     return;
   }
   while (node.children.length > children.length) node.lastElementChild?.remove();

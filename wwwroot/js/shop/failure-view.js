@@ -1,6 +1,7 @@
 // @ts-check
 // Draws on the fail page. The server words everything (FailurePage.cshtml, FailPages.cs), and has rendered the first state.
 import { morph } from "./morph.js";
+import { setText } from "../shared/dom/text.js";
 import { rooted } from "../shared/root.js";
 
 /** @import { Cluster } from "../../../tests/checks/types/api.js" */
@@ -23,8 +24,8 @@ export function readFailure(page) {
 
 /** @param {Document} page The fail page of a later request. */
 export function showFailure(page) {
-  if (page.title !== document.title) scrollTo(0, 0);
-  document.title = page.title;
+  const isNewStatus = setText(/** @type {Element} */ (document.querySelector("title")), page.title);
+  if (isNewStatus) scrollTo(0, 0);
   document.body.dataset.kind = page.body.dataset.kind;
   for (const id of REQUEST_PARTS) morph(byId(id), page.getElementById(id) ?? byId(id));
   // A page that holds a form has a warning in the place of the promise.
@@ -34,34 +35,36 @@ export function showFailure(page) {
 
 /** Only this script can keep the promise to return. @param {import("./failure-machine.js").Phase} phase */
 export function showPromise(phase) {
-  if (phase === "resendable") setText("return", "Redis is back. Press the button above to resend your request.");
-  else setText("return", byId("return").dataset.promise);
+  if (phase === "resendable") setText(byId("return"), "Redis is back. Press the button above to resend your request.");
+  else setText(byId("return"), byId("return").dataset.promise);
 }
 
 /** @param {Cluster["failPage"]} status */
 export function showStatus({ pods, ready, quorum, cause }) {
-  byId("pods").replaceChildren(...pods.map(({ name, state }) => {
+  const list = /** @type {Element} */ (byId("pods").cloneNode());
+  for (const { name, state } of pods) {
     const item = Object.assign(document.createElement("li"), { title: `${name}: ${state}` });
     item.dataset.state = state;
     item.append(Object.assign(document.createElement("span"), { textContent: item.title, className: "visually-hidden" }));
-    return item;
-  }));
+    list.append(item);
+  }
+  morph(byId("pods"), list);
   showPodsNote(ready, quorum);
-  setText("cause", cause);
+  setText(byId("cause"), cause);
 }
 
 /** @param {string} ready @param {string} quorum */
 export function showPodsNote(ready, quorum) {
-  setText("pods-ready", ready);
-  setText("pods-quorum", quorum);
+  setText(byId("pods-ready"), ready);
+  setText(byId("pods-quorum"), quorum);
 }
 
 /** Links to one shop that is up. The link stays as long as its shop does. @param {string[]} serving */
 export function showOtherShop(serving) {
-  const host = byId("other-shop");
-  if (serving.includes(host.querySelector("code")?.textContent ?? "")) return;
+  const host = byId("other-shop"), paths = serving.map((name) => rooted(`/sites/${name}`));
+  if (paths.includes(host.querySelector("a")?.pathname ?? "")) return;
   if (serving.length === 0) return host.replaceChildren();
-  const link = Object.assign(document.createElement("a"), { href: rooted(`/sites/${serving[0]}`) });
+  const link = Object.assign(document.createElement("a"), { href: paths[0] });
   link.append("Meanwhile, shop on ", Object.assign(document.createElement("code"), { textContent: serving[0] }));
   host.replaceChildren(link);
 }
@@ -78,11 +81,6 @@ export function setOutageStart(time) {
 
 export function showAge() {
   const seconds = Math.floor((serverOffset + performance.now() - Date.parse(byId("since").getAttribute("datetime") ?? "")) / 1000);
-  if (seconds < 1) setText("since", "a moment");
-  else setText("since", seconds < 120 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`);
-}
-
-/** A screen reader would announce the same text again if it were set again. @param {string} id */
-function setText(id, text = "") {
-  if (byId(id).textContent !== text) byId(id).textContent = text;
+  if (seconds < 1) setText(byId("since"), "a moment");
+  else setText(byId("since"), seconds < 120 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`);
 }

@@ -3,6 +3,7 @@
 import { guardNetwork } from "./away.js";
 import { initialState, readFeed, step } from "./failure-machine.js";
 import * as view from "./failure-view.js";
+import { recordTexts } from "./morph.js";
 import { abortAfter, askForPage } from "./network.js";
 import { fieldsOf, followOutbox, outbox } from "./outbox-view.js";
 import { checkOnReturn, isSupported, showNotice } from "./phone.js";
@@ -36,6 +37,7 @@ function start() {
   // Back and reload would otherwise ask whether to send the form again.
   if (form) history.replaceState(null, "", shopPath);
 
+  recordTexts(document.documentElement);
   view.showPromise(state.phase);
   view.setServerTime(at);
   setInterval(view.showAge, 1000);

@@ -2,6 +2,7 @@
 // Opens the browser's outbox, and shows its message on the shop and on the fail page.
 import { createOutbox } from "./outbox.js";
 import { GRACE_MS, summarize } from "./outbox-message.js";
+import { setText } from "../shared/dom/text.js";
 
 /** It is null if the browser stores nothing. The browser then submits the forms itself. */
 export const outbox = openOutbox();
@@ -27,7 +28,7 @@ export function showOutbox() {
 export function showMessage({ text, isTrouble }) {
   const host = /** @type {HTMLElement} */ (document.getElementById("outbox"));
   host.classList.toggle("trouble", isTrouble);
-  if (host.textContent !== text) host.textContent = text;
+  setText(host, text);
 }
 
 /** @param {HTMLFormElement} form */

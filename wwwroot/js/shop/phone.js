@@ -1,5 +1,6 @@
 // @ts-check
 // Allows for a phone's browser, which may be old, and which freezes the pages that it does not show.
+import { setText } from "../shared/dom/text.js";
 
 /** Whether it is about iOS 15 or Chrome 90 or newer. An older one keeps the plain forms; most of them cannot even parse the modules. */
 export const isSupported = "replaceChildren" in Element.prototype && CSS.supports("aspect-ratio: 1");
@@ -11,7 +12,8 @@ let announced;
 /** Only a change counts, because the feed may be behind a refreshed page. @param {typeof announced} notice */
 export function showNotice(notice) {
   if (notice === undefined || notice === announced) return;
-  /** @type {HTMLElement} */ (document.getElementById("notice")).textContent = announced = notice;
+  announced = notice;
+  setText(/** @type {HTMLElement} */ (document.getElementById("notice")), notice);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Refreshes the open shop page in place, and loads the fail page when the shop is down.
 import { afterRefresh, cartVersion } from "./click-guard.js";
-import { morph } from "./morph.js";
+import { importFresh, morph } from "./morph.js";
 import { askForPage, chooseShopAction } from "./network.js";
 import { outbox } from "./outbox-view.js";
 import { reloadIfUpgraded, requestReload } from "../shared/root.js";
@@ -51,7 +51,7 @@ export function exchange(page, fresh) {
   if (reloadIfUpgraded(fresh.body.dataset.assetVersion)) return;
   const bar = page.getElementById(BAR), freshBar = fresh.getElementById(BAR);
   if (!freshBar) bar?.remove();
-  else if (!bar) page.getElementById("dock").append(page.importNode(freshBar, true));
+  else if (!bar) page.getElementById("dock").append(importFresh(freshBar));
 
   for (const id of [...PARTS, BAR]) {
     const part = page.getElementById(id), freshPart = fresh.getElementById(id);

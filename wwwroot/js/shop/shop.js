@@ -1,9 +1,11 @@
 // The shop works without this. With it the page refreshes itself where the server says so, and the status line stays true in between.
 import { sendFormsInPlace } from './forms.js';
 import { guardNetwork } from './away.js';
+import { recordTexts } from './morph.js';
 import { refresh } from './refresh.js';
 import { checkOnReturn, isSupported, showNotice } from './phone.js';
 import { startRefreshTimer } from './refresh-timer.js';
+import { setText } from '../shared/dom/text.js';
 import { subscribe } from '../shared/live.js';
 
 const site = document.body.dataset.site;
@@ -13,6 +15,7 @@ const words = { Refused: 'Down' };
 if (isSupported) start();
 
 function start() {
+  recordTexts(document.body);
   const suspect = guardNetwork(update);
   const followRate = startRefreshTimer({ refresh: update, onFailed: suspect });
   sendFormsInPlace({ onFailed: update });
@@ -52,17 +55,15 @@ function show({ clusters }, isStale) {
 
 /** The state is that of the current route, so the line must name that route. */
 function showRoute(service, isDown) {
-  const via = document.querySelector('#served code:last-of-type');
-  if (via.textContent !== service) {
-    via.textContent = service;
-    document.querySelector('.your-request b').textContent = 'Your request, before the route changed';
-  }
+  const isNewRoute = setText(document.querySelector('#served code:last-of-type'), service);
+  if (isNewRoute) setText(document.querySelector('.your-request b'), 'Your request, before the route changed');
   if (isDown || service === 'testdb') document.querySelector('#served .failed-over')?.remove();
 }
 
 function showState(status, isDown) {
   const state = document.getElementById('state'), word = words[status] ?? status;
-  if (state.textContent !== word) state.textContent = state.dataset.state = word;
+  state.dataset.state = word;
+  setText(state, word);
   document.getElementById('outdated').hidden = !isDown;
   // A reload would get the fail page, which must open at the top.
   const restoration = isDown ? 'manual' : 'auto';
