@@ -10,7 +10,7 @@ namespace DemoApp.EndToEnd.Pages;
 public sealed class FailPageLayoutTests(SharedLab shared) : SharedLabTests(shared)
 {
     [Fact]
-    public async Task NumberRequestAndPods_WithASavedTap_FitAPhoneAndTheFrames()
+    public async Task Outage_IsInViewHoweverAPhoneIsHeldOrScrolled_AndFitsTheFrames()
     {
         var browsers = await BrowsersAsync();
         var phone = await browsers.OpenAsync($"{Lab.Address}", 390, 664);
@@ -19,11 +19,15 @@ public sealed class FailPageLayoutTests(SharedLab shared) : SharedLabTests(share
         (await Lab.KubectlAsync(
             "-n", "redis", "patch", "rec", "demo-clustera", "--type=merge", "-p", """{"spec":{"clusterRecovery":true}}""")).Succeeded();
         await Lab.StatusBecomesAsync("/", 500);
+        await AssertStaysInViewAsync(phone, "#outdated", (390, 664), (844, 340), (568, 260));
         await phone.GetByRole(AriaRole.Button, new() { Name = "Add" }).First.DispatchEventAsync("click");
         await CheckAsync("500");
 
         await cordon.LiftAsync();
         await CheckAsync("504");
+        await AssertStaysInViewAsync(phone, ".code", (844, 340), (568, 260));
+        await AssertStaysInViewAsync(phone, ".state", (320, 300));
+        await AssertLongLabelsLeaveRoomAsync(phone);
 
         async Task CheckAsync(string code)
         {
@@ -37,6 +41,24 @@ public sealed class FailPageLayoutTests(SharedLab shared) : SharedLabTests(share
             await AssertFitsAsync(stage.FrameLocator("iframe").Locator("body"), code);
         }
     }
+
+    private static async Task AssertStaysInViewAsync(IPage phone, string part, params (int Width, int Height)[] sizes)
+    {
+        foreach (var (width, height) in sizes)
+        {
+            await phone.SetViewportSizeAsync(width, height);
+            await phone.Locator("footer").ScrollIntoViewIfNeededAsync();
+            await Expect(phone.Locator(part)).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        }
+    }
+
+    private static async Task AssertLongLabelsLeaveRoomAsync(IPage phone) => Assert.Equal(0, await phone.EvaluateAsync<int>("""
+        () => {
+          const labels = [...document.querySelectorAll(".facts dt, .pods h2")];
+          for (const label of labels) label.textContent = "Datenbankverbindung des Ladens";
+          return labels.filter((label) => label.scrollWidth > label.clientWidth).length;
+        }
+        """));
 
     private static async Task AssertFitsAsync(ILocator page, string code)
     {
