@@ -46,11 +46,14 @@ internal static class LessonVerdict
         var cutFor = Duration((long)Math.Round(cut[^1] - cut[0]));
         var shops = downtime == 0 ? "no shop had downtime" : $"a shop was down for {Duration(downtime)}";
         var counted = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
+        // Attendees go on visiting until the lesson ends, and the total includes those visits.
+        var later = atEnd.CountAdded(apart);
+        var afterwards = later > 0 ? $" After it: {Number(later)}." : "";
         return view with
         {
             Headline = problem ?? "The counts drifted apart, and met again.",
             Text = $"Replication was cut for {cutFor}, and {shops}. "
-                + $"Visits before the cut: {Number(atCut.Clusters.Sum(atCut.Own))}. During it: {counted}.",
+                + $"Visits before the cut: {Number(atCut.Clusters.Sum(atCut.Own))}. During it: {counted}.{afterwards}",
             AsAnnounced = problem is null,
             Figures =
             [

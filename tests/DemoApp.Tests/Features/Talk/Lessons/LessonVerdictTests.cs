@@ -82,6 +82,24 @@ public sealed class LessonVerdictTests
         Assert.StartsWith("Replication was cut for 20 s", view.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(127, 60, 187, "Visits before the cut: 117. During it: 50 in a and 20 in b.")]
+    [InlineData(130, 61, 191, "Visits before the cut: 117. During it: 50 in a and 20 in b. After it: 4.")]
+    public void CutLink_ExplainsEveryVisitOfItsTotal(int atEndInA, int atEndInB, int total, string explanation)
+    {
+        var measured = new LessonMeasurements(Run(0), null)
+        {
+            AtCut = Counts((77, 40), (77, 40)),
+            Apart = Counts((127, 40), (77, 60)),
+            AtEnd = Counts((atEndInA, atEndInB), (atEndInA, atEndInB)),
+        };
+
+        var view = LessonVerdict.OfCutLink(View, measured);
+
+        Assert.Contains($"{total} visits in each database", MainFigures(view));
+        Assert.EndsWith(explanation, view.Text, StringComparison.Ordinal);
+    }
+
     private static RunFigures Run(int downtime) => new("lesson", default, downtime, 0, 0);
 
     private static IEnumerable<string> MainFigures(LessonView view) =>
