@@ -74,12 +74,6 @@ internal sealed class LessonMeter(
             IsIncomplete = report.Replicas?.DuringRun.Incomplete > 0,
         };
 
-        // The visitor asks once a second, so it may miss a takeover that the probes saw, and that the timeline shows.
-        long Downtime(SiteReport site)
-        {
-            var route = report.Start.First(start => start.Name == site.Site).Values.GetValueOrDefault(EventKind.Route, TestdbRoute.Own);
-            var hasLostItsDatabase = route == TestdbRoute.Own && site.Times.StoppedAt is not null;
-            return Math.Max((long)Math.Round(ReportFigures.Downtime(site) ?? 0), hasLostItsDatabase ? 1 : 0);
-        }
+        long Downtime(SiteReport site) => (long)Math.Round(ReportFigures.Downtime(report, site) ?? 0);
     }
 }

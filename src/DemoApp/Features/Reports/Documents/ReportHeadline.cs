@@ -81,10 +81,10 @@ internal static class ReportHeadline
     private static string Impact(Report report)
     {
         // Reports of earlier releases have no downtime if no attendee saw the shop return. They do have the database's.
-        if (ShopsDown(report) is [_, ..] shops && (shops.All(site => Downtime(site) is not null) || DatabasesDown(report) is []))
+        if (ShopsDown(report) is [_, ..] shops && (shops.All(site => Downtime(report, site) is not null) || DatabasesDown(report) is []))
         {
             return Wording.List(shops.Select((site, index) =>
-                Down(report, $"{(index == 0 ? "The" : "the")} shop in {site.Site}", Downtime(site), IsShopStillDown(site))));
+                Down(report, $"{(index == 0 ? "The" : "the")} shop in {site.Site}", Downtime(report, site), IsShopStillDown(site))));
         }
         if (DatabasesDown(report) is [_, ..] databases)
         {

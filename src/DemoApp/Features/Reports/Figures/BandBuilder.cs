@@ -29,8 +29,12 @@ internal static class BandBuilder
             from probes in observed
             where visits.State == WordOf(TestdbStatus.Serving) && probes.State == visits.State && probes.To - visits.To is > 0 and < 1
             select probes with { From = visits.To };
+        // A takeover may begin and end between two visits. It counts as downtime, so the band has to show it.
+        var failedVisits = Merge(shop).Where(span => span.State != WordOf(TestdbStatus.Serving)).ToArray();
+        var betweenVisits = Observe(seconds, periods.Where(period => period.IsShopCutOff), cluster => WordOf(cluster.Facts.Database))
+            .Where(span => !failedVisits.Any(visits => visits.From <= span.To + seconds.Step && span.From <= visits.To + seconds.Step));
         return new(
-            site.Site, Overlay(untilFailure, shop, observed),
+            site.Site, Overlay(betweenVisits, untilFailure, shop, observed),
             Overlay(
                 database.Where(span => span.To <= eventsFrom.ToUnixTimeSeconds()),
                 Observe(seconds, periods, cluster => WordOf(cluster.Facts.Database)), database));

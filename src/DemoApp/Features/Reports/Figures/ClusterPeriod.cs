@@ -13,6 +13,9 @@ internal sealed record ClusterPeriod(double From, double To, ClusterDiagnosis Cl
 
     public bool IsDatabaseDown => Cluster.Facts.IsDatabaseDown;
 
+    /// <summary>Whether the shop's only database has failed. The visitor asks once a second, so it may miss a short period.</summary>
+    public bool IsShopCutOff => IsDatabaseDown && !Cluster.Facts.IsRerouted && Cluster.OpenIncident is not null;
+
     /// <summary>Adds up the time since the run began. The recorded seconds start earlier.</summary>
     public static double Total(Report report, IEnumerable<ClusterPeriod> periods) =>
         periods.Sum(period => Math.Max(0, period.To - Math.Max(period.From, UnixTime.Seconds(report.BeganAt))));

@@ -21,7 +21,7 @@ internal static class ReportFigures
         // A network partition also silences a database beside ready pods, but those pods never left.
         var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
         return new(
-            site.Site, Downtime(site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
+            site.Site, Downtime(report, site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
             Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.Writes?.Lost);
 
         double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
@@ -43,21 +43,30 @@ internal static class ReportFigures
     public static double DatabaseDowntime(Report report, SiteReport site) =>
         ClusterPeriod.Total(report, ClusterPeriod.List(report, site.Site).Where(period => period.IsDatabaseDown));
 
-    /// <summary>The visitor measures once a second, so an attendee's error may be the only sign of a shorter outage.</summary>
     public static SiteReport[] ShopsDown(Report report) =>
     [
-        .. report.Sites.Where(site => site.Visitor?.Downtime > 0 || site.Times.FirstFailureAt is not null)
+        .. report.Sites.Where(site => Downtime(report, site) > 0 || site.Times.FirstFailureAt is not null)
             .OrderBy(site => site.Times.BrokenAt ?? DateTimeOffset.MaxValue),
     ];
 
     public static SiteReport[] DatabasesDown(Report report) => [.. report.Sites.Where(site => site.Times.StoppedAt is not null)];
 
-    public static double? Downtime(SiteReport site) => site.Visitor switch
+    public static double? Downtime(Report report, SiteReport site)
     {
-        null => site.Seconds.Unserved,
-        { Downtime: 0 } => site.Times.FirstFailureAt is null ? 0 : 1,
-        var visitor => visitor.Downtime,
-    };
+        if (site.Visitor is not { } visitor)
+        {
+            return site.Seconds.Unserved;
+        }
+
+        if (visitor.Downtime > 0)
+        {
+            return visitor.Downtime;
+        }
+
+        // The visitor measures once a second, so an attendee's error or a probe may be the only sign of a shorter outage.
+        var cutOff = ClusterPeriod.List(report, site.Site).Where(period => period.IsShopCutOff);
+        return site.Times.FirstFailureAt is not null || ClusterPeriod.Total(report, cutOff) > 0 ? 1 : 0;
+    }
 
     /// <summary>A fault or a scaling may break nothing. The report is then about the cluster in which it happened.</summary>
     public static SiteReport? FindSubject(Report report)

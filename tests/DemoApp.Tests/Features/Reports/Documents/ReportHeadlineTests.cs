@@ -21,6 +21,19 @@ public sealed class ReportHeadlineTests
     }
 
     [Fact]
+    public void Takeover_BetweenTwoVisits_IsASecondOfShopDowntime_AsInItsBand()
+    {
+        var report = Samples.Visited("ok ok ok");
+        var refused = report.Events[1] with { At = Samples.Began.AddSeconds(1.2), Value = "Refused", Facts = null };
+        var lostPod = refused with { Kind = EventKind.Rec, Value = "RunningRollingUpdate" };
+        report = (report with { Events = [lostPod, refused, refused with { At = Samples.Began.AddSeconds(1.5), Value = "Serving" }] })
+            .WithFacts();
+
+        Assert.Equal(1, ReportFigures.Measure(report)!.ShopDowntimeSeconds);
+        Assert.Equal(["Serving", "Down", "Serving"], BandBuilder.Of(report)[0].Shop.Select(span => span.State));
+    }
+
+    [Fact]
     public void Sentence_OfAnEarlierReleaseWithoutDowntime_NamesTheDatabase()
     {
         var stopped = new TimelineEvent(1, Samples.Began, EventKind.Database, "demo-clustera", "testdb Refused", "Refused");

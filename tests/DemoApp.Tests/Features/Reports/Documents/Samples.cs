@@ -46,14 +46,14 @@ internal static class Samples
             RepairedAt = down is [.., var last] && last < visits[^1].At ? DateTimeOffset.FromUnixTimeSeconds(last + 1) : null,
         };
         var site = new SiteReport("demo-clustera", marks, SiteDurations.Of(marks), new(0, 0, 0, 0, 0, 0), null, null);
+        var databases = visits.Select((second, n) =>
+            new TimelineEvent(n + 1, Began.AddSeconds(n), EventKind.Database, site.Site, "testdb", $"{second.Visit.Database}"));
+        var failovers = script.Split(' ').Index().Where(word => word.Item == "failover").Select(word =>
+            new TimelineEvent(0, Began.AddSeconds(word.Index), EventKind.Route, site.Site, "route", TestdbRoute.Group));
         var report = Report() with
         {
             Sites = [site with { Visitor = VisitorReport.From(visits, Began, null) }],
-            Events =
-            [
-                .. visits.Select((second, n) => new TimelineEvent(
-                    n + 1, Began.AddSeconds(n), EventKind.Database, site.Site, "testdb", $"{second.Visit.Database}")),
-            ],
+            Events = [.. failovers.Concat(databases).OrderBy(change => change.At)],
             Seconds = SecondColumns.Of(
                 [site.Site], [.. visits.Select(second => new Second(second.At, [default(SiteSecond) with { Visit = second.Visit }]))]),
         };

@@ -22,6 +22,12 @@ public sealed class SiteBandsTests
     public void Shop_WhoseVisitFailsLateInASecond_FailsNoEarlierThanItsDatabase() =>
         Assert.Equal("Serving 0-1.6, Down 1.6-10", Describe(Compute([(0, 200), (1, 500)], (0, "ok"), (1.6, "refused")).Shop));
 
+    [Theory]
+    [InlineData("2 refused", "Serving 0-1.2, Down 1.2-1.5, Serving 1.5-10")]
+    [InlineData("2 refused rerouted", "Serving 0-10")]
+    public void Shop_InATakeoverBetweenTwoVisits_IsDownUnlessItHasAnotherRoute(string takeover, string expected) => Assert.Equal(
+        expected, Describe(Compute([(0, 200), (1, 200), (2, 200)], (0, "ok"), (1.2, takeover), (1.5, "2")).Shop));
+
     [Fact]
     public void Start_OfDemoApp_IsNoOutage() => Assert.Equal("Serving 5-10", Describe(Compute([], (0, "silent"), (5, "ok")).Database));
 
