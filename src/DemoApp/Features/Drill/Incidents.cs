@@ -24,7 +24,7 @@ internal static class Incidents
             Impact = _ => Impact.DatabaseStopped,
             FindCause = FindUnrecoveredDatabase,
             Causes = setup => [new(BreakKind.Id, setup.Cluster)],
-            Steps = s => s.StepsOf(new BreakRequest([s.Broken.Name])),
+            Steps = s => [.. s.StepsOf(new BreakRequest([s.Broken.Name])), s.WaitForTimeouts()],
             Script = s => new(
                 Timeouts(s),
                 new("The pods are ready. Does that mean that the database is?"),
@@ -61,7 +61,8 @@ internal static class Incidents
             FindCause = FindExperiment,
             Causes = setup => [new(Causes.Network, setup.Cluster)],
             Steps = s => s.Setup.IsSlow
-                ? s.Experiment("slow", """{"action":"delay","delay":{"latency":"200ms"}}""") : s.Experiment("silent"),
+                ? s.Experiment("slow", """{"action":"delay","delay":{"latency":"200ms"}}""")
+                : [.. s.Experiment("silent"), s.WaitForTimeouts()],
             Script = s => new(
                 s.Setup.IsSlow ? $"Customers say that the shop in {s.Broken.Name} has become slow." : Timeouts(s),
                 new("If the database is healthy, what else lies between it and the shop?"),

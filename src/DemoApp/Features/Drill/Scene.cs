@@ -5,6 +5,7 @@ using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
+using DemoApp.Redis;
 
 namespace DemoApp.Features.Drill;
 
@@ -75,6 +76,9 @@ internal sealed record Scene(Setup Setup, ObservedState World)
             return StepProgress.Accepted;
         },
     };
+
+    /// <summary>The shop keeps its earlier status until a probe has timed out, and an alert of 504 must not come before that.</summary>
+    public OperationStep WaitForTimeouts() => WaitUntil(world => world.Route(Setup.Cluster).Status == TestdbStatus.Silent);
 
     public OperationStep WaitUntil(Func<ObservedState, bool> holds) =>
         new(Setup.Cluster, "wait", "wait for the effect") { Check = (world, _) => holds(world) ? StepProgress.Seen : StepProgress.Waits() };
