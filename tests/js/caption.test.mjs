@@ -16,7 +16,7 @@ test("A story told by kubectl alone is captioned from observations", () => {
     "Healthy: Every page view reads and writes the Redis database in the shop's own cluster.",
     "Break: Cluster recovery has started in a: the operator deletes all its Redis pods.",
     "Break: a lost all 3 Redis pods. The shop fails with 500.",
-    "Watch: Now that the pods in a are back, the database waits for a repair. The shop times out with 504.",
+    "Watch: The database in a waits for a repair. The shop times out with 504.",
     "Fail over: testdb-federated now reaches the other clusters, but the shop in a does not use it yet.",
     "Fail over: The database in a is out, but its shop works: a federated Service sends the requests to b.",
     "Repair: The database in a was repaired and is serving again.",
@@ -27,6 +27,12 @@ test("A story told by kubectl alone is captioned from observations", () => {
 test("The headline credits a person only with a repair that DemoApp knows of", () => {
   const headlines = [[], [repair([])]].map((operations) => captionOf(feedOf(record("story"), 75, operations)).headline);
   assert.deepEqual(headlines, ["The database is back.", "It takes a person to repair the database."]);
+});
+
+test("Caption_BelowTheHeadlineThatThePodsAreBack_DoesNotRepeatIt", () => {
+  const { headline, text } = captionOf(feedOf(record("story"), 35));
+  assert.equal(headline, "The pods are back. The database is not.");
+  assert.doesNotMatch(text, /back/);
 });
 
 test("A repair names the source of the data that its operation reported", () => {
@@ -94,7 +100,7 @@ test("Caption_InTheSecondRound_TellsBothTakeaways", () => {
   const history = record("second-round");
   assert.deepEqual([15, 35].map((second) => caption(history, second)), [
     "Break: a lost all 3 Redis pods. The shop works via b.",
-    "Watch: Now that the pods in a are back, the database waits for a repair. The shop works via b.",
+    "Watch: The database in a waits for a repair. The shop works via b.",
   ]);
 });
 

@@ -47,13 +47,13 @@ test("Replay_Stops_AreInsideBothTakeaways_AndNotAtAnErrorBesideReadyPods", () =>
   const stops = stopsOfBreak();
   assert.deepEqual(stops.map(({ offset }) => offset), [-15, 8, 16, 30.25, 60]);
   assert.match(stops[1].text, /lost all 3 Redis pods/);
-  assert.match(stops[3].text, /pods in a are back/);
+  assert.match(stops[3].text, /database in a waits for a repair/);
 });
 
 test("Replay_StopAtTheSecondTakeaway_IsBeforeAQuickRepair", () => {
   const stop = stopsOfBreak("quick-repair")[3];
   assert.equal(stop.offset, 31);
-  assert.match(stop.text, /pods in a are back/);
+  assert.match(stop.text, /database in a waits for a repair/);
 });
 
 /** A story in which the failover, the repair and the reset each begin `gap` seconds after the step before. */
@@ -82,7 +82,7 @@ test("Sample_HasTheWholeStory_AndStopsAtBothTakeaways", () => {
   const sample = JSON.parse(readFileSync(new URL("../../wwwroot/recordings/story.json", import.meta.url), "utf8"));
   const stops = stopsWithCaptions(sample);
   assert.deepEqual([...new Set(stops.map(({ title }) => title))], ["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"]);
-  assert.match(stops.map(({ text }) => text).join(), /lost all 3 Redis pods.*are back/);
+  assert.match(stops.map(({ text }) => text).join(), /lost all 3 Redis pods.*waits for a repair/);
   assert.match(stops.map(({ text }) => text).join(), /has no endpoint.*has an endpoint/);
 });
 

@@ -130,7 +130,7 @@ function podsBack({ name, diagnosis: { nodes: { ready, total, quorum } } }) {
   if (quorum && ready < total) {
     return { headline: HEADLINES.podsReturning, text: `${name} has its quorum again, but its database needs a repair.` };
   }
-  return { headline: HEADLINES.podsBack, text: `Now that the pods in ${name} are back, the database waits for a repair.` };
+  return { headline: HEADLINES.podsBack, text: `The database in ${name} waits for a repair.` };
 }
 
 /** @param {Cluster} cluster @returns {News} */
