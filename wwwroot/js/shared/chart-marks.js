@@ -1,9 +1,12 @@
-// Places the moments of an outage on a chart: break, 500, 504, back, repaired. The server marks these events. Pure.
+// Places the moments of an outage on a chart: failure, 500, 504, back, recovered. The server marks these events. Pure.
+
+/** The API's words are those of the workshop's outage. A lost pod or a network fault has no break, and needs no repair. */
+const LABELS = { break: "failure", repaired: "recovered" };
 
 /** [{ word, second }] of a site, from the events of the record, oldest first. */
 export function marksOf(events, site) {
   return events.filter(({ cluster }) => cluster === site)
-    .flatMap(({ marks = [], at }) => marks.map((word) => ({ word, second: Date.parse(at) / 1000 })));
+    .flatMap(({ marks = [], at }) => marks.map((mark) => ({ word: LABELS[mark] ?? mark, second: Date.parse(at) / 1000 })));
 }
 
 /** Returns the start of each label: as near to its place as possible, without overlap and within the width. */
@@ -14,7 +17,7 @@ export function placed(places, widths, end, gap) {
   return starts;
 }
 
-const MOST_IMPORTANT_FIRST = ["break", "repaired", "500", "504", "back"];
+const MOST_IMPORTANT_FIRST = ["failure", "recovered", "500", "504", "back"];
 
 /**
  * Returns the marks whose labels fit, each with its `start`. A label is left out if it would push any label off the left edge or more
