@@ -26,15 +26,20 @@ export function createEnding({ namesCluster = false } = {}) {
   let ending = null;
   /** @type {Report | null} */
   let report = null;
-  let nextPoll = 0;
+  let nextPoll = 0, misses = 0;
 
   /** A run ends a few seconds after the repair, and its figures can change until then. @param {Ending} asked */
   async function poll(asked) {
     nextPoll = performance.now() + POLL_MS;
-    const { ok, body } = await getReport(asked.report ?? "");
+    const { ok, status, body } = await getReport(asked.report ?? "");
     if (asked.beganAt !== ending?.beganAt) return;
     const measured = ok ? endingFigures(body, asked, namesCluster) : null;
-    if (!ok || measured === null) return figures.replaceChildren(missing);
+    if (!ok || measured === null) {
+      // A missing report may still be written, but that gets less likely. A request that failed says nothing about the report.
+      if (ok || status === 404) nextPoll = performance.now() + POLL_MS * 2 ** misses++;
+      figures.replaceChildren(missing);
+      return;
+    }
     figures.replaceChildren(...measured.map(drawFigure));
     report = body;
     if (report.status === "ended") nextPoll = Infinity;
@@ -47,7 +52,7 @@ export function createEnding({ namesCluster = false } = {}) {
     /** Returns the outage's report once it has loaded. @param {Ending | null} current */
     show(current) {
       if (current?.beganAt !== ending?.beganAt) {
-        [report, nextPoll] = [null, 0];
+        [report, nextPoll, misses] = [null, 0, 0];
         figures.replaceChildren();
       }
       ending = current;
