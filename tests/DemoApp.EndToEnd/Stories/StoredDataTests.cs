@@ -285,4 +285,21 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-9035c89b");
     }
+
+    public sealed class ReleaseEa5db309(ReleaseEa5db309.Data stored)
+        : StoredDataTests(stored, "ea5db309", "20270104-032241-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<ReleaseEa5db309.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=5aad954d392070eda89ced42e108ee99; "
+                + "writes=5aad954d.2.demo-clustera:24.demo-clustera!1-1799032991858.demo-clusterb:1.demo-clusterb!1-1799032993563",
+            order: "33BA7377");
+
+        [Fact]
+        public Task RefreshRate_IsTakenAgain() => Until.SeenAsync(
+            "the refresh rate", async () => (int)(await JsonAsync("/api/v1/audience/refresh"))["seconds"]!, seconds => seconds == 7);
+
+        public sealed class Data() : StoredData("release-ea5db309");
+    }
 }
