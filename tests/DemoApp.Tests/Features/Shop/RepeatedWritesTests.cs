@@ -157,7 +157,9 @@ public abstract partial class RepeatedWritesTests(Func<Task<IShopDatabase>> star
         host.Cookies.Add(host.Client.BaseAddress!, new Cookie("cart", id, "/"));
         host.Cookies.Add(host.Client.BaseAddress!, new Cookie("writes", $"{id[..8]}.2.site-b:1", "/"));
         await testdb.GetDatabase().HashSetAsync(
-            ShopKeys.Cart(id), [.. Enumerable.Range(1, CartMaintenance.MaxLength + 1).Select(n => new HashEntry($"{n}@r{n}:s:mug:1", n))]);
+            ShopKeys.Cart(id), [.. Enumerable.Range(1, 1199).Select(n => new HashEntry($"{n}@r{n}:s:mug:1", n))]);
+        await host.ShopAsync();
+        Assert.Equal(HttpStatusCode.SeeOther, (await host.PostAsync("/sites/site-a/cart", ("product", "mug"))).StatusCode);
         await host.ShopAsync();
 
         for (var attempt = 0; attempt < 20; attempt++)

@@ -13,7 +13,7 @@ namespace DemoApp.Features.Shop.Carts;
 /// <summary>In the background, keeps an attendee's cart and marks short, and makes the list of orders agree with the cart.</summary>
 internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvider time, ILogger<CartMaintenance> logger)
 {
-    /// <summary>Every page reads the whole cart, so a longer one takes no change until it has been compacted.</summary>
+    /// <summary>Every page reads the whole cart, so one of this length takes no change until it has been compacted.</summary>
     public const int MaxLength = 1200;
 
     private const int ChangesPerRun = CartLog.MaxShortLength;
@@ -26,7 +26,7 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
     /// <exception cref="BadHttpRequestException">429: the cart is too long.</exception>
     public void BeforeChange(TestdbSite site, AttendeeWrite write)
     {
-        var isFull = write.Session.Length > MaxLength;
+        var isFull = write.Session.Length >= MaxLength;
         if (isFull || write.Session.CountChange() % ChangesPerRun == 0)
         {
             Start(site, write);
