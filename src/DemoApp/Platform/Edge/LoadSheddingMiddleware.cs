@@ -12,7 +12,7 @@ namespace DemoApp.Platform.Edge;
 internal sealed class LoadSheddingMiddleware(RequestDelegate next)
 {
     /// <summary>The share of the open-file limit from which new connections count as excess.</summary>
-    private const double Threshold = 0.75;
+    public const double Threshold = 0.75;
 
     private static readonly TimeSpan FirstRequestTimeout = TimeSpan.FromSeconds(2);
 

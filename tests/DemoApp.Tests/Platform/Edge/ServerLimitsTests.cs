@@ -17,13 +17,17 @@ public sealed class ServerLimitsTests
         Assert.True(options.Limits.KeepAliveTimeout > TimeSpan.FromSeconds(600));
     }
 
+    /// <summary>These limits of docs/limits.md are costly to reach.</summary>
     [Fact]
-    public void Connections_OfKestrel_AreLimitedTo20000_And12000WebSockets()
+    public void Limits_OfConnections_AreTheDocumentedOnes()
     {
         var options = new KestrelServerOptions();
 
         ServerLimits.Apply(options, isBehindAProxy: false);
 
-        Assert.Equal((20_000, 12_000), (options.Limits.MaxConcurrentConnections, options.Limits.MaxConcurrentUpgradedConnections));
+        Assert.Equal(20_000, options.Limits.MaxConcurrentConnections);
+        Assert.Equal(12_000, options.Limits.MaxConcurrentUpgradedConnections);
+        Assert.Equal(TimeSpan.FromSeconds(10), options.Limits.RequestHeadersTimeout);
+        Assert.Equal(0.75, LoadSheddingMiddleware.Threshold);
     }
 }

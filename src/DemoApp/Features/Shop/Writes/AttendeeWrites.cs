@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Shop.Carts;
 using DemoApp.Platform.Edge;
@@ -77,7 +78,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
 
     private static BadHttpRequestException OverQuota(HttpContext context, string advice)
     {
-        context.Response.Headers.RetryAfter = "120";
+        context.Response.Headers.RetryAfter = WriteQuota.RefillPeriod.TotalSeconds.ToString(CultureInfo.InvariantCulture);
         return new($"Too many carts were created from your address. {advice}", StatusCodes.Status429TooManyRequests);
     }
 

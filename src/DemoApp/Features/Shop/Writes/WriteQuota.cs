@@ -20,7 +20,7 @@ internal sealed class WriteQuota : IDisposable
     private const int CookielessDivisor = 5;
 
     /// <summary>Keys expire after seven days. What this rate adds until then must fit into testdb too.</summary>
-    private static readonly TimeSpan RefillPeriod = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan RefillPeriod = TimeSpan.FromMinutes(2);
 
     private readonly ConditionalWeakTable<Attendee, Usage> usages = [];
     private readonly PartitionedRateLimiter<Client> limiter;

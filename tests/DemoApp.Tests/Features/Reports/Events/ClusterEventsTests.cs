@@ -31,16 +31,16 @@ public sealed class ClusterEventsTests
     public void Cluster_Unchanged_IsNoEvent() => Assert.Empty(Between((EventKind.Rec, "Running"), (EventKind.Rec, "Running")));
 
     [Fact]
-    public void Log_BeyondWhatItKeeps_ForgetsTheOldest()
+    public void Log_Beyond4000Events_ForgetsTheOldest()
     {
         var log = new EventLog();
-        for (var i = 0; i < EventLog.Kept + 5; i++)
+        for (var i = 0; i < 4005; i++)
         {
             log.Add(new(0, default, EventKind.Rec, "a", "rec Running"));
         }
-        Assert.Equal(EventLog.Kept, log.After(0).Length);
+        Assert.Equal(4000, log.After(0).Length);
         Assert.Equal(6, log.After(0)[0].Sequence);
-        Assert.Equal(EventLog.Kept + 5, log.Sequence);
+        Assert.Equal(4005, log.Sequence);
     }
 
     private static IEnumerable<TimelineEvent> Between((EventKind, string) before, (EventKind, string) after) =>

@@ -21,11 +21,11 @@ public sealed class SecondsTests
     public void Log_BeyondTwoHours_ForgetsTheOldest()
     {
         var log = new SecondLog();
-        for (var at = 1; at <= SecondLog.Kept + 10; at++)
+        for (var at = 1; at <= 7210; at++)
         {
             log.Add(new(at, []));
         }
-        Assert.Equal(SecondLog.Kept, log.Between(0).Length);
+        Assert.Equal(7200, log.Between(0).Length);
         Assert.Equal(11, log.Between(0)[0].At);
     }
 

@@ -14,21 +14,27 @@ namespace DemoApp.Tests.Features.Shop.Writes;
 public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
 {
     private const string Cart = "/sites/site-a/cart";
+    private const int Unlimited = 10_000;
 
     [Theory]
-    [InlineData(3, 1000)]
-    [InlineData(9, 5000)]
-    public void Attendee_UsesAUnitForEachBlockOfWrites_UntilTheirMarksStopGrowing(int units, int allowedOf5000)
+    [InlineData(2, 3, false, 1000)]
+    [InlineData(2, 3, true, 500)]
+    [InlineData(1, 9, false, Unlimited)]
+    [InlineData(2, 18, false, 4750)]
+    [InlineData(2, 19, false, Unlimited)]
+    [InlineData(3, 28, false, 7250)]
+    [InlineData(3, 29, false, Unlimited)]
+    public void Attendee_UsesAUnitFor250Writes_Until2500ForEachCluster(int clusters, int units, bool isChange, int allowed)
     {
-        using var quota = Create(units);
+        using var quota = Create(units, clusters);
         var (http, attendee, writes) = (From("192.0.2.1"), new Attendee(), 0);
 
-        for (; writes < 5000 && quota.TryWrite(http, attendee); writes++)
+        for (; writes < Unlimited && quota.TryWrite(http, attendee); writes++)
         {
-            quota.Count(attendee);
+            quota.Count(attendee, isChange);
         }
 
-        Assert.Equal(allowedOf5000, writes);
+        Assert.Equal(allowed, writes);
         Assert.False(quota.TryTakeUnit(http, hasCookie: true));
         Assert.True(quota.TryTakeUnit(From("192.0.2.2"), hasCookie: true));
     }
@@ -55,6 +61,19 @@ public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
     }
 
     [Fact]
+    public async Task Address_WithoutAUnitLeft_IsToldToWaitTwoMinutesForTheNext()
+    {
+        await using var redis = await startDatabase();
+        await using var host = await ShopHost.ServingAsync(redis.Port, ("Shop:Quota", "1"));
+        using var script = NewScript(host);
+        await PostAsync(script, "");
+
+        using var refused = await host.PostAsync(Cart, ("product", "mug"));
+
+        Assert.Equal((HttpStatusCode.TooManyRequests, TimeSpan.FromMinutes(2)), (refused.StatusCode, refused.Headers.RetryAfter?.Delta));
+    }
+
+    [Fact]
     public async Task Marks_OfALongVisit_AreTrimmed_WhateverNumbersTheCookieSkips()
     {
         await using var redis = await startDatabase();
@@ -73,11 +92,12 @@ public abstract class WriteQuotaTests(Func<Task<IShopDatabase>> startDatabase)
         await Until.SeenAsync("trimmed marks", () => testdb.SortedSetLengthAsync(marks), count => count < WriteMarks.MaxStored);
     }
 
-    private static WriteQuota Create(int units) => new(
+    private static WriteQuota Create(int units, int clusters) => new(
         new() { Quota = units },
         TestOptions.Create<TestdbOptions>(
             (services, configuration) => services.AddTestdb(configuration),
-            ("Clusters:0:Name", "a"), ("Clusters:0:Testdb", "127.0.0.1:1")));
+            [.. Enumerable.Range(0, clusters).SelectMany(
+                n => new (string, string?)[] { ($"Clusters:{n}:Name", $"site-{n}"), ($"Clusters:{n}:Testdb", "127.0.0.1:1") })]));
 
     private static DefaultHttpContext From(string address) => new() { Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
 
