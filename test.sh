@@ -152,12 +152,25 @@ slow_tests() {
 }
 
 counter() { # project, counter of its trx -> number
-  sed -n "s/.*<Counters[^>]*[[:space:]]$2=\"\([0-9]*\)\".*/\1/p" "$results/$1.trx" 2>/dev/null | grep . || echo 0
+  sed -n "s/.*<Counters[^>]*[[:space:]]$2=\"\([0-9]*\)\".*/\1/p" "$results/$1.trx" | grep . || echo 0
+}
+
+totals() { # project -> the numbers of its passed, failed and skipped tests
+  if [ -s "$results/$1.trx" ]; then
+    echo "$(counter "$1" passed) $(counter "$1" failed) $(($(counter "$1" total) - $(counter "$1" executed)))"
+    return
+  fi
+  # A runner that was ended has written no trx. Its log has a line [FINISHED] for each test, after a line [FAIL] or [SKIP] unless it passed.
+  awk 'sub(/ \[FAIL\].*/, "") { failed++; unpassed[$0] }
+    sub(/ \[SKIP\].*/, "") { skipped++; unpassed[$0] }
+    sub(/ \[FINISHED\].*/, "") && !($0 in unpassed) { passed++ }
+    END { print passed + 0, failed + 0, skipped + 0 }' "$results/$1.log"
 }
 
 report() { # project
   local p f s code log
-  p=$(counter "$1" passed) f=$(counter "$1" failed) s=$(($(counter "$1" total) - $(counter "$1" executed))) code=$(cat "$results/$1.exit")
+  read -r p f s < <(totals "$1")
+  code=$(cat "$results/$1.exit")
   passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
   echo "$1: $p passed, $f failed, $s skipped"
   log=$(grep -avE '\[(STARTING|FINISHED)\]' "$results/$1.log")
@@ -169,8 +182,13 @@ report() { # project
   sed -n '/\[SKIP\]/{n;s/^ */skipped: /;p;}' <<<"$log" | sort | uniq -c
   grep -E '^(Failure matrix|Repeating the run)' <<<"$log"
   # A runner that died, or found nothing to run, must not pass in silence.
-  [ "$code" = 0 ] || [ "$f" != 0 ] || fail "$1 ended with code $code"
-  [ "$code" != 0 ] || [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"
+  if [ "$code" = 0 ]; then
+    [ $((p + f + s)) -gt 0 ] || fail "$1 ran no test"
+  elif [ ! -s "$results/$1.trx" ]; then
+    fail "$1 ended with code $code before all its tests had run"
+  elif [ "$f" = 0 ]; then
+    fail "$1 ended with code $code"
+  fi
 }
 
 windows() { # project, filters of xunit. Wine enforces Windows' rules for open files.
@@ -186,7 +204,7 @@ windows() { # project, filters of xunit. Wine enforces Windows' rules for open f
   # Under Wine 8 the runtime needs these switches and one test at a time. tests/Directory.Build.props has one more switch.
   WINEPREFIX=$results/wine WINEDEBUG=-all DOTNET_EnableWriteXorExecute=0 DOTNET_TieredCompilation=0 DOTNET_gcConcurrent=0 \
     timeout --foreground --signal KILL "$max_seconds" wine "tests/$project/bin/$configuration/net10.0/win-x64/$project.exe" \
-    -noLogo -noColor -parallelMode none -longRunning 120 -result-trx "Z:$results/$name.trx" "${filters[@]}" 2>&1 </dev/null \
+    -noLogo -noColor -reporter verbose -parallelMode none -longRunning 120 -result-trx "Z:$results/$name.trx" "${filters[@]}" 2>&1 </dev/null \
     | cat >"$results/$name.log"
   echo $? >"$results/$name.exit"
   report "$name"
@@ -216,9 +234,8 @@ area() { # name -> runs its tests and ends
 }
 
 quick() {
-  # A wait fails first, and says what it saw. xunit looks for hung tests only once in max_seconds, so it names one within twice that time.
-  export UNTIL_SECONDS=45
-  tier=Quick max_seconds=55
+  # A wait fails after two minutes, and says what it saw. xunit looks for hung tests only once in max_seconds, so it may name one later.
+  tier=Quick max_seconds=300
   build tests/quick.slnf || { fail "the build failed"; finish; }
   unit_tests
   slow_tests

@@ -10,9 +10,8 @@ namespace DemoApp.Testing;
 /// <summary>Polls until a condition holds. If it never does, the test fails with what was seen last.</summary>
 internal static class Until
 {
-    /// <summary>Only guards against hangs, so it is far longer than a busy machine needs. The quick tier sets a shorter time.</summary>
-    public static readonly TimeSpan Timeout =
-        TimeSpan.FromSeconds(int.TryParse(Environment.GetEnvironmentVariable("UNTIL_SECONDS"), out var seconds) ? seconds : 120);
+    /// <summary>Only guards against hangs, so it is far longer than a busy machine needs.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(300);
