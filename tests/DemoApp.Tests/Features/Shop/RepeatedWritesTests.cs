@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using DemoApp.Features.Shop;
-using DemoApp.Features.Shop.Carts;
 using DemoApp.Redis;
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Redis;
