@@ -140,7 +140,7 @@ public sealed class WholeSnapshotTests
             """
             {"columnDefinitions":[{"name":"Name"},{"name":"Ready"},{"name":"Status"},{"name":"Restarts"},{"name":"Age"}],"rows":[
              {"cells":["operator","1/1","Running",0,"5h"],"object":{
-               "metadata":{"name":"operator","uid":"uid-operator","creationTimestamp":"2026-01-01T07:00:00Z"}}},
+               "metadata":{"name":"operator","uid":"uid-other","creationTimestamp":"2026-01-01T07:00:00Z"}}},
              {"cells":["rec-0","1/2","Terminating","3 (2m ago)","4h"],"object":{
                "metadata":{"name":"rec-0","uid":"uid-node","creationTimestamp":"2026-01-01T08:00:00Z",
                  "deletionTimestamp":"2026-01-01T11:59:00Z","finalizers":["example.com/hold"],
@@ -159,7 +159,7 @@ public sealed class WholeSnapshotTests
                 Finalizers = ["example.com/hold"],
                 UnreadySince = Noon.AddMinutes(-2),
             },
-            new("operator", Ready: "1/1", Status: "Running", Restarts: "0", Age: "5h", CreatedAt: Noon.AddHours(-5)) { Uid = "uid-operator" },
+            new("operator", Ready: "1/1", Status: "Running", Restarts: "0", Age: "5h", CreatedAt: Noon.AddHours(-5)) { Uid = "uid-other" },
         ];
 
         var built = Build(new() { Pods = pods }).Pods;
