@@ -38,13 +38,18 @@ internal static class ReportTable
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }
-        if (ReportFigures.Measure(report) is { Cluster: var cluster } figures)
+        foreach (var row in ReportFigures.Subjects(report).SelectMany(site => Durations("cluster", ReportFigures.Measure(report, site))))
         {
-            yield return new("headline", cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds);
-            yield return new("headline", cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds);
-            yield return new("headline", cluster, "noPodReadySeconds", figures.NoPodReadySeconds);
-            yield return new("headline", cluster, "podsBackSeconds", figures.PodsBackSeconds);
-            yield return new("headline", cluster, "writesLost", figures.WritesLost);
+            yield return row;
+        }
+        // The headline comes last, so a script that keeps the last row of each name still gets the headline's figures.
+        if (ReportFigures.Measure(report) is { } headline)
+        {
+            foreach (var row in Durations("headline", headline))
+            {
+                yield return row;
+            }
+            yield return new("headline", headline.Cluster, "writesLost", headline.WritesLost);
         }
         foreach (var one in report.Applications)
         {
@@ -62,6 +67,14 @@ internal static class ReportTable
             }
         }
     }
+
+    private static ReportRow[] Durations(string section, HeadlineFigures figures) =>
+    [
+        new(section, figures.Cluster, "shopDowntimeSeconds", figures.ShopDowntimeSeconds),
+        new(section, figures.Cluster, "databaseDowntimeSeconds", figures.DatabaseDowntimeSeconds),
+        new(section, figures.Cluster, "noPodReadySeconds", figures.NoPodReadySeconds),
+        new(section, figures.Cluster, "podsBackSeconds", figures.PodsBackSeconds),
+    ];
 
     private static IEnumerable<ReportRow> Seconds(Report report, SiteColumns site)
     {

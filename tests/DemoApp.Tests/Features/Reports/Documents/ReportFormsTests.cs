@@ -58,6 +58,34 @@ public sealed class ReportFormsTests
     public void Csv_KeepsTheReleasedNames(string row) => Assert.Contains(row, CsvReport.Of(Samples.Report()), StringComparison.Ordinal);
 
     [Fact]
+    public void Csv_OfTwoBrokenClusters_HasTheDurationsOfEach_AndTheHeadlineOfTheFirst()
+    {
+        const string Second = "demo-clusterb";
+        var (shorter, longer) = (Samples.Visited("ok 500 failover ok ok ok ok"), Samples.Visited("ok 500 500 504 504 failover ok"));
+        var events = shorter.Events.Concat(longer.Events.Select(change => change with { Cluster = Second }));
+        var report = shorter with
+        {
+            Sites = [shorter.Sites[0], longer.Sites[0] with { Site = Second }],
+            Start = [shorter.Start[0], longer.Start[0] with { Name = Second }],
+            Events = [.. events.OrderBy(change => change.At)],
+        };
+
+        var rows = CsvReport.Of(report.WithFacts()).Split("\r\n").Where(row => row.Split(',')[0] is "cluster" or "headline");
+
+        Assert.Equal(
+            [
+                "cluster,,,demo-clustera,shopDowntimeSeconds,1,", "cluster,,,demo-clustera,databaseDowntimeSeconds,2,",
+                "cluster,,,demo-clustera,noPodReadySeconds,0,", "cluster,,,demo-clustera,podsBackSeconds,0,",
+                "cluster,,,demo-clusterb,shopDowntimeSeconds,4,", "cluster,,,demo-clusterb,databaseDowntimeSeconds,5,",
+                "cluster,,,demo-clusterb,noPodReadySeconds,0,", "cluster,,,demo-clusterb,podsBackSeconds,0,",
+                "headline,,,demo-clustera,shopDowntimeSeconds,1,", "headline,,,demo-clustera,databaseDowntimeSeconds,2,",
+                "headline,,,demo-clustera,noPodReadySeconds,0,", "headline,,,demo-clustera,podsBackSeconds,0,",
+                "headline,,,demo-clustera,writesLost,,",
+            ],
+            rows);
+    }
+
+    [Fact]
     public async Task Page_StartsWithBandsAndFindings_AndEveryChartHasATimeAxis()
     {
         var report = Samples.Visited("ok ok 500 500 500 504 504 failover ok ok");
