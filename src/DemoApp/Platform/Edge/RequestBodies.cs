@@ -22,7 +22,7 @@ internal static class RequestBodies
 
     private static async Task ValidateAsync(HttpContext http, string type, RequestDelegate next)
     {
-        ValidateCharset(type);
+        http.Request.ContentType = Normalize(type);
         if (http.Request.HasFormContentType)
         {
             await ReadFormAsync(http);
@@ -30,18 +30,31 @@ internal static class RequestBodies
         await next(http);
     }
 
-    private static void ValidateCharset(string type)
+    /// <summary>HTTP allows a charset in quotes, and empty parameters. The framework's JSON reader accepts neither.</summary>
+    private static string Normalize(string type)
     {
-        if (!type.Contains(';', StringComparison.Ordinal)
-            || !MediaTypeHeaderValue.TryParse(type, out var parsed) || parsed.Charset.Length == 0)
+        if (!type.Contains(';', StringComparison.Ordinal))
         {
-            return;
+            return type;
         }
+
+        var parts = type.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if (!MediaTypeHeaderValue.TryParse(type, out var parsed) && !MediaTypeHeaderValue.TryParse(string.Join(';', parts), out parsed))
+        {
+            return type;
+        }
+
+        parsed.Charset = FindEncoding(HeaderUtilities.UnescapeAsQuotedString(parsed.Charset).ToString()).WebName;
+        return parsed.ToString();
+    }
+
+    private static Encoding FindEncoding(string charset)
+    {
         try
         {
-            Encoding.GetEncoding(HeaderUtilities.RemoveQuotes(parsed.Charset).ToString());
+            return charset.Length == 0 ? Encoding.UTF8 : Encoding.GetEncoding(charset);
         }
-        catch (ArgumentException)
+        catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {
             throw new BadHttpRequestException(
                 "The charset in Content-Type is not supported. Send UTF-8.", StatusCodes.Status415UnsupportedMediaType);

@@ -65,6 +65,27 @@ internal static class JsonErrors
         }
     }
 
+    /// <summary>Reads a buffered body again, because the caller typed valid JSON and cannot see what the shell has made of it.</summary>
+    /// <returns>Advice if the body has fields but no quotes, or null.</returns>
+    public static async Task<string?> DescribeLostQuotesAsync(HttpRequest request)
+    {
+        if (!request.HasJsonContentType() || !request.Body.CanSeek)
+        {
+            return null;
+        }
+
+        request.Body.Position = 0;
+        using var reader = new StreamReader(request.Body, leaveOpen: true);
+        var body = await reader.ReadToEndAsync(request.HttpContext.RequestAborted);
+        if (!body.Contains(':', StringComparison.Ordinal) || body.Contains('"', StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return "It has no double quotes. If you typed them, your shell has removed them, as cmd and Windows PowerShell 5.1 do. "
+            + "Send the body from a file, or use Invoke-RestMethod in PowerShell.";
+    }
+
     public static IEnumerable<JsonPropertyInfo> GetFields(Type body) => JsonSerializerOptions.Web.GetTypeInfo(body).Properties
         .Where(property => !property.IsExtensionData && (property.Set is not null || property.AssociatedParameter is not null));
 

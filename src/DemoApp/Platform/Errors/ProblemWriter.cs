@@ -22,6 +22,10 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
         {
             problem.Detail = $"{unknown} {problem.Detail}";
         }
+        if (problem.Status == 400 && await JsonErrors.DescribeLostQuotesAsync(http.Request) is { } advice)
+        {
+            problem.Detail = $"{problem.Detail} {advice}";
+        }
 
         problem.Type ??= "about:blank";
         problem.Instance ??= http.Request.Path.Value;

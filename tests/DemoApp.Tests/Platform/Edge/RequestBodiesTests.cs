@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json.Nodes;
 using DemoApp.Tests.Auth;
@@ -39,6 +38,7 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
     [Theory]
     [InlineData("/api/v1/operations", "application/json; charset=x-none", 415, "Send UTF-8")]
     [InlineData("/api/v1/sites/demo-clustera/cart", "application/json; charset=\"x-none\"", 415, "Send UTF-8")]
+    [InlineData("/api/v1/operations", "application/json; charset=utf-7", 415, "Send UTF-8")]
     [InlineData("/api/v1/operations", "text/plain", 415, "Send JSON")]
     [InlineData("/api/v1/operations?validateOnly=off", "application/json", 400, "It must be true or false")]
     [InlineData("/api/v1/sites/demo-clustera/cart", "text/plain", 415, "Send JSON")]
@@ -68,6 +68,34 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
 
         Assert.Equal(400, status);
         Assert.StartsWith(detail, (string?)JsonNode.Parse(text)!["detail"], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("APPLICATION/JSON;CHARSET=UTF-8")]
+    [InlineData("application/json; charset=\"utf-8\"")]
+    [InlineData("application/json ; version=1 ;\tcharset=\"UTF\\-8\"")]
+    [InlineData("application/json; charset=")]
+    [InlineData("application/json;; charset=utf-8;")]
+    [InlineData("application/json; charset=\"\"")]
+    public async Task Json_InAnySpellingOfItsContentType_IsRead(string type)
+    {
+        var plan = await PostAsync($"{Operations}/plan", type, """{"kind":"reset"}""");
+        var cart = await PostAsync(CartApi, type, """{"product":"mug"}""");
+
+        Assert.Equal((200, 200), (plan.Status, cart.Status));
+    }
+
+    [Theory]
+    [InlineData(Operations, "{kind:break,cluster:demo-clustera}", true)]
+    [InlineData(Operations, "'{kind:break,cluster:demo-clustera}'", true)]
+    [InlineData(CartApi, "{product:mug}", true)]
+    [InlineData(Operations, """{"kind":break}""", false)]
+    [InlineData(Operations, "{}", false)]
+    public async Task Json_Refused_BlamesTheShellOnlyIfItsQuotesAreGone(string path, string body, bool blamesShell)
+    {
+        var (status, text) = await PostAsync(path, "application/json", body);
+
+        Assert.Equal((400, blamesShell), (status, text.Contains("your shell", StringComparison.Ordinal)));
     }
 
     [Theory]
@@ -168,7 +196,8 @@ public sealed class RequestBodiesTests(RunningApplication program) : IClassFixtu
     {
         using var client = program.Client(presenter: true);
         using var content = new StringContent(body);
-        content.Headers.ContentType = MediaTypeHeaderValue.Parse(type);
+        content.Headers.ContentType = null;
+        content.Headers.TryAddWithoutValidation("Content-Type", type);
         using var answer = await client.SendAsync(HttpMethod.Post, path, content, ("Accept", "application/json"));
         return ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync());
     }
