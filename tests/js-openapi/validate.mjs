@@ -1,5 +1,5 @@
 // @ts-check
-// Validates a running DemoApp's responses against its OpenAPI document with ajv, which applies "nullable" as OpenAPI 3.0.3 defines it.
+// Validates a running DemoApp's responses and feed against its OpenAPI document with ajv, which applies "nullable" as OpenAPI 3.0.3 defines it.
 // OpenApiDocumentTests.cs runs it. Usage: node tests/js-openapi/validate.mjs URL
 import assert from "node:assert/strict";
 import { Ajv } from "ajv";
@@ -25,6 +25,17 @@ for (const [name, schema] of Object.entries(document.components.schemas)) {
     check(`${name}.${field}: null`, property, null);
     checked.nullableFields++;
   }
+}
+
+const stream = document.paths["/api/v1/live/stream"].get.responses[200].content["text/event-stream"].schema;
+const events = await (await fetch(new URL("/api/v1/live/stream?limit=2", process.argv[2]))).text();
+const messages = events.split("\n").filter((line) => line.startsWith("data:")).map((line) => JSON.parse(line.slice("data:".length)));
+assert.equal(messages.length, 2);
+for (const message of messages) check(`the stream's ${message.kind}`, stream, message);
+
+const request = { $ref: "#/components/schemas/OperationRequest" };
+for (const duration of [120, "2m", null]) {
+  check(`a request with the duration ${duration}`, request, { kind: "story", pause: duration, timeLimit: duration });
 }
 
 assert.deepEqual(errors, []);

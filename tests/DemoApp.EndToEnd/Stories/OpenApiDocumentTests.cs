@@ -77,7 +77,8 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
 
             if (value is null)
             {
-                violations.AddRange(schema["nullable"] is null ? [$"{place} is null"] : []);
+                var isNullable = (schema["nullable"] ?? schema["oneOf"]?[1]?["nullable"]) is not null;
+                violations.AddRange(isNullable ? [] : [$"{place} is null"]);
                 return;
             }
 

@@ -1,6 +1,8 @@
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Tests.Running;
 using Xunit;
 
@@ -29,8 +31,7 @@ public sealed class ApiContractTests(RunningApplication program) : IClassFixture
             var (name, schema) = (names[i], schemas[names[i]]!);
             missing.AddRange(
                 from property in schema["properties"]?.AsObject() ?? []
-                where $"{property.Value!["description"]}" is var text
-                    && (text == "" || text.Contains("DemoApp.Features", StringComparison.Ordinal))
+                where $"{property.Value!["description"]}" == ""
                 select $"{name}.{property.Key}");
             missing.AddRange(
                 from value in schema["enum"]?.AsArray() ?? []
@@ -39,6 +40,37 @@ public sealed class ApiContractTests(RunningApplication program) : IClassFixture
             names.AddRange([.. schema.ToJsonString().Split("#/components/schemas/")[1..].Select(rest => rest.Split('"')[0]).Except(names)]);
         }
         Assert.True(missing.Count == 0, string.Join(' ', missing));
+    }
+
+    /// <summary>Descriptions come from XML comments, where a reference turns into the name of a C# type or parameter.</summary>
+    [Fact]
+    public async Task Descriptions_OfSchemasAndFields_DoNotSpeakOfTheCode()
+    {
+        var schemas = (await GetDocumentAsync())["components"]!["schemas"]!.AsObject();
+        List<string> leaks = [];
+        foreach (var (name, schema) in schemas)
+        {
+            var fields = schema!["properties"]?.AsObject() ?? [];
+            var parameters = fields.Select(field => char.ToUpperInvariant(field.Key[0]) + field.Key[1..])
+                .Except(["Kubernetes", "Service"]).Select(parameter => $"[a-z] {parameter}");
+            var code = new Regex($@"({string.Join('|', [@"DemoApp\.\w+", "constructor", "engine", .. parameters])})\b");
+            var descriptions = fields.Select(field => field.Value).Append(schema).Select(part => $"{part!["description"]}");
+            leaks.AddRange(descriptions.Where(text => code.IsMatch(text)).Select(text => $"{name}: {text}"));
+        }
+
+        Assert.True(leaks.Count == 0, string.Join('\n', leaks));
+    }
+
+    [Theory]
+    [InlineData("OperationView")]
+    [InlineData("OperationPlan")]
+    [InlineData("OperationReport")]
+    public async Task Kind_InAResponse_ListsItsValuesInTheDescription_AndStaysOpen(string schema)
+    {
+        var kind = (await GetDocumentAsync())["components"]!["schemas"]![schema]!["properties"]!["kind"]!;
+
+        Assert.Null(kind["enum"]);
+        Assert.All(OperationKinds.All, known => Assert.Contains($"`{known}`", $"{kind["description"]}", StringComparison.Ordinal));
     }
 
     [Fact]

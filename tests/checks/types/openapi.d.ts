@@ -778,7 +778,7 @@ export interface components {
         ClusterMessage: {
             at: string;
             cluster: components["schemas"]["ClusterView"];
-            kind: string;
+            kind: "cluster";
             outage: components["schemas"]["OutageStatus"];
             sequence: number;
         };
@@ -961,6 +961,7 @@ export interface components {
             stillServing?: boolean;
         };
         FederationProduct: "Calico" | "MultiClusterServices" | "Linkerd" | "Cilium";
+        FeedMessage: components["schemas"]["SnapshotMessage"] | components["schemas"]["ClusterMessage"] | components["schemas"]["OperationMessage"] | components["schemas"]["StopMessage"] | components["schemas"]["HeartbeatMessage"];
         Finding: {
             by?: string | null;
             cause?: string | null;
@@ -1030,7 +1031,7 @@ export interface components {
         HeartbeatMessage: {
             at: string;
             clusters: components["schemas"]["ClusterPulse"][];
-            kind: string;
+            kind: "heartbeat";
             notice?: string | null;
             refreshSeconds: number;
             sequence: number;
@@ -1137,7 +1138,7 @@ export interface components {
         };
         OperationMessage: {
             at: string;
-            kind: string;
+            kind: "operation";
             operation: components["schemas"]["OperationView"];
             outage: components["schemas"]["OutageStatus"];
             sequence: number;
@@ -1175,13 +1176,13 @@ export interface components {
             kind: "break" | "repair" | "federate" | "unfederate" | "route" | "killPods" | "scale" | "reset" | "story" | "fault" | "endFault" | "lesson" | "drill";
             lesson?: string | null;
             nodes?: number | null;
-            pause?: string | null;
+            pause?: string | (number | null);
             pods?: number | null;
             rehearsal?: boolean | null;
             repeat?: boolean | null;
             service?: string | null;
             then?: string | null;
-            timeLimit?: string | null;
+            timeLimit?: string | (number | null);
         };
         OperationStatus: "running" | "playing" | "paused" | "succeeded" | "failed" | "cancelled";
         OperationStepView: {
@@ -1547,7 +1548,7 @@ export interface components {
             clusters: components["schemas"]["ClusterView"][];
             epoch: string;
             hiddenMode?: boolean;
-            kind: string;
+            kind: "snapshot";
             mode: string;
             operations: components["schemas"]["OperationView"][];
             outage: components["schemas"]["OutageStatus"];
@@ -1579,7 +1580,7 @@ export interface components {
         StepStatus: "pending" | "running" | "succeeded" | "failed" | "skipped";
         StopMessage: {
             at: string;
-            kind: string;
+            kind: "stop";
             sequence: number;
             stop?: (components["schemas"]["OperationStop"] | (never | null)) | null;
         };
@@ -2576,7 +2577,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "text/event-stream": string;
+                    "text/event-stream": components["schemas"]["FeedMessage"];
                 };
             };
             400: {

@@ -32,7 +32,7 @@ internal sealed record SiteOutcomes(string Site, OutcomeCounts Outcomes);
 /// <param name="NotHere">Missing at the last look, and not counted as lost. Looked for in the database of their own site where that was
 /// asked.</param>
 /// <param name="Late">Were missing at a look and came, wherever that was seen most.</param>
-/// <param name="Lost">Missing in the database of their own site for longer than <see cref="AudienceOptions.LostAfter"/>.</param>
+/// <param name="Lost">Missing in the database of their own site for longer than the setting <c>Audience:LostAfter</c>.</param>
 internal readonly record struct WriteCounts(long Acknowledged, long NotHere, long Late, long Lost)
 {
     /// <summary>The acknowledged writes that are neither missing nor lost.</summary>

@@ -31,7 +31,7 @@ internal sealed record FindingRound(string Id, ImmutableArray<Cause> Causes)
 /// <param name="Team">The team's name.</param>
 /// <param name="At">When the finding was received.</param>
 /// <param name="Cluster">The cluster that it names.</param>
-/// <param name="Kind">One of <see cref="Causes"/>; null if the team named none.</param>
+/// <param name="Kind">One of the <c>causes</c> that the feed's snapshot lists. Null if the team named none.</param>
 /// <param name="Text">The cause in the team's words.</param>
 /// <param name="Verdict">right, wrong, incomplete or unverified.</param>
 internal sealed record TeamFinding(string Team, DateTimeOffset At, string Cluster, string? Kind, string Text, string Verdict);

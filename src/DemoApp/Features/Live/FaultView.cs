@@ -104,7 +104,8 @@ internal sealed record FaultView(
 [JsonConverter(typeof(EnumNameConverter<FaultPhase>))]
 internal enum FaultPhase
 {
-    /// <summary>It is in effect. This is the default, because earlier releases recorded no other phase.</summary>
+    /// <summary>It is in effect.</summary>
+    /// <remarks>This is the default, because earlier releases recorded no other phase.</remarks>
     [JsonStringEnumMemberName("injected")] Injected,
 
     /// <summary>Chaos Mesh has not injected it yet.</summary>

@@ -7,19 +7,43 @@ namespace DemoApp.Features.Live;
 /// <summary>Adds to the OpenAPI document what the types of the feed do not say.</summary>
 internal sealed class LiveDocumentFilter : IDocumentFilter
 {
+    private const string FeedMessage = "FeedMessage";
+
+    private static readonly (string Kind, Type Type)[] Messages =
+    [
+        ("snapshot", typeof(SnapshotMessage)), ("cluster", typeof(ClusterMessage)), ("operation", typeof(OperationMessage)),
+        ("stop", typeof(StopMessage)), ("heartbeat", typeof(HeartbeatMessage)),
+    ];
+
     public void Apply(OpenApiDocument swaggerDoc, DocumentFilterContext context)
     {
-        // No call returns these types, but the stream and the hub send them.
-        foreach (var message in (Type[])[typeof(ClusterMessage), typeof(OperationMessage), typeof(StopMessage), typeof(HeartbeatMessage)])
-        {
-            context.SchemaGenerator.GenerateSchema(message, context.SchemaRepository);
-        }
+        var stream = swaggerDoc.Paths["/api/v1/live/stream"].Operations![HttpMethod.Get];
+        var events = (OpenApiMediaType)stream.Responses!["200"].Content!["text/event-stream"];
+        events.Schema = context.SchemaRepository.AddDefinition(FeedMessage, DescribeMessages(context));
+
+        // Swagger UI shows a response only once it has ended, so "Try it out" needs a limit.
+        stream.Parameters!.OfType<OpenApiParameter>().Single(parameter => parameter.Name == "limit").Example = 3;
 
         // HiddenStory omits this field for callers from whom the cause is hidden.
         swaggerDoc.Components!.Schemas![nameof(RecSnapshot)].Required!.Remove("clusterRecovery");
+    }
 
-        // Swagger UI shows a response only once it has ended, so "Try it out" needs a limit.
-        var stream = swaggerDoc.Paths["/api/v1/live/stream"].Operations![HttpMethod.Get];
-        stream.Parameters!.OfType<OpenApiParameter>().Single(parameter => parameter.Name == "limit").Example = 3;
+    private static OpenApiSchema DescribeMessages(DocumentFilterContext context)
+    {
+        Dictionary<string, OpenApiSchemaReference> byKind = [];
+        foreach (var (kind, type) in Messages)
+        {
+            byKind[kind] = (OpenApiSchemaReference)context.SchemaGenerator.GenerateSchema(type, context.SchemaRepository);
+            // Validators ignore the discriminator, and every message would also fit StopMessage. An enum would prevent that too, but it
+            // would change the type of kind in generated C# clients.
+            ((OpenApiSchema)context.SchemaRepository.Schemas[type.Name].Properties!["kind"]).Pattern = $"^{kind}$";
+        }
+
+        return new()
+        {
+            Description = "A message of the live feed, which is the data of one server-sent event.",
+            OneOf = [.. byKind.Values],
+            Discriminator = new() { PropertyName = "kind", Mapping = byKind },
+        };
     }
 }

@@ -55,7 +55,8 @@ internal static class LiveEndpoints
         hub.Add(ReplicaNegotiation.Accept);
         var api = app.MapGroup("/api/v1").WithTags("Live");
         api.MapGet("/live", Snapshot).Produces<SnapshotMessage>().WithSummary("Returns the live feed's current snapshot.");
-        var stream = api.MapGet("/live/stream", StreamAsync).Produces<string>(200, "text/event-stream").ProducesProblem(400)
+        // LiveDocumentFilter adds the other messages to the schema of the stream.
+        var stream = api.MapGet("/live/stream", StreamAsync).Produces<SnapshotMessage>(200, "text/event-stream").ProducesProblem(400)
             .WithSummary("Streams the live feed as server-sent events: a snapshot, then changes. Resume with Last-Event-ID or ?after=.")
             .WithDescription("The stream ends after ?limit= messages, and otherwise never.");
         ((IEndpointConventionBuilder)stream).Add(FeedConnectionLimiter.Apply);

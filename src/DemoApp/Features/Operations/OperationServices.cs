@@ -10,6 +10,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.OpenApi;
+using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace DemoApp.Features.Operations;
 
@@ -21,9 +22,10 @@ internal static class OperationServices
         services.ConfigureSwaggerGen(options =>
         {
             options.MapType<OperationKind>(() => new OpenApiSchema { Type = JsonSchemaType.String });
-            options.SchemaFilter<OperationSchemaFilter>();
             options.OperationFilter<OperationExamplesFilter>();
         });
+        // This filter must run after the one that copies the XML comments.
+        services.PostConfigure<SwaggerGenOptions>(options => options.SchemaFilter<OperationSchemaFilter>());
         services.AddSingleton<OperationLog>();
         services.AddSingleton<FindUnhealedBreak>(s => cluster => OperationKinds.All
             .Max(kind => kind.FindUnhealedBreak(s.GetRequiredService<OperationLog>().Current, cluster)));

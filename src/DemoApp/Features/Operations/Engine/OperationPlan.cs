@@ -12,7 +12,7 @@ namespace DemoApp.Features.Operations.Engine;
 /// <param name="Steps">The steps that it would take.</param>
 /// <param name="Confirm">The name to confirm with, if only that is missing.</param>
 /// <param name="Risk">Why the confirmation is needed.</param>
-/// <param name="Warnings">Those lines of <paramref name="WillHappen"/> that are warnings.</param>
+/// <param name="Warnings">The lines of <c>willHappen</c> that are warnings.</param>
 /// <param name="Writes">Everything that the operation may write to the API servers, besides its own records and Events.</param>
 /// <param name="UnknownRights">Why rights could not be checked. The operation may start, and a cluster may then refuse it.</param>
 internal sealed record OperationPlan(

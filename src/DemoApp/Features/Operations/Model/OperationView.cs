@@ -163,7 +163,8 @@ internal sealed record OperationStepView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Id { get; init; }
 
-    /// <summary>Whether it writes or waits. An old record lacks it only until it has been read.</summary>
+    /// <summary>Whether it writes or waits.</summary>
+    /// <remarks>An old record lacks it only until it has been read.</remarks>
     public StepRole? Role { get; init; }
 
     /// <summary>What the step found out as data, such as a fault's effect.</summary>

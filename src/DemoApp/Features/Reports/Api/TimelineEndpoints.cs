@@ -114,7 +114,7 @@ internal sealed record TimelineAnswer(DateTimeOffset At, SecondColumns Seconds, 
     /// <summary>The clusters before the first event, as in a report. Null in an answer that continues an earlier one.</summary>
     public ImmutableArray<ClusterStart>? Start { get; init; }
 
-    /// <summary>When <see cref="Start"/> held. The seconds can begin earlier, because only they outlast a restart.</summary>
+    /// <summary>The time that <c>start</c> describes. The seconds can begin earlier, because only they outlast a restart.</summary>
     public DateTimeOffset? StartAt { get; init; }
 }
 

@@ -5,7 +5,7 @@ using DemoApp.Redis;
 
 namespace DemoApp.Features.Reports.Model;
 
-/// <summary>Seconds as charts want them and as they take little room: a column a figure, aligned with <paramref name="At"/>.</summary>
+/// <summary>The recorded seconds, with one array for each figure. All arrays are aligned with <c>at</c>.</summary>
 /// <param name="Step">
 /// Every so many seconds one is given; more than 1 only where a record was cut. Requests of those left out are added up.
 /// </param>

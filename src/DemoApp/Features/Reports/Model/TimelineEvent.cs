@@ -56,7 +56,7 @@ internal enum EventKind
 /// <param name="At">When it was observed.</param>
 /// <param name="Cluster">Null when it is about no single one.</param>
 /// <param name="Text">For people, without time and cluster.</param>
-/// <param name="Value">What the cluster's <paramref name="Kind"/> is from now on, for a replay; null where nothing is replaced.</param>
+/// <param name="Value">The new value of what <c>kind</c> names in the cluster, for a replay. Null if no value has changed.</param>
 /// <param name="State">The state it means, for shape and colour; null for a quiet line.</param>
 /// <param name="By">Who asked for it; null: observed.</param>
 internal sealed record TimelineEvent(
