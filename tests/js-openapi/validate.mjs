@@ -1,6 +1,6 @@
 // @ts-check
-// Validates a running DemoApp's responses and feed against its OpenAPI document with ajv, which applies "nullable" as OpenAPI 3.0.3 defines it.
-// OpenApiDocumentTests.cs runs it. Usage: node tests/js-openapi/validate.mjs URL
+// Validates a running DemoApp's responses and feed against its OpenAPI document with ajv, which applies "nullable" as OpenAPI 3.0.3
+// defines it. OpenApiDocumentTests.cs runs it. Usage: node tests/js-openapi/validate.mjs URL
 import assert from "node:assert/strict";
 import { Ajv } from "ajv";
 
