@@ -961,7 +961,6 @@ export interface components {
             stillServing?: boolean;
         };
         FederationProduct: "Calico" | "MultiClusterServices" | "Linkerd" | "Cilium";
-        FeedMessage: components["schemas"]["SnapshotMessage"] | components["schemas"]["ClusterMessage"] | components["schemas"]["OperationMessage"] | components["schemas"]["StopMessage"] | components["schemas"]["HeartbeatMessage"];
         Finding: {
             by?: string | null;
             cause?: string | null;
@@ -2577,7 +2576,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "text/event-stream": components["schemas"]["FeedMessage"];
+                    "text/event-stream": components["schemas"]["SnapshotMessage"] | components["schemas"]["ClusterMessage"] | components["schemas"]["OperationMessage"] | components["schemas"]["StopMessage"] | components["schemas"]["HeartbeatMessage"];
                 };
             };
             400: {

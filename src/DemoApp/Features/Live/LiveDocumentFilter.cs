@@ -7,8 +7,6 @@ namespace DemoApp.Features.Live;
 /// <summary>Adds to the OpenAPI document what the types of the feed do not say.</summary>
 internal sealed class LiveDocumentFilter : IDocumentFilter
 {
-    private const string FeedMessage = "FeedMessage";
-
     private static readonly (string Kind, Type Type)[] Messages =
     [
         ("snapshot", typeof(SnapshotMessage)), ("cluster", typeof(ClusterMessage)), ("operation", typeof(OperationMessage)),
@@ -19,7 +17,8 @@ internal sealed class LiveDocumentFilter : IDocumentFilter
     {
         var stream = swaggerDoc.Paths["/api/v1/live/stream"].Operations![HttpMethod.Get];
         var events = (OpenApiMediaType)stream.Responses!["200"].Content!["text/event-stream"];
-        events.Schema = context.SchemaRepository.AddDefinition(FeedMessage, DescribeMessages(context));
+        // This schema has no name, because NSwag would give that name to its class SnapshotMessage.
+        events.Schema = DescribeMessages(context);
 
         // Swagger UI shows a response only once it has ended, so "Try it out" needs a limit.
         stream.Parameters!.OfType<OpenApiParameter>().Single(parameter => parameter.Name == "limit").Example = 3;
