@@ -9,6 +9,7 @@
 #   ./test.sh Operations      all tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
 #   ./test.sh --ci Shop       one area without its long runs
+#   ./test.sh --scenes accept rewrites the screens' texts in tests/scenes; with "record", it first records their scenes again
 # test-output/ keeps the logs of the programs under test, and each result with its time as trx.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -295,6 +296,23 @@ all() {
   finish
 }
 
+scenes() { # "accept" or "record" -> rewrites tests/scenes, and draws the contact sheets
+  case ${1:-} in
+    accept | record) ;;
+    *) echo "test.sh: write --scenes accept, or --scenes record"; exit 2 ;;
+  esac
+  build "tests/$stories" || { fail "the build failed"; finish; }
+  if [ "$1" = record ]; then
+    conda_tools
+    SCENES=record run "$stories-walk" -class '*.ScreenWalk'
+    report "$stories-walk"
+    [ "$failed" = 0 ] || finish
+  fi
+  tier=Ci SCENES=accept SCREENSHOTS=1 run "$stories" -class '*.Scenes.ScreenTests'
+  report "$stories"
+  finish
+}
+
 coverage() { # Coverlet's collector needs "dotnet test"
   local project=DemoApp.Tests setting=DataCollectionRunSettings.DataCollectors.DataCollector.Configuration
   build "tests/$project" || { fail "the build failed"; finish; }
@@ -317,5 +335,6 @@ case "${1:-}" in
   --all) all ;;
   --windows) need wine wine; for project in "${units[@]}"; do windows "$project"; done; finish ;;
   --coverage) coverage ;;
+  --scenes) scenes "${@:2}" ;;
   *) area "$1" ;;
 esac

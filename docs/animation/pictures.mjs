@@ -55,6 +55,11 @@ await withConsole({ viewport: { width: 1440, height: 900 } }, async (page, lab) 
   await capturePage(phone, "2-break-attendee");
   await page.getByText("to start Fail over").waitFor();
   await captureStage(stage, "3-watch-stage", ["dark", "contrast", "light"]);
+  const narrow = await open("/admin", 683, 640);
+  await narrow.getByText("to start Fail over").waitFor();
+  await sleep(SETTLE_MS);
+  await capturePage(narrow, "3-watch-narrow");
+  await narrow.close();
   await forward("Fail over", "to start Repair");
   await captureStage(stage, "4-federate-stage");
   await capturePage(phone, "4-federate-attendee");

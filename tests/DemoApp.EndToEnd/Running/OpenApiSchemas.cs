@@ -25,7 +25,8 @@ internal sealed class OpenApiSchemas(JsonNode document)
         }
         if (value is null)
         {
-            return schema["nullable"] is null ? [$"{place} is null"] : [];
+            var isNullable = (schema["nullable"] ?? schema["oneOf"]?[1]?["nullable"]) is not null;
+            return isNullable ? [] : [$"{place} is null"];
         }
         if ((schema["allOf"]?[0] ?? schema["oneOf"]?[0] ?? schema)["$ref"] is { } reference)
         {

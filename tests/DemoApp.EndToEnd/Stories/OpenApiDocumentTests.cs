@@ -54,58 +54,18 @@ public sealed class OpenApiDocumentTests(RecordedStory story) : RecordedStoryTes
     public async Task Responses_AfterAStory_HaveWhatIsRequired_NoUndocumentedField_AndNullOnlyWhereItIsAllowed()
     {
         var document = await GetAsync(Document);
-        var violations = new List<string>();
-        foreach (var (path, calls) in document["paths"]!.AsObject())
+        var (schemas, violations) = (new OpenApiSchemas(document), new List<string>());
+        // The calls with an id return the same schemas as the lists.
+        foreach (var (path, _) in document["paths"]!.AsObject().Where(path => !path.Key.Contains("{id}", StringComparison.Ordinal)))
         {
-            // The calls with an id return the same schemas as the lists.
-            if (calls!["get"]?["responses"]?["200"]?["content"]?["application/json"]?["schema"] is { } schema
-                && !path.Contains("{id}", StringComparison.Ordinal))
+            if (schemas.FindResponseSchema("GET", path, 200) is { } schema)
             {
-                Check(await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal)), schema, path);
+                var response = await GetAsync(path.Replace("{cluster}", "demo-clustera", StringComparison.Ordinal));
+                violations.AddRange(schemas.FindViolations(response, schema, path));
             }
         }
 
         Assert.Empty(violations.Distinct());
-
-        void Check(JsonNode? value, JsonNode schema, string place)
-        {
-            if (schema is JsonObject { Count: 0 })
-            {
-                // An empty schema allows any value.
-                return;
-            }
-
-            if (value is null)
-            {
-                var isNullable = (schema["nullable"] ?? schema["oneOf"]?[1]?["nullable"]) is not null;
-                violations.AddRange(isNullable ? [] : [$"{place} is null"]);
-                return;
-            }
-
-            if ((schema["allOf"]?[0] ?? schema["oneOf"]?[0] ?? schema)["$ref"] is { } reference)
-            {
-                schema = document["components"]!["schemas"]![$"{reference}".Split('/')[^1]]!;
-            }
-
-            foreach (var item in value as JsonArray ?? [])
-            {
-                Check(item, schema["items"]!, $"{place}[]");
-            }
-
-            var required = schema["required"]?.AsArray().GetValues<string>() ?? [];
-            violations.AddRange(required.Where(name => !value.AsObject().ContainsKey(name)).Select(name => $"{place}.{name} is missing"));
-            foreach (var (name, field) in value as JsonObject ?? [])
-            {
-                if ((schema["properties"]?[name] ?? schema["additionalProperties"]) is JsonObject described)
-                {
-                    Check(field, described, $"{place}.{name}");
-                }
-                else
-                {
-                    violations.Add($"{place}.{name} is not in the document");
-                }
-            }
-        }
     }
 
     [Fact]
