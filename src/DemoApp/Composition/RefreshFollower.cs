@@ -75,9 +75,9 @@ internal sealed partial class RefreshFollower(
         };
         try
         {
-            var isSaved = await records.PatchAsync(Name, data, ct) || await records.CreateAsync(Name, "refresh", data, ct);
+            await records.PutAsync(Name, "refresh", [.. data], ct);
             isFailing = false;
-            return isSaved;
+            return true;
         }
         catch (ApiAnswerException e)
         {

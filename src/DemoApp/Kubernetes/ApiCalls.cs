@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using k8s;
 using k8s.Autorest;
 using k8s.Models;
+using Polly;
+using Polly.Timeout;
 
 namespace DemoApp.Kubernetes;
 
@@ -10,13 +11,19 @@ namespace DemoApp.Kubernetes;
 /// Makes single calls to the API server of one cluster. Each has a timeout, and within it is retried after a transient error, so every call
 /// must be idempotent. A failure becomes a sentence that names the cluster.
 /// </summary>
-internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeProvider time)
+internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeSpan timeout, TimeProvider time)
 {
-    public static readonly TimeSpan Usual = TimeSpan.FromSeconds(10);
-
-    private const int MaxAttempts = 3;
-
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    // The timeout is outside of the retry, so all attempts together have this much time.
+    private readonly ResiliencePipeline pipeline = new ResiliencePipelineBuilder { TimeProvider = time }
+        .AddTimeout(timeout)
+        .AddRetry(new()
+        {
+            MaxRetryAttempts = 2,
+            Delay = TimeSpan.FromMilliseconds(100),
+            BackoffType = DelayBackoffType.Linear,
+            ShouldHandle = args => ValueTask.FromResult(IsTransient(args.Outcome.Exception)),
+        })
+        .Build();
 
     public ClusterConfig Config => config;
 
@@ -24,44 +31,32 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
 
     public TimeProvider Time => time;
 
+    public ApiCalls WithTimeout(TimeSpan other) => new(config, client, other, time);
+
     /// <param name="what">Names what is asked, for the sentence.</param>
-    /// <exception cref="ApiAnswerException">It was refused, or nobody answered within the limit.</exception>
-    public async Task<T> AskAsync<T>(string what, Func<CancellationToken, Task<T>> ask, CancellationToken ct, TimeSpan? limit = null)
+    /// <exception cref="ApiAnswerException">It was refused, or nobody answered within the timeout.</exception>
+    public async Task AskAsync(string what, Func<CancellationToken, Task> ask, CancellationToken ct)
     {
-        using var timeout = new CancellationTokenSource(limit ?? Usual, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
         {
-            for (var attempt = 1; ; attempt++)
-            {
-                try
-                {
-                    return await ask(either.Token);
-                }
-                catch (Exception e) when (attempt < MaxAttempts && IsTransient(e))
-                {
-                    await Task.Delay(attempt * RetryDelay, time, either.Token);
-                }
-            }
+            await pipeline.ExecuteAsync(async token => await ask(token), ct);
         }
-        catch (HttpOperationException e)
+        catch (Exception e) when (Translate(what, e, ct) is { } translated)
         {
-            throw new ApiAnswerException($"{config.Name} refused {what}: {ApiReader.MessageOf(e.Response.Content)}", e)
-            {
-                Forbidden = e.Response.StatusCode == HttpStatusCode.Forbidden,
-            };
+            throw translated;
         }
-        catch (Exception e) when (!ct.IsCancellationRequested && e is HttpRequestException or IOException or OperationCanceledException)
+    }
+
+    /// <inheritdoc cref="AskAsync"/>
+    public async Task<T> AskAsync<T>(string what, Func<CancellationToken, Task<T>> ask, CancellationToken ct)
+    {
+        try
         {
-            var reason = e is OperationCanceledException ? $"timed out after {(limit ?? Usual).TotalSeconds:0} s" : e.Message;
-            throw new ApiAnswerException($"{config.Name}'s API server is unreachable: {reason}", e)
-            {
-                IsReplyLost = e is not HttpRequestException { HttpRequestError: var error } || WasSent(error),
-            };
+            return await pipeline.ExecuteAsync(async token => await ask(token), ct);
         }
-        catch (JsonException e)
+        catch (Exception e) when (Translate(what, e, ct) is { } translated)
         {
-            throw new ApiAnswerException($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({e.Message})", e);
+            throw translated;
         }
     }
 
@@ -104,8 +99,29 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeP
         }
     }
 
+    /// <returns>Null for a defect, and if the caller has cancelled.</returns>
+    private ApiAnswerException? Translate(string what, Exception error, CancellationToken ct) => error switch
+    {
+        HttpOperationException { Response: var response } =>
+            new($"{config.Name} refused {what}: {ApiReader.MessageOf(response.Content)}", error)
+            {
+                Forbidden = response.StatusCode == HttpStatusCode.Forbidden,
+            },
+        JsonException => new($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({error.Message})", error),
+        _ when ct.IsCancellationRequested => null,
+        TimeoutRejectedException or OperationCanceledException => Unreachable($"timed out after {timeout.TotalSeconds:0} s", error),
+        HttpRequestException or IOException => Unreachable(error.Message, error),
+        _ => null,
+    };
+
+    private ApiAnswerException Unreachable(string reason, Exception error) =>
+        new($"{config.Name}'s API server is unreachable: {reason}", error)
+        {
+            IsReplyLost = error is not HttpRequestException failure || WasSent(failure.HttpRequestError),
+        };
+
     /// <summary>A server that refuses connections is down for longer than the retries take.</summary>
-    private static bool IsTransient(Exception error) => error switch
+    private static bool IsTransient(Exception? error) => error switch
     {
         HttpOperationException refusal => refusal.Response.StatusCode >= HttpStatusCode.InternalServerError,
         HttpRequestException failure => WasSent(failure.HttpRequestError),

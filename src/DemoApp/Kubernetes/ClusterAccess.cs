@@ -9,7 +9,7 @@ namespace DemoApp.Kubernetes;
 /// </summary>
 internal sealed class ClusterAccess(ApiCalls calls)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private readonly ApiCalls calls = calls.WithTimeout(TimeSpan.FromSeconds(3));
 
     /// <summary>A plan is asked for again with whatever changes; rights change seldom.</summary>
     private static readonly TimeSpan Believed = TimeSpan.FromSeconds(5);
@@ -38,7 +38,7 @@ internal sealed class ClusterAccess(ApiCalls calls)
             };
             var answer = await calls.AskAsync(
                 "the access review", limit =>
-                    calls.Client.AuthorizationV1.CreateSelfSubjectAccessReviewAsync(review, cancellationToken: limit), ct, Limit);
+                    calls.Client.AuthorizationV1.CreateSelfSubjectAccessReviewAsync(review, cancellationToken: limit), ct);
             return new(need, cluster, space, answer.Status.Allowed, null);
         }
         catch (ApiAnswerException e)

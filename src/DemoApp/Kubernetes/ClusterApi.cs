@@ -8,10 +8,10 @@ internal sealed class ClusterApi : IDisposable
         Config = config;
         Client = new(config);
         Reader = new(Client, config.Namespace);
-        Calls = new(config, Client, time);
-        Commands = new(Calls);
-        Leases = new(Calls);
+        Calls = new(config, Client, TimeSpan.FromSeconds(10), time);
         Maps = new(Calls, Reader);
+        Commands = new(Calls, Maps);
+        Leases = new(Calls);
         Credentials = new(Calls, Reader);
         Access = new(Calls);
         Users = new(Calls);
@@ -29,7 +29,7 @@ internal sealed class ClusterApi : IDisposable
 
     public ClusterLeases Leases { get; }
 
-    public ClusterMaps Maps { get; }
+    public ConfigMaps Maps { get; }
 
     public RedbCredentialsReader Credentials { get; }
 

@@ -11,7 +11,7 @@ internal sealed class ClusterLeases(ApiCalls calls)
 {
     private const string OperationAnnotation = "demoapp/operation";
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+    private readonly ApiCalls calls = calls.WithTimeout(TimeSpan.FromSeconds(2));
 
     private string Namespace => calls.Config.Namespace;
 
@@ -24,7 +24,7 @@ internal sealed class ClusterLeases(ApiCalls calls)
                 calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
             return found is null ? null : ToState(found);
         },
-        CancellationToken.None, Timeout);
+        CancellationToken.None);
 
     /// <summary>Takes or renews a Lease.</summary>
     /// <param name="read">The Lease as it was read; null if there was none.</param>
@@ -54,7 +54,7 @@ internal sealed class ClusterLeases(ApiCalls calls)
             ct => ApiCalls.UncontestedAsync(() => read is null
                 ? calls.Client.CoordinationV1.CreateNamespacedLeaseAsync(lease, Namespace, cancellationToken: ct)
                 : calls.Client.CoordinationV1.ReplaceNamespacedLeaseAsync(lease, name, Namespace, cancellationToken: ct)),
-            CancellationToken.None, Timeout);
+            CancellationToken.None);
     }
 
     /// <returns>False if the Lease has changed since it was read.</returns>

@@ -11,7 +11,7 @@ namespace DemoApp.Kubernetes;
 internal sealed class ClusterUsers(ApiCalls calls)
 {
     private const int Remembered = 1_000;
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private readonly ApiCalls calls = calls.WithTimeout(TimeSpan.FromSeconds(3));
 
     /// <summary>
     /// One request asks several times, and a script many requests one after the other; a token that is taken back ends soon.
@@ -43,7 +43,7 @@ internal sealed class ClusterUsers(ApiCalls calls)
                 },
             };
             var said = await calls.AskAsync("the access review", limit => calls.Client.AuthorizationV1
-                .CreateNamespacedLocalSubjectAccessReviewAsync(review, calls.Config.Namespace, cancellationToken: limit), ct, Limit);
+                .CreateNamespacedLocalSubjectAccessReviewAsync(review, calls.Config.Namespace, cancellationToken: limit), ct);
             return answer with { Allowed = said.Status.Allowed, Who = PlainText.Of(user.Username) };
         }
         catch (ApiAnswerException e)
@@ -62,7 +62,7 @@ internal sealed class ClusterUsers(ApiCalls calls)
         known.TryRemove(token, out _);
         var review = new V1TokenReview { Spec = new() { Token = token.Text, Audiences = token.Audience is { } one ? [one] : null } };
         var said = (await calls.AskAsync("the token review", limit =>
-            calls.Client.AuthenticationV1.CreateTokenReviewAsync(review, cancellationToken: limit), ct, Limit)).Status;
+            calls.Client.AuthenticationV1.CreateTokenReviewAsync(review, cancellationToken: limit), ct)).Status;
         // A server that knows nothing of audiences names none, and has not looked at them.
         if (said is not { Authenticated: true, User: { Username.Length: > 0 } user }
             || (token.Audience is { } meant && said.Audiences?.Contains(meant) != true))

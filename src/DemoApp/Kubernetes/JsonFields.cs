@@ -10,7 +10,7 @@ internal static class JsonFields
         Find(json, path) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
     /// <returns>Null if the field is missing.</returns>
-    public static JsonElement? Find(JsonElement json, params ReadOnlySpan<string> path)
+    private static JsonElement? Find(JsonElement json, params ReadOnlySpan<string> path)
     {
         foreach (var name in path)
         {

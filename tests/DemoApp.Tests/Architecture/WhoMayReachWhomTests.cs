@@ -114,8 +114,11 @@ public sealed class WhoMayReachWhomTests
     [InlineData("Live")]
     [InlineData("Reports")]
     [InlineData("Auth")]
-    public void Part_ThatOnlyShows_CommandsNothing(string part) =>
-        Holds(NamespaceOf(part), [typeof(OperationEngine).FullName!, typeof(ClusterCommands).FullName!]);
+    public void Part_ThatOnlyShows_CommandsNothing(string part)
+    {
+        Type[] commands = [typeof(OperationEngine), typeof(ClusterCommands), typeof(RecCommands), typeof(PodCommands)];
+        Holds(NamespaceOf(part), [.. commands.Select(type => type.FullName!)]);
+    }
 
     [Fact]
     public void Application_NamesTheLabOnlyInComposition()

@@ -28,6 +28,8 @@ internal sealed class WatchedCluster : IAsyncDisposable, ILogger<ClusterWatcher>
 
     public k8s.Kubernetes Client { get; private set; } = null!;
 
+    public ClusterConfig Config => apis.Home.Config;
+
     public ClusterWatchers Watchers { get; private set; } = null!;
 
     public ConcurrentQueue<ClusterSnapshot> Changes { get; } = new();

@@ -131,10 +131,10 @@ internal static partial class ClusterDiscovery
     private static async Task<(ImmutableArray<FoundRec>, ImmutableArray<FoundDatabase>)> ListAsync(
         ClusterConfig config, CancellationToken ct)
     {
-        using var client = new ClusterClient(config);
+        using var api = new ClusterApi(config, TimeProvider.System);
         // A sign-in may take longer than a call's timeout.
-        await client.Current.WaitForTokenAsync(ct);
-        var resources = new RedisResources(new(config, client, TimeProvider.System));
+        await api.Client.Current.WaitForTokenAsync(ct);
+        var resources = new RedisResources(api.Calls);
         return (await resources.ListRecsAsync(ct), await resources.ListDatabasesAsync(ct));
     }
 

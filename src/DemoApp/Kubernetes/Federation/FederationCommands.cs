@@ -32,12 +32,16 @@ internal sealed class FederationCommands(ApiCalls calls)
     /// <summary>Labels the database's Service for a federation product, and signs the label. It never overwrites another value.</summary>
     public Task<bool> LabelAsync(string label, string value, CancellationToken ct) => calls.AskAsync(
         $"the label of {config.Service}",
-        async limit => ValueOf((await ReadDatabaseServiceAsync(limit)).Metadata.Labels, label) switch
+        async limit =>
         {
-            null => await PatchLabelAsync(label, value, limit),
-            var present when present == value => false,
-            var present => throw new ApiAnswerException(
-                $"the Service {config.Service} in {config.Name} already has the label {label}={present}, which DemoApp does not overwrite"),
+            if (ValueOf((await ReadDatabaseServiceAsync(limit)).Metadata.Labels, label) is { } present)
+            {
+                return present == value ? false : throw new ApiAnswerException(
+                    $"the Service {config.Service} in {config.Name} already has the label {label}={present}, "
+                    + "which DemoApp does not overwrite");
+            }
+            await PatchLabelAsync(label, value, limit);
+            return true;
         },
         ct);
 
@@ -60,7 +64,15 @@ internal sealed class FederationCommands(ApiCalls calls)
             var isOwn = ValueOf(metadata.Annotations, Signature) == label
                 || (isPartOfManifest && await FindAsync(ClusterConfig.Federated, limit) is { } federated && IsOwn(federated)
                     && ValueOf(federated.Metadata.Annotations, FoundLabel) != label);
-            return isOwn && present == value && (dryRun || await PatchLabelAsync(label, null, limit)) ? Removal.Done : Removal.NotOurs;
+            if (!isOwn || present != value)
+            {
+                return Removal.NotOurs;
+            }
+            if (!dryRun)
+            {
+                await PatchLabelAsync(label, null, limit);
+            }
+            return Removal.Done;
         },
         ct);
 
@@ -200,7 +212,7 @@ internal sealed class FederationCommands(ApiCalls calls)
         ApiCalls.FindAsync(Core.ReadNamespacedServiceAsync(name, config.Namespace, cancellationToken: ct));
 
     /// <param name="value">Null removes the label and its signature.</param>
-    private async Task<bool> PatchLabelAsync(string label, string? value, CancellationToken ct)
+    private async Task PatchLabelAsync(string label, string? value, CancellationToken ct)
     {
         var metadata = new
         {
@@ -208,6 +220,5 @@ internal sealed class FederationCommands(ApiCalls calls)
             annotations = new Dictionary<string, string?> { [Signature] = value is null ? null : label },
         };
         await Core.PatchNamespacedServiceAsync(ApiCalls.Merge(new { metadata }), config.Service, config.Namespace, cancellationToken: ct);
-        return true;
     }
 }

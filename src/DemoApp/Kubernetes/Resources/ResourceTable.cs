@@ -35,7 +35,7 @@ internal sealed record ResourceTable<T>(ImmutableArray<Column> Columns, Immutabl
     /// <summary>Compares names and resource versions. The cells may differ all the same, because they contain ages.</summary>
     public bool HasSameObjects(ResourceTable<T> other) => IsServed == other.IsServed && Versions().SequenceEqual(other.Versions());
 
-    private IEnumerable<(string, string)> Versions() => Rows.Values.Select(row => (row.Name, row.Version));
+    public IEnumerable<(string Name, string Version)> Versions() => Rows.Values.Select(row => (row.Name, row.Version));
 }
 
 /// <param name="Error">Why the object could not be read. In that case the cells are complete, but the object has only its name.</param>

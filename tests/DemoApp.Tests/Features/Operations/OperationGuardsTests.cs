@@ -59,7 +59,7 @@ public sealed class OperationGuardsTests(RunningApplication program) : IClassFix
         var ct = TestContext.Current.CancellationToken;
         var (records, operations) = (program.Services.GetRequiredService<ClusterRecords>(), program.Services.GetRequiredService<OperationLog>());
 
-        await records.CreateAsync("demoapp-stop", "stop", new Dictionary<string, string>(), ct);
+        await records.CreateAsync("demoapp-stop", "stop", [], ct);
         await Until.SeenAsync("the stop", () => Task.FromResult(operations.Stop), stop => stop is not null);
         await records.DeleteAsync("demoapp-stop", ct);
 

@@ -43,7 +43,7 @@ public sealed class StrategyLabTests(RunningApplication program) : IClassFixture
         var (lab, ct) = (own.Services.GetRequiredService<StrategyLab>(), TestContext.Current.CancellationToken);
         await Until.TrueAsync("healthy clusters", () => own.Services.GetRequiredService<RunBook>().IsVerified);
 
-        await own.Services.GetRequiredService<ClusterApis>()["demo-clusterb"].Commands.RecoverAsync(ct);
+        await own.Services.GetRequiredService<ClusterApis>()["demo-clusterb"].Commands.Rec.RecoverAsync(ct);
 
         await Until.SeenAsync("a default client that waits longer", () => lab.View.Waits, waits =>
             waits is { Site: "demo-clusterb", Failover.Served: > 0, Shop.Served: 0 } && waits.Defaults.P50Ms > waits.Shop.P50Ms);

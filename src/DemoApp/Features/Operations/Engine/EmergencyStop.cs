@@ -110,7 +110,8 @@ internal sealed partial class EmergencyStop(
             {
                 var kept = stop with { Kept = true };
                 var data = ImmutableDictionary<string, string>.Empty.Add(Key, JsonSerializer.Serialize(kept));
-                if (await records.PutAsync(Name, Key, data, ct) && log.Stop == stop)
+                await records.PutAsync(Name, Key, data, ct);
+                if (log.Stop == stop)
                 {
                     log.Say(kept);
                 }

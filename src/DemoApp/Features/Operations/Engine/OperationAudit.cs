@@ -51,7 +51,7 @@ internal sealed partial class OperationAudit(
         try
         {
             await Task.Yield();
-            await apis[cluster].Commands.TellAsync(reason, message, CancellationToken.None);
+            await apis[cluster].Commands.Events.WriteAsync(reason, message, CancellationToken.None);
         }
         catch (Exception e) when (e is ApiAnswerException or ObjectDisposedException)
         {

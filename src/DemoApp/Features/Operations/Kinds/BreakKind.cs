@@ -119,7 +119,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
                 }
 
                 // An aborted request could still arrive after the rollback has looked.
-                await context.Commands.RecoverAsync(CancellationToken.None);
+                await context.Commands.Rec.RecoverAsync(CancellationToken.None);
                 return StepProgress.Accepted;
             },
 

@@ -77,7 +77,7 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
             List<string> lines = [];
             try
             {
-                await context.Commands.RladminAsync(Pod(cluster), ["recover", "list"], lines.Add, ct);
+                await context.Commands.Pods.RladminAsync(Pod(cluster), ["recover", "list"], lines.Add, ct);
             }
             catch (ApiAnswerException)
             {
@@ -109,5 +109,5 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     }
 
     private Task RunAsync(string[] arguments, CancellationToken ct) =>
-        context.Commands.RladminAsync(Pod(cluster), arguments, _ => context.Progress("recovering the database"), ct);
+        context.Commands.Pods.RladminAsync(Pod(cluster), arguments, _ => context.Progress("recovering the database"), ct);
 }

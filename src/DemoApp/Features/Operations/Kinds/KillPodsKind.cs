@@ -127,7 +127,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         {
             Needs = AccessNeeds.DeletePods(pods),
             Facts = Killed.Of(new(pods.Length, isLost)),
-            Act = async (context, ct) => await context.Commands.DeletePodsAsync(killed, ct)
+            Act = async (context, ct) => await context.Commands.Pods.DeleteAsync(killed, ct)
                 ? StepProgress.Accepted : StepProgress.Skipped("already gone"),
         };
 

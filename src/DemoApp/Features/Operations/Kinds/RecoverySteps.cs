@@ -114,7 +114,7 @@ internal static class RecoverySteps
         {
             return StepProgress.Failed(refusal.Detail);
         }
-        await context.Commands.RecoverAsync(ct);
+        await context.Commands.Rec.RecoverAsync(ct);
         return StepProgress.Accepted;
     }
 

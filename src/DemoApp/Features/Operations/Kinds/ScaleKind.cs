@@ -108,7 +108,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
                 }
 
                 // An aborted request could still arrive after the rollback.
-                await context.Commands.ScaleAsync(nodes, CancellationToken.None);
+                await context.Commands.Rec.ScaleAsync(nodes, CancellationToken.None);
                 return StepProgress.Accepted;
             },
             Rollback = async (context, ct) =>
@@ -119,7 +119,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
                 {
                     return null;
                 }
-                await context.Commands.ScaleAsync(before, ct);
+                await context.Commands.Rec.ScaleAsync(before, ct);
                 return $"spec.nodes is back at {before ?? MinNodes}";
             },
         };

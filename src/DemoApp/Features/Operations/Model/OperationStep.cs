@@ -79,7 +79,7 @@ internal sealed record StepContext(ObservedState World, ClusterCommands Commands
         long? generation;
         try
         {
-            generation = await Commands.ReadRecGenerationAsync(ct);
+            generation = await Commands.Rec.ReadGenerationAsync(ct);
         }
         catch (ApiAnswerException e) when (e.Forbidden)
         {

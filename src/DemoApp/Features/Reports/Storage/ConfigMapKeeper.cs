@@ -18,12 +18,11 @@ internal sealed class ConfigMapKeeper(ClusterApis clusters, ReportOptions option
     private readonly SummaryCache summaries = new(logger, shared: true);
     private readonly UnreadableRecords unreadable = new(logger);
 
-    private ClusterMaps Maps => clusters.Home.Maps;
+    private ConfigMaps Maps => clusters.Home.Maps;
 
     public async Task KeepAsync(Report report, CancellationToken cancellationToken)
     {
-        var data = new Dictionary<string, string> { [Key] = ReportCut.Fit(report, Largest) };
-        await Maps.PutAsync(Prefix + report.Id, data, cancellationToken);
+        await Maps.PutAsync(new(Prefix + report.Id, [new(Key, ReportCut.Fit(report, Largest))], ("demoapp", "report")), cancellationToken);
         foreach (var old in (await IdsAsync(cancellationToken)).Skip(options.Most))
         {
             await DeleteAsync(old, cancellationToken);
@@ -35,7 +34,7 @@ internal sealed class ConfigMapKeeper(ClusterApis clusters, ReportOptions option
 
     public async Task<Report?> FindAsync(string id, CancellationToken cancellationToken)
     {
-        if (!ReportJson.IsId(id) || await Maps.FindAsync(Prefix + id, cancellationToken) is not { } map)
+        if (!ReportJson.IsId(id) || await Maps.ReadAsync(Prefix + id, cancellationToken) is not { } map)
         {
             return null;
         }
@@ -43,7 +42,7 @@ internal sealed class ConfigMapKeeper(ClusterApis clusters, ReportOptions option
         var name = $"ConfigMap {Prefix}{id}";
         try
         {
-            var text = map.GetValueOrDefault(Key) ?? throw new JsonException($"The key {Key} is missing.");
+            var text = map.Data.GetValueOrDefault(Key) ?? throw new JsonException($"The key {Key} is missing.");
             var report = ReportJson.Read(text, $"Report {id}");
             unreadable.Remove(name);
             return report;
@@ -72,6 +71,7 @@ internal sealed class ConfigMapKeeper(ClusterApis clusters, ReportOptions option
 
     /// <summary>The newest first: an id begins with its time.</summary>
     public async Task<IEnumerable<string>> IdsAsync(CancellationToken cancellationToken) =>
-        (await Maps.NamesAsync(cancellationToken)).Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+        (await Maps.ListVersionsAsync("reports", "demoapp=report", cancellationToken)).Select(map => map.Name)
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
             .Select(name => name[Prefix.Length..]).Where(ReportJson.IsId).OrderDescending(StringComparer.Ordinal);
 }

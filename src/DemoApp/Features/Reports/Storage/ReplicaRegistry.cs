@@ -47,8 +47,7 @@ internal sealed class ReplicaRegistry(
         }
 
         var next = own with { At = now, HasStopped = hasStopped, Runs = runs };
-        var data = new Dictionary<string, string> { [Key] = JsonSerializer.Serialize(next, LiveMessage.Options) };
-        await records.PutAsync(own.Name, "replica", data, ct);
+        await records.PutAsync(own.Name, "replica", [new(Key, JsonSerializer.Serialize(next, LiveMessage.Options))], ct);
         own = next;
         foreach (var gone in peers.Where(peer => now - peer.At > Retention))
         {

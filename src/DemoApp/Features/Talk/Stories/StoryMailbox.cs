@@ -63,7 +63,7 @@ internal sealed class StoryMailbox(
 
         try
         {
-            await records.PatchAsync(OperationRecord.NameOf(id), new Dictionary<string, string> { [key] = value }, ct);
+            await records.PatchAsync(OperationRecord.NameOf(id), [new(key, value)], ct);
             return view;
         }
         catch (ApiAnswerException e)

@@ -78,7 +78,7 @@ public sealed class RealClusterPlanTests
     public async Task Cluster_ThatWasBrokenBeforeTheStart_AwaitsARepair_IfItsRedbSaysSo()
     {
         await using var lab = await TestLab.StartAsync(TargetKind.Clusters);
-        await lab.Replica.Get<ObservedStates>().Commands(Scenario.A).RecoverAsync(TestContext.Current.CancellationToken);
+        await lab.Replica.Get<ObservedStates>().Commands(Scenario.A).Rec.RecoverAsync(TestContext.Current.CancellationToken);
         await lab.UntilAsync("the end of the recovery", AwaitsRepair);
 
         await lab.RestartAsync();

@@ -90,7 +90,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     {
         const string Id = "20200102-030405-a";
         var maps = program.Services.GetRequiredService<ClusterApis>().Home.Maps;
-        await maps.PutAsync($"demoapp-report-{Id}", new Dictionary<string, string> { ["report.json"] = "{}" }, Ct);
+        await maps.PutAsync(new($"demoapp-report-{Id}", [new("report.json", "{}")], ("demoapp", "report")), Ct);
         var store = Create<ConfigMapKeeper>(new ReportOptions { Most = 0 }, new Logger<ConfigMapKeeper>(log));
 
         await store.KeepAsync(Documents.Samples.Report(), Ct);

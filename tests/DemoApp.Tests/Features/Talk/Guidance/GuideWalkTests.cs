@@ -76,13 +76,13 @@ public sealed class GuideWalkTests
         TestContext.Current.TestOutputHelper!.WriteLine($"move {move} in {name}");
         await (move switch
         {
-            0 or 1 => kubectl.RecoverAsync(Ct),
+            0 or 1 => kubectl.Rec.RecoverAsync(Ct),
             2 => kubectl.SetRouteAsync(random.GetItems(["testdb", "group", "testdb-federated"], 1)[0], Ct),
             3 => lab.RestartAsync(),
             4 => PressAsync(new KillPodsRequest(name, random.Next(1, 4))),
             5 => PressAsync(new FaultRequest([name], random.GetItems(["silent", "linkCut", "slow"], 1)[0])),
             6 when world.Diagnose(name).Repair == RepairNeed.Needed && world.Running.IsEmpty =>
-                kubectl.RladminAsync($"{name}-0", ["recover", "all"], _ => { }, Ct),
+                kubectl.Pods.RladminAsync($"{name}-0", ["recover", "all"], _ => { }, Ct),
             7 => lab.Home.AppsV1.PatchNamespacedStatefulSetAsync(
                 Restart(random.Next()), Scenario.A, TestLab.Namespace, cancellationToken: Ct),
             8 or 9 or 10 when Story is { } story => lab.Replica.Get<StoryMailbox>().SendAsync(story.Id, StoryCommand.Next, Ct),

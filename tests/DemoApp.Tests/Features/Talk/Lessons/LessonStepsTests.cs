@@ -77,7 +77,7 @@ public sealed class LessonStepsTests : IAsyncDisposable
         lab = await TestLab.StartAsync();
         var id = await StartAsync(CutTheLink);
 
-        await lab.Replica.Get<ObservedStates>().Commands(B).RecoverAsync(Ct);
+        await lab.Replica.Get<ObservedStates>().Commands(B).Rec.RecoverAsync(Ct);
         var ended = await EndAsync(id);
 
         Assert.Equal((OperationStatus.Failed, false), (ended.Status, ended.Lesson!.AsAnnounced));

@@ -1,0 +1,80 @@
+using System.Net;
+using DemoApp.Kubernetes;
+using k8s;
+using k8s.Models;
+using Xunit;
+
+namespace DemoApp.Tests.Kubernetes;
+
+public sealed class ConfigMapsTests : IAsyncLifetime
+{
+    private readonly List<string> methods = [];
+    private WatchedCluster cluster = null!;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => cluster = await WatchedCluster.StartAsync();
+
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+
+    [Fact]
+    public async Task Put_BesideAConcurrentCreate_KeepsBothWrites()
+    {
+        using var api = Connect(async method =>
+        {
+            await (method == HttpMethod.Post ? CreateByHandAsync("shared") : Task.CompletedTask);
+            return null;
+        });
+
+        await api.Maps.PutAsync(new("shared", [new("ours", "2")], ("kind", "test")), Ct);
+
+        Assert.Equal(["PATCH", "POST", "PATCH"], methods);
+        var stored = Assert.Single(await api.Maps.ListAsync("tests", "kind=test", Ct));
+        Assert.Equal(["ours=2", "theirs=1"], stored.Data.Select(entry => $"{entry.Key}={entry.Value}").Order());
+    }
+
+    [Fact]
+    public async Task Route_InAConfigMapMadeByHand_NeedsOnlyThePatch_AndAddsNoLabel()
+    {
+        await CreateByHandAsync(ClusterConfig.RouteMap);
+        using var api = Connect(_ => Task.FromResult<HttpStatusCode?>(null));
+
+        await api.Commands.SetRouteAsync("group", Ct);
+
+        Assert.Equal(["PATCH"], methods);
+        var map = await cluster.Client.CoreV1.ReadNamespacedConfigMapAsync(
+            ClusterConfig.RouteMap, WatchedCluster.Namespace, cancellationToken: Ct);
+        Assert.Equal(("group", null), (map.Data[ClusterConfig.RouteKey], map.Metadata.Labels));
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.InternalServerError, 3, false)]
+    [InlineData(HttpStatusCode.Forbidden, 1, true)]
+    public async Task Call_ThatIsRefused_IsRetriedOnlyAfterATransientError(HttpStatusCode status, int attempts, bool isForbidden)
+    {
+        using var api = Connect(_ => Task.FromResult<HttpStatusCode?>(status));
+
+        var error = await Assert.ThrowsAsync<ApiAnswerException>(() => api.Commands.SetRouteAsync("group", Ct));
+
+        Assert.Equal(("a refused the route group: no", isForbidden, attempts), (error.Message, error.Forbidden, methods.Count));
+    }
+
+    private Task<V1ConfigMap> CreateByHandAsync(string name) => cluster.Client.CoreV1.CreateNamespacedConfigMapAsync(
+        new() { Metadata = new() { Name = name }, Data = new Dictionary<string, string> { ["theirs"] = "1" } },
+        WatchedCluster.Namespace, cancellationToken: Ct);
+
+    /// <param name="before">Runs before each request, and returns the status with which it is refused, or null.</param>
+    private ClusterApi Connect(Func<HttpMethod, Task<HttpStatusCode?>> before) =>
+        new(cluster.Config with { CreateHandler = () => new Handler(methods, before) }, new RecordingClock(TimeSpan.FromSeconds(1)));
+
+    private sealed class Handler(List<string> methods, Func<HttpMethod, Task<HttpStatusCode?>> before) : DelegatingHandler
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            methods.Add(request.Method.Method);
+            return await before(request.Method) is { } status
+                ? new(status) { Content = new StringContent("""{"message":"no"}""") }
+                : await base.SendAsync(request, cancellationToken);
+        }
+    }
+}
