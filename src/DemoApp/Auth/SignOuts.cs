@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Auth.Keys;
 using DemoApp.Kubernetes;
@@ -19,8 +18,8 @@ internal sealed partial class SignOuts(
     private const string Prefix = "demoapp-signed-out-";
     private const string Kind = "signed-out";
     private const string Until = "until";
-    private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
-    private readonly RetryQueue<(string Session, DateTimeOffset Until)> unwritten = new("storing a sign-out", Again, time, logger);
+    private readonly RetryQueue<(string Session, DateTimeOffset Until)> unwritten = new("storing a sign-out", time, logger);
+    private readonly RepeatedWrites writes = new();
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -41,7 +40,7 @@ internal sealed partial class SignOuts(
     }
 
     protected override Task RunAsync(CancellationToken stoppingToken) =>
-        unwritten.RunAsync(signOut => WriteAsync(signOut.Session, signOut.Until, stoppingToken), stoppingToken);
+        unwritten.RunAsync(signOut => TryWriteAsync(signOut.Session, signOut.Until, stoppingToken), stoppingToken);
 
     private static DateTimeOffset? UntilOf(ClusterRecord record) =>
         record.Name.StartsWith(Prefix, StringComparison.Ordinal)
@@ -66,26 +65,23 @@ internal sealed partial class SignOuts(
         }
     }
 
-    private async Task<bool> WriteAsync(string session, DateTimeOffset until, CancellationToken ct)
+    private async Task<AttemptResult> TryWriteAsync(string session, DateTimeOffset until, CancellationToken ct)
     {
         if (!file.SignedOut.ContainsKey(session))
         {
             file.SignOut(session, until);
         }
-        try
+        var result = await writes.TryAsync(session, () => PublishAsync(session, until, ct), why => Log.NotKept(Logger, why));
+        return file.Save() ? result : AttemptResult.Failed;
+    }
+
+    private async Task PublishAsync(string session, DateTimeOffset until, CancellationToken ct)
+    {
+        var seconds = until.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        await records.CreateAsync(Prefix + session, Kind, [new(Until, seconds)], ct);
+        foreach (var old in records.Current.Where(record => UntilOf(record) <= Time.GetUtcNow()))
         {
-            var seconds = until.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-            await records.CreateAsync(Prefix + session, Kind, ImmutableDictionary<string, string>.Empty.Add(Until, seconds), ct);
-            foreach (var old in records.Current.Where(record => UntilOf(record) <= Time.GetUtcNow()))
-            {
-                await records.DeleteAsync(old.Name, ct);
-            }
-            return file.Save();
-        }
-        catch (ApiAnswerException e)
-        {
-            Log.NotKept(Logger, e.Message);
-            return false;
+            await records.DeleteAsync(old.Name, ct);
         }
     }
 

@@ -15,10 +15,9 @@ internal sealed partial class RefreshFollower(
     ILogger<RefreshFollower> logger) : LoopService(time, logger)
 {
     private const string Name = "demoapp-refresh";
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
-    private readonly RetryQueue<string> unsaved = new("saving the refresh rate", RetryInterval, time, logger);
-    private bool isFailing;
+    private readonly RetryQueue<string> unsaved = new("saving the refresh rate", time, logger);
+    private readonly RepeatedWrites writes = new();
 
     private string Configured => options.Refresh.ToString(CultureInfo.InvariantCulture);
 
@@ -39,8 +38,8 @@ internal sealed partial class RefreshFollower(
         return base.StopAsync(cancellationToken);
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) =>
-        unsaved.RunAsync(_ => TrySaveAsync(stoppingToken), stoppingToken);
+    protected override Task RunAsync(CancellationToken stoppingToken) => unsaved.RunAsync(
+        name => writes.TryAsync(name, () => SaveAsync(stoppingToken), why => Log.NotSaved(Logger, why)), stoppingToken);
 
     private void OnChosen() => unsaved.Add(Name);
 
@@ -64,7 +63,7 @@ internal sealed partial class RefreshFollower(
         }
     }
 
-    private async Task<bool> TrySaveAsync(CancellationToken ct)
+    private Task SaveAsync(CancellationToken ct)
     {
         var (seconds, at) = rate.Choice;
         var data = new Dictionary<string, string>
@@ -73,21 +72,7 @@ internal sealed partial class RefreshFollower(
             ["at"] = at.ToString("O", CultureInfo.InvariantCulture),
             ["configured"] = Configured,
         };
-        try
-        {
-            await records.PutAsync(Name, "refresh", [.. data], ct);
-            isFailing = false;
-            return true;
-        }
-        catch (ApiAnswerException e)
-        {
-            if (!isFailing)
-            {
-                Log.NotSaved(Logger, e.Message);
-            }
-            isFailing = true;
-            return false;
-        }
+        return records.PutAsync(Name, "refresh", [.. data], ct);
     }
 
     private static partial class Log

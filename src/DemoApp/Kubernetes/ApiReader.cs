@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Kubernetes.Watches;
+using DemoApp.Platform.Background;
 
 namespace DemoApp.Kubernetes;
 
@@ -118,4 +119,7 @@ internal sealed class ApiAnswerException(string message, Exception? cause = null
 
     /// <summary>The server is busy and wants to be asked again after this; null: it says no such thing.</summary>
     public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>What the error means for a write that is repeated.</summary>
+    public AttemptResult Result => Forbidden ? AttemptResult.Forbidden : AttemptResult.Failed;
 }

@@ -17,7 +17,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
     private readonly ClusterConfig home = apis.Home.Config;
     private readonly ConfigMaps maps = new(apis.Home.Calls.WithTimeout(TimeSpan.FromSeconds(3)), apis.Home.Reader);
     private readonly TaskCompletionSource listed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly RetryQueue<string> unhandled = new("passing on the records", TimeSpan.FromSeconds(1), time, logger);
+    private readonly RetryQueue<string> unhandled = new("passing on the records", time, logger);
     private volatile ResourceTable<V1ConfigMap> watched = ResourceTable<V1ConfigMap>.Empty;
 
     /// <summary>Raised after the watch saw something. Handlers must be quick. If one throws, all are called again soon.</summary>
@@ -69,7 +69,7 @@ internal sealed class ClusterRecords(ClusterApis apis, TimeProvider time, ILogge
         var watch = new ResourceWatch<V1ConfigMap>(apis.Home, ResourceQuery.ConfigMaps.Labelled(Label), Time, Logger, OnReport);
         return Task.WhenAll(
             RunLoopAsync(home.Name, watch.RunAsync, stoppingToken),
-            unhandled.RunAsync(_ => Task.FromResult(Boundary.Notify(Changed)), stoppingToken));
+            unhandled.RunAsync(_ => Task.FromResult(Boundary.Notify(Changed) ? AttemptResult.Done : AttemptResult.NotYet), stoppingToken));
     }
 
     private void OnReport(ResourceTable<V1ConfigMap> table, WatchStatus status)

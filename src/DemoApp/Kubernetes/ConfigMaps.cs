@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using DemoApp.Kubernetes.Resources;
 using k8s;
 using k8s.Models;
@@ -102,4 +103,7 @@ internal sealed record ClusterRecord(string Name, string Version, ImmutableDicti
 {
     public static ClusterRecord From(V1ConfigMap map) =>
         new(map.Metadata.Name, map.Metadata.ResourceVersion, map.Data?.ToImmutableDictionary() ?? []);
+
+    /// <exception cref="JsonException">The key is missing, so the record is damaged.</exception>
+    public string Require(string key) => Data.GetValueOrDefault(key) ?? throw new JsonException($"The key {key} is missing.");
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DemoApp.Platform.Background;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Auth.Keys;
@@ -16,6 +17,7 @@ internal sealed partial class SessionFile
     private const int CurrentFormat = 1;
     private const int SecretBytes = 32;
     private readonly Lock gate = new();
+    private readonly RepeatedProblems problems = new();
     private readonly TimeProvider time;
     private readonly ILogger logger;
     private readonly string? path;
@@ -73,12 +75,16 @@ internal sealed partial class SessionFile
             }
             try
             {
-                AtomicFile.Write(path, JsonSerializer.Serialize(content, Json.Default.Content), secret: true);
+                AtomicFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web), secret: true);
+                problems.Clear(path);
                 return isSaved = true;
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                Log.NotWritten(logger, path, e.Message);
+                if (problems.IsNew(path))
+                {
+                    Log.NotWritten(logger, path, e.Message);
+                }
                 return false;
             }
         }
@@ -92,8 +98,8 @@ internal sealed partial class SessionFile
         }
         using var json = JsonDocument.Parse(File.ReadAllBytes(file));
         FileFormat.Check(json.RootElement, CurrentFormat, file);
-        return json.Deserialize(Json.Default.Content) is { Secret.Length: > 0 } stored
-            ? stored : throw new JsonException("it has no secret");
+        var stored = StoredJson.Web.Read<Content>(json.RootElement);
+        return stored.Secret.Length > 0 ? stored : throw new JsonException("it has no secret");
     }
 
     private sealed record Content(string Secret, ImmutableDictionary<string, DateTimeOffset> SignedOut)
@@ -101,11 +107,6 @@ internal sealed partial class SessionFile
         [JsonPropertyOrder(-1)]
         public int Format { get; } = CurrentFormat;
     }
-
-    [JsonSourceGenerationOptions(
-        JsonSerializerDefaults.Web, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
-    [JsonSerializable(typeof(Content))]
-    private sealed partial class Json : JsonSerializerContext;
 
     private static partial class Log
     {

@@ -13,10 +13,10 @@ internal sealed partial class DrillStore
     private readonly Lock gate = new();
     private readonly ILogger logger;
     private readonly ErrorBoundary boundary;
+    private readonly RepeatedProblems problems = new();
     private readonly string? path;
     private volatile Content content = new(Format, [], null);
     private Action<DrillRecord>? followers;
-    private bool isFailing;
 
     /// <param name="folder">Null on real clusters, which have no drills.</param>
     public DrillStore(string? folder, ILogger logger)
@@ -87,21 +87,22 @@ internal sealed partial class DrillStore
                 boundary.Notify(followers, drill);
             }
 
+            if (path is null)
+            {
+                return;
+            }
+
             try
             {
-                if (path is not null)
-                {
-                    AtomicFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web));
-                }
-                isFailing = false;
+                AtomicFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web));
+                problems.Clear(path);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                if (!isFailing)
+                if (problems.IsNew(path))
                 {
                     Log.NotSaved(logger, $"Cannot save the drill, so it may not survive a restart: {e.Message}");
                 }
-                isFailing = true;
             }
         }
     }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace DemoApp.Platform.Background;
@@ -9,7 +8,7 @@ namespace DemoApp.Platform.Background;
 /// </summary>
 internal sealed partial class ErrorBoundary(ILogger? logger)
 {
-    private readonly ConcurrentDictionary<(string Task, Type Type, string? Trace), long> counts = new();
+    private readonly RepeatedProblems defects = new();
 
     /// <returns>False if the work threw.</returns>
     public bool Run(string task, Action work)
@@ -59,7 +58,7 @@ internal sealed partial class ErrorBoundary(ILogger? logger)
     /// <summary>Logs an unexpected exception that the caller has caught itself.</summary>
     public void Report(string task, Exception error)
     {
-        var count = counts.AddOrUpdate((task, error.GetType(), error.StackTrace), 1, (_, before) => before + 1);
+        var count = defects.Count($"{task} {error.GetType()} {error.StackTrace}");
         if (double.IsInteger(Math.Log10(count)))
         {
             LogFailed(logger ?? NullLogger.Instance, task, count, error);

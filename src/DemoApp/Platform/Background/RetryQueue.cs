@@ -2,16 +2,20 @@ using System.Threading.Channels;
 
 namespace DemoApp.Platform.Background;
 
-/// <summary>Work that must not be dropped. An item that fails or throws is tried again after a pause, and holds up no other item.</summary>
-internal sealed class RetryQueue<T>(string name, TimeSpan retryInterval, TimeProvider time, ILogger logger)
+/// <summary>
+/// Work that must not be dropped. An item that fails or throws is tried again after its own <see cref="Backoff"/>, so it holds up no other.
+/// </summary>
+internal sealed class RetryQueue<T>(string name, TimeProvider time, ILogger logger) where T : notnull
 {
     private readonly Channel<T> queue = Channel.CreateUnbounded<T>(new() { SingleReader = true });
+    private readonly Dictionary<T, (TimeSpan Pause, ITimer Timer)> retries = [];
     private readonly ErrorBoundary boundary = new(logger);
 
+    /// <summary>The item is tried at once, also if it is waiting for a retry.</summary>
     public void Add(T item) => queue.Writer.TryWrite(item);
 
-    /// <param name="process">Returns false after an expected error, which it logs itself.</param>
-    public async Task RunAsync(Func<T, Task<bool>> process, CancellationToken ct)
+    /// <param name="process">Logs the errors that it expects. Any other counts as <see cref="AttemptResult.NotYet"/>.</param>
+    public async Task RunAsync(Func<T, Task<AttemptResult>> process, CancellationToken ct)
     {
         while (await queue.Reader.WaitToReadAsync(ct))
         {
@@ -22,22 +26,25 @@ internal sealed class RetryQueue<T>(string name, TimeSpan retryInterval, TimePro
                 items.Add(item);
             }
 
-            var hasFailed = false;
             foreach (var item in items)
             {
-                var isDone = false;
-                await boundary.RunAsync(name, async () => isDone = await process(item), ct);
-                if (!isDone)
-                {
-                    hasFailed = true;
-                    Add(item);
-                }
+                var result = AttemptResult.NotYet;
+                await boundary.RunAsync(name, async () => result = await process(item), ct);
+                Reschedule(item, result);
             }
+        }
+    }
 
-            if (hasFailed)
-            {
-                await Task.Delay(retryInterval, time, ct);
-            }
+    private void Reschedule(T item, AttemptResult result)
+    {
+        if (retries.Remove(item, out var last))
+        {
+            last.Timer.Dispose();
+        }
+        if (result != AttemptResult.Done)
+        {
+            var pause = Backoff.NextPause(result, last.Pause);
+            retries[item] = (pause, time.CreateTimer(_ => Add(item), null, pause, Timeout.InfiniteTimeSpan));
         }
     }
 }

@@ -1,26 +1,45 @@
-using System.Collections.Concurrent;
+using System.Text.Json;
+using DemoApp.Platform.Background;
 
 namespace DemoApp.Platform.Files;
 
-/// <summary>Names each unreadable record in the log once, however often it is read.</summary>
+/// <summary>Names each unreadable record in the log once, however often it is read. New damage after a correction is named again.</summary>
 internal sealed partial class UnreadableRecords(ILogger logger)
 {
     /// <summary>A reason may quote the record.</summary>
     private const int MaxReasonLength = 500;
 
-    private readonly ConcurrentDictionary<string, bool> names = new(StringComparer.Ordinal);
+    private readonly RepeatedProblems problems = new();
 
     /// <param name="name">Says where the record is, such as "ConfigMap demoapp-stop".</param>
+    /// <param name="parse">Throws <see cref="JsonException"/> if the record is damaged.</param>
+    /// <returns>Null if the record is damaged.</returns>
+    public T? Read<T>(string name, Func<T> parse) where T : class
+    {
+        try
+        {
+            var record = parse();
+            Remove(name);
+            return record;
+        }
+        catch (JsonException e)
+        {
+            Add(name, e.Message);
+            return null;
+        }
+    }
+
     public void Add(string name, string reason)
     {
-        if (names.TryAdd(name, true))
+        if (problems.IsNew(name))
         {
             Log.Skipped(logger, name, TypedText.Clean(reason, MaxReasonLength));
         }
     }
 
-    /// <summary>Notes that the record was read, so that new damage is logged again.</summary>
-    public void Remove(string name) => names.TryRemove(name, out _);
+    public bool Contains(string name) => problems.Contains(name);
+
+    public void Remove(string name) => problems.Clear(name);
 
     private static partial class Log
     {

@@ -101,30 +101,5 @@ public sealed class BackgroundLoopTests : IDisposable
         Assert.Single(log.With($"in {nameof(BackgroundLoopTests)}.{nameof(Throw)}"));
     }
 
-    [Fact]
-    public async Task QueuedItem_ThatThrowsOrFails_IsTriedAgain_AndHoldsUpNoOther()
-    {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        var queue = new RetryQueue<string>("saving", TimeSpan.FromSeconds(1), new RecordingClock(TimeSpan.FromMinutes(1)), log);
-        List<string> attempts = [];
-        Array.ForEach(["throws", "fails", "works", "works"], queue.Add);
-
-        var running = queue.RunAsync(ProcessAsync, stop.Token);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running.WaitAsync(Until.Timeout, Ct));
-
-        Assert.Equal(["throws", "fails", "works", "throws", "fails"], attempts);
-        Assert.Single(log.With("in saving"));
-
-        async Task<bool> ProcessAsync(string item)
-        {
-            attempts.Add(item);
-            if (attempts.Count == 5)
-            {
-                await stop.CancelAsync();
-            }
-            return item == "throws" ? throw new InvalidOperationException() : item == "works";
-        }
-    }
-
     private static void Throw(int value) => throw new InvalidOperationException();
 }

@@ -65,7 +65,7 @@ public sealed class EditedRecordTests : IDisposable
         return Check("demoapp-replica-", few: 30, record =>
         {
             using var log = new LogLines();
-            var replica = ReplicaRegistry.Parse(record, new(log));
+            var replica = new UnreadableRecords(log).Read(record.Name, () => ReplicaRegistry.Parse(record));
             Assert.Equal(replica is null ? 1 : 0, log.With(record.Name).Count);
             if (replica is not null)
             {

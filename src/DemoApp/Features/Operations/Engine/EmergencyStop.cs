@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
@@ -24,6 +23,7 @@ internal sealed partial class EmergencyStop(
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(1);
 
     private readonly StopRecord stored = new(logger);
+    private readonly RepeatedWrites writes = new();
     private readonly SemaphoreSlim one = new(1);
     private readonly Lock following = new();
     private DateTimeOffset? lifted;
@@ -90,7 +90,7 @@ internal sealed partial class EmergencyStop(
         one.Dispose();
     }
 
-    /// <summary>One that could not be written is written once it can be.</summary>
+    /// <summary>One that could not be written is written once it can be. It is too urgent for a backoff.</summary>
     protected override async Task RunAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Again, Time);
@@ -109,17 +109,14 @@ internal sealed partial class EmergencyStop(
             if (log.Stop is { Kept: false } stop)
             {
                 var kept = stop with { Kept = true };
-                var data = ImmutableDictionary<string, string>.Empty.Add(Key, JsonSerializer.Serialize(kept));
-                await records.PutAsync(Name, Key, data, ct);
-                if (log.Stop == stop)
+                var result = await writes.TryAsync(
+                    $"{stop.Since:O}", () => records.PutAsync(Name, Key, [new(Key, JsonSerializer.Serialize(kept))], ct),
+                    why => Log.NotKept(Logger, why));
+                if (result == AttemptResult.Done && log.Stop == stop)
                 {
                     log.Say(kept);
                 }
             }
-        }
-        catch (ApiAnswerException e)
-        {
-            Log.NotKept(Logger, e.Message);
         }
         finally
         {

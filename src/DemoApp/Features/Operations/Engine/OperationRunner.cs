@@ -14,9 +14,10 @@ internal sealed partial class OperationRunner(
     OperationLog log, ObservedStates states, OperationRegistry registry, OperationStore store, OperationOptions options,
     IServiceProvider services, TimeProvider time, ILogger<OperationRunner> logger) : LoopService(time, logger)
 {
+    private static readonly TimeSpan SavePollInterval = TimeSpan.FromMilliseconds(200);
+
     private readonly ConcurrentDictionary<string, Execution> executions = new(StringComparer.Ordinal);
-    private readonly RetryQueue<(string Id, Cancellation Cancellation)> failedCancellations =
-        new("cancelling an operation", TimeSpan.FromSeconds(1), time, logger);
+    private readonly RetryQueue<(string Id, Cancellation Cancellation)> failedCancellations = new("cancelling an operation", time, logger);
     private volatile bool isStopping;
 
     public bool IsExecuting(string id) => executions.ContainsKey(id);
@@ -82,8 +83,8 @@ internal sealed partial class OperationRunner(
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) =>
-        failedCancellations.RunAsync(failed => Task.FromResult(TryCancel(failed.Id, failed.Cancellation)), stoppingToken);
+    protected override Task RunAsync(CancellationToken stoppingToken) => failedCancellations.RunAsync(
+        failed => Task.FromResult(TryCancel(failed.Id, failed.Cancellation) ? AttemptResult.Done : AttemptResult.NotYet), stoppingToken);
 
     /// <summary>No caller sees an error of a stop's or another replica's cancellation, so nobody else would repeat it.</summary>
     private void CancelOrRetry(string id, Cancellation cancellation)
@@ -192,10 +193,10 @@ internal sealed partial class OperationRunner(
     private async Task SaveAsync(string id)
     {
         var started = Time.GetTimestamp();
-        while (!await store.SaveAsync(id) && !isStopping && states.Current.Clusters[0].Connected
-            && Time.GetElapsedTime(started) < options.Lease)
+        await store.SaveAsync(id);
+        while (store.MaySaveSoon(id) && !isStopping && states.Current.Clusters[0].Connected && Time.GetElapsedTime(started) < options.Lease)
         {
-            await Task.Delay(OperationStore.RetryInterval, Time);
+            await Task.Delay(SavePollInterval, Time);
         }
     }
 

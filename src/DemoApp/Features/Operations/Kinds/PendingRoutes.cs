@@ -12,7 +12,8 @@ namespace DemoApp.Features.Operations.Kinds;
 internal sealed partial class PendingRoutes(TestdbSites sites, ObservedStates states, TimeProvider time, ILogger<PendingRoutes> logger)
     : LoopService(time, logger)
 {
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private readonly RetryQueue<TestdbSite> unstored = new("storing a route", time, logger);
+    private readonly RepeatedWrites writes = new();
 
     /// <summary>Keeps the write of a pending route from overtaking that of a later operation.</summary>
     private readonly SemaphoreSlim writeLock = new(1);
@@ -24,6 +25,7 @@ internal sealed partial class PendingRoutes(TestdbSites sites, ObservedStates st
         site.PinnedRoute = service;
         site.Follow(service);
         writeLock.Release();
+        unstored.Add(site);
     }
 
     /// <summary>Gives the site back to its ConfigMap.</summary>
@@ -55,38 +57,40 @@ internal sealed partial class PendingRoutes(TestdbSites sites, ObservedStates st
         writeLock.Dispose();
     }
 
-    protected override async Task RunAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(RetryInterval, Time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            foreach (var site in sites.All.Where(site => site.PinnedRoute is not null))
-            {
-                await Boundary.RunAsync($"storing the route of {site.Config.Name}", () => StoreAsync(site, stoppingToken), stoppingToken);
-            }
-        }
-    }
+    protected override Task RunAsync(CancellationToken stoppingToken) =>
+        unstored.RunAsync(site => StoreAsync(site, stoppingToken), stoppingToken);
 
-    private async Task StoreAsync(TestdbSite site, CancellationToken ct)
+    private async Task<AttemptResult> StoreAsync(TestdbSite site, CancellationToken ct)
     {
         await writeLock.WaitAsync(ct);
         try
         {
-            var cluster = states.Current.Cluster(site.Config.Name);
-            if (!cluster.Connected || site.PinnedRoute is not { } service)
+            if (site.PinnedRoute is not { } service)
             {
-                return;
+                return AttemptResult.Done;
             }
 
-            await states.Commands(cluster.Name).SetRouteAsync(service, ct);
-            if (cluster.Route == service)
+            var (name, cluster) = (site.Config.Name, states.Current.Cluster(site.Config.Name));
+            if (!cluster.Connected)
             {
-                site.PinnedRoute = null;
+                return AttemptResult.NotYet;
             }
-        }
-        catch (ApiAnswerException e)
-        {
-            Log.NotStored(Logger, site.Config.Name, e.Message);
+
+            var result = await writes.TryAsync(
+                name, () => states.Commands(name).SetRouteAsync(service, ct), why => Log.NotStored(Logger, name, why));
+            if (result != AttemptResult.Done)
+            {
+                return result;
+            }
+
+            // The site follows the ConfigMap again only once the watch shows the new route.
+            if (cluster.Route != service)
+            {
+                return AttemptResult.NotYet;
+            }
+
+            site.PinnedRoute = null;
+            return AttemptResult.Done;
         }
         finally
         {

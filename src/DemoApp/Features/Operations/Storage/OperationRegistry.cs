@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Watches;
 using DemoApp.Platform.Background;
+using DemoApp.Platform.Files;
 using Microsoft.Extensions.Hosting;
 
 namespace DemoApp.Features.Operations.Storage;
@@ -11,14 +13,14 @@ namespace DemoApp.Features.Operations.Storage;
 /// Tracks each operation's origin and whether this replica runs it. Copies the operations that other replicas store in the home cluster
 /// into the log.
 /// </summary>
-internal sealed partial class OperationRegistry(
+internal sealed class OperationRegistry(
     OperationLog log, ClusterWatchers clusters, ClusterRecords records, TimeProvider time, ILogger<OperationRegistry> logger)
     : IHostedService
 {
     private readonly ErrorBoundary boundary = new(logger);
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, bool> unreadable = new(StringComparer.Ordinal);
+    private readonly UnreadableRecords unreadable = new(logger);
     private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
     /// <summary>Raised with the id of an operation of this replica, and the name of whoever cancelled it through another.</summary>
@@ -45,7 +47,7 @@ internal sealed partial class OperationRegistry(
 
     /// <summary>Returns whether somebody has damaged or deleted the operation's record.</summary>
     public bool IsRecordLost(string id) =>
-        OperationRecord.NameOf(id) is var name && (unreadable.ContainsKey(name) || records.Find(name) is null);
+        OperationRecord.NameOf(id) is var name && (unreadable.Contains($"ConfigMap {name}") || records.Find(name) is null);
 
     public bool IsMine(string id) => owned.ContainsKey(id);
 
@@ -133,7 +135,7 @@ internal sealed partial class OperationRegistry(
             foreach (var deleted in versions.Keys.Except(stored.Keys).ToArray())
             {
                 versions.Remove(deleted);
-                unreadable.TryRemove(deleted, out _);
+                unreadable.Remove($"ConfigMap {deleted}");
             }
             foreach (var record in stored.Values)
             {
@@ -154,20 +156,8 @@ internal sealed partial class OperationRegistry(
         }
     }
 
-    private OperationRecord? Read(ClusterRecord stored)
-    {
-        var record = OperationRecord.Read(stored, out var error);
-        if (error is null)
-        {
-            unreadable.TryRemove(stored.Name, out _);
-        }
-        else if (unreadable.TryAdd(stored.Name, true))
-        {
-            Log.Unreadable(logger, stored.Name, PlainText.Of(error));
-        }
-
-        return record;
-    }
+    private OperationRecord? Read(ClusterRecord stored) => unreadable.Read(
+        $"ConfigMap {stored.Name}", () => OperationRecord.Read(stored, out var error) ?? throw new JsonException(error));
 
     private void Learn(OperationRecord record)
     {
@@ -200,11 +190,5 @@ internal sealed partial class OperationRegistry(
 
         log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
             ? view : view with { TimeLimit = limit });
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(Level = LogLevel.Warning, Message = "Skipping the unreadable ConfigMap {Name}; correct or delete it. {Reason}")]
-        public static partial void Unreadable(ILogger logger, string name, string reason);
     }
 }

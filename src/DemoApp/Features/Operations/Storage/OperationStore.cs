@@ -17,9 +17,10 @@ internal sealed partial class OperationStore(
 {
     public const int MaxRecords = 50;
 
-    public static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private readonly RetryQueue<string> queue = new("saving an operation", time, logger);
 
-    private readonly RetryQueue<string> queue = new("saving an operation", RetryInterval, time, logger);
+    /// <summary>How the last write ended, for each operation that is not stored as it is now.</summary>
+    private readonly ConcurrentDictionary<string, AttemptResult> failures = new(StringComparer.Ordinal);
 
     /// <summary>The time limits that this replica has changed and not written yet, by operation.</summary>
     private readonly ConcurrentDictionary<string, TimeLimitView> unsavedLimits = new(StringComparer.Ordinal);
@@ -39,18 +40,17 @@ internal sealed partial class OperationStore(
                 && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt);
     }
 
-    /// <summary>Writes the operation as it is now.</summary>
-    /// <returns>False if a later attempt may do better.</returns>
-    public async Task<bool> SaveAsync(string id)
+    /// <summary>Writes the operation as it is now. If that fails, the write is repeated in the background.</summary>
+    public async Task SaveAsync(string id)
     {
-        if (await TryWriteAsync(id) is not { } error)
+        if (await TryWriteAsync(id) != AttemptResult.Done)
         {
-            return true;
+            queue.Add(id);
         }
-
-        queue.Add(id);
-        return error is ApiAnswerException { Forbidden: true };
     }
+
+    /// <summary>Returns whether the last write of the operation has failed, and the next may do better.</summary>
+    public bool MaySaveSoon(string id) => failures.TryGetValue(id, out var result) && result != AttemptResult.Forbidden;
 
     /// <summary>Changes a time limit here, and then for every replica.</summary>
     public async Task SaveLimitAsync(string id, TimeLimitView limit)
@@ -122,11 +122,9 @@ internal sealed partial class OperationStore(
         writeLock.Dispose();
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) =>
-        queue.RunAsync(async id => await TryWriteAsync(id) is null, stoppingToken);
+    protected override Task RunAsync(CancellationToken stoppingToken) => queue.RunAsync(TryWriteAsync, stoppingToken);
 
-    /// <returns>The error; null if everything is written.</returns>
-    private async Task<Exception?> TryWriteAsync(string id)
+    private async Task<AttemptResult> TryWriteAsync(string id)
     {
         await writeLock.WaitAsync();
         try
@@ -138,7 +136,8 @@ internal sealed partial class OperationStore(
                 unsavedLimits.TryRemove(KeyValuePair.Create(id, limit));
             }
 
-            return null;
+            failures.TryRemove(id, out _);
+            return AttemptResult.Done;
         }
         catch (Exception e)
         {
@@ -152,7 +151,8 @@ internal sealed partial class OperationStore(
                 log.Note(id, view => view with { Kept = false });
             }
 
-            return e;
+            // Nothing is sent while the home cluster is down, and other replicas must learn of the operation as soon as it is back.
+            return failures[id] = e is ApiAnswerException refusal && clusters.IsHomeConnected ? refusal.Result : AttemptResult.NotYet;
         }
         finally
         {

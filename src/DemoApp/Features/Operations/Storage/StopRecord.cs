@@ -1,6 +1,7 @@
 using System.Text.Json;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Background;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Operations.Storage;
@@ -12,7 +13,7 @@ internal sealed partial class StopRecord(ILogger logger)
 
     private static readonly StoredJson Json = new(JsonSerializerOptions.Default);
 
-    private string? loggedVersion;
+    private readonly RepeatedProblems damagedVersions = new();
 
     /// <returns>Null if the ConfigMap was made by hand or is damaged. It must stop everything all the same.</returns>
     public OperationStop? Read(ClusterRecord record)
@@ -24,9 +25,8 @@ internal sealed partial class StopRecord(ILogger logger)
         }
         catch (JsonException e)
         {
-            if (record.Version != loggedVersion)
+            if (damagedVersions.IsNew(record.Version))
             {
-                loggedVersion = record.Version;
                 Log.Unreadable(logger, record.Name, PlainText.Of(e.Message));
             }
             return null;

@@ -57,27 +57,18 @@ internal sealed class ReplicaRegistry(
         static object Milestones(RunShare run) => (run.Id, run.EndedAt, run.SavedAt);
     }
 
-    /// <returns>Null if the record is damaged. Anyone with kubectl can edit it.</returns>
-    internal static ReplicaRecord? Parse(ClusterRecord record, UnreadableRecords? unreadable = null)
+    /// <exception cref="JsonException">The record is damaged. Anyone with kubectl can edit it.</exception>
+    internal static ReplicaRecord Parse(ClusterRecord record)
     {
-        var name = $"ConfigMap {record.Name}";
-        try
+        var replica = Json.Read<ReplicaRecord>(record.Require(Key));
+        if (replica.Name != record.Name || !replica.Runs.All(run => ReportJson.IsId(run.Id)))
         {
-            var text = record.Data.GetValueOrDefault(Key) ?? throw new JsonException($"The key {Key} is missing.");
-            var replica = Json.Read<ReplicaRecord>(text);
-            if (replica.Name != record.Name || !replica.Runs.All(run => ReportJson.IsId(run.Id)))
-            {
-                throw new JsonException("Its name or the id of a run is wrong.");
-            }
-            unreadable?.Remove(name);
-            return replica;
+            throw new JsonException("Its name or the id of a run is wrong.");
         }
-        catch (JsonException e)
-        {
-            unreadable?.Add(name, e.Message);
-            return null;
-        }
+        return replica;
     }
+
+    private ReplicaRecord? Read(ClusterRecord record) => unreadable.Read($"ConfigMap {record.Name}", () => Parse(record));
 
     private ReplicaRecord[] ReadPeers()
     {
@@ -85,7 +76,7 @@ internal sealed class ReplicaRegistry(
             record => IsSharing && record.Name.StartsWith(Prefix, StringComparison.Ordinal) && record.Name != own.Name);
         parsed = peers.ToDictionary(
             record => (record.Name, record.Version),
-            record => parsed.TryGetValue((record.Name, record.Version), out var known) ? known : Parse(record, unreadable));
+            record => parsed.TryGetValue((record.Name, record.Version), out var known) ? known : Read(record));
         return [.. parsed.Values.OfType<ReplicaRecord>()];
     }
 }

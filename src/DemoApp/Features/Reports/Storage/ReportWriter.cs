@@ -25,7 +25,8 @@ internal sealed partial class ReportWriter(
     private static readonly TimeSpan ShareTime = TimeSpan.FromMinutes(5);
 
     private readonly Channel<bool> wakes = Channel.CreateBounded<bool>(1);
-    private readonly HashSet<string> failing = [];
+    private readonly RepeatedProblems problems = new();
+    private readonly Dictionary<string, (TimeSpan Pause, long FailedAt)> retries = [];
     private ImmutableList<EndedRun> recent = [];
     private DateTimeOffset nextSave;
 
@@ -54,6 +55,7 @@ internal sealed partial class ReportWriter(
         await base.StopAsync(cancellationToken);
         runs.Stop(Time.GetUtcNow());
         runs.Ended -= OnEnded;
+        retries.Clear();
         await SyncAsync(isStopping: true, cancellationToken);
     }
 
@@ -64,7 +66,12 @@ internal sealed partial class ReportWriter(
             // An aborted write could arrive after the final one.
             await SyncAsync(isStopping: false, CancellationToken.None);
             using var poll = new LinkedTimeout(IsWaitingForReplicas ? PollInterval / 4 : PollInterval, Time, stoppingToken);
-            await ((Task)wakes.Reader.ReadAsync(poll.Token).AsTask()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Task runEnded = wakes.Reader.ReadAsync(poll.Token).AsTask();
+            await runEnded.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (runEnded.IsCompletedSuccessfully)
+            {
+                retries.Clear();
+            }
         }
     }
 
@@ -128,10 +135,10 @@ internal sealed partial class ReportWriter(
         var isDue = now >= nextSave || nextSave - now > MaxSaveInterval;
         if (isDue && replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
         {
+            await store.KeepAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), ct);
             // A long run is saved less often, because its report is larger and its last seconds matter less.
             var pause = (now - page.Run.BeganAt) / 60;
             nextSave = now + (pause < MaxSaveInterval ? pause : MaxSaveInterval);
-            await store.KeepAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), ct);
         }
     }
 
@@ -171,17 +178,25 @@ internal sealed partial class ReportWriter(
     private void Replace(EndedRun next) =>
         ImmutableInterlocked.Update(ref recent, all => all.ConvertAll(run => run.Share.BeganAt == next.Share.BeganAt ? next : run));
 
-    /// <summary>The saving is repeated, so an error of the store is logged only the first time.</summary>
+    /// <summary>Every poll repeats the saving. After an error of the store, it is skipped until its backoff is over.</summary>
     private async Task TryAsync(string what, Func<Task> save)
     {
+        if (retries.TryGetValue(what, out var last) && Time.GetElapsedTime(last.FailedAt) < last.Pause)
+        {
+            return;
+        }
+
         try
         {
             await save();
-            failing.Remove(what);
+            retries.Remove(what);
+            problems.Clear(what);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ApiAnswerException or OperationCanceledException)
         {
-            if (failing.Add(what))
+            var result = e is ApiAnswerException refusal ? refusal.Result : AttemptResult.Failed;
+            retries[what] = (Backoff.NextPause(result, last.Pause), Time.GetTimestamp());
+            if (problems.IsNew(what))
             {
                 Log.NotKept(Logger, what, e.Message);
             }

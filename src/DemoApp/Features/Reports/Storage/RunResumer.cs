@@ -68,9 +68,7 @@ internal sealed class RunResumer(
         {
             try
             {
-                return (await store.IdsAsync(ct)).FirstOrDefault() is { } id
-                    && await store.FindAsync(id, ct) is { Start.IsDefault: false } report
-                    ? report : null;
+                return (await store.IdsAsync(ct)).FirstOrDefault() is { } id ? await store.FindAsync(id, ct) : null;
             }
             catch (ApiAnswerException)
             {
@@ -90,7 +88,7 @@ internal sealed class RunResumer(
     private InterruptedRun? Continue(Report report, Dictionary<string, ClusterDiagnosis> clusters)
     {
         var stored = report.Seconds;
-        if (!(Time.GetUtcNow() - report.EndedAt < MaxPause) || stored is not { Step: 1, At.IsDefault: false, Sites.IsDefault: false }
+        if (!(Time.GetUtcNow() - report.EndedAt < MaxPause) || stored.Step != 1
             || !stored.Sites.Select(site => site.Site).SequenceEqual(tallies.All.Select(tally => tally.Site)))
         {
             return null;

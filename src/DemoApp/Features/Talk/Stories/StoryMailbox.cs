@@ -73,16 +73,7 @@ internal sealed class StoryMailbox(
         }
     }
 
-    private StageSight? ParseStage(string id, string? json)
-    {
-        try
-        {
-            return json is null ? null : StoredJson.Web.Read<StageSight>(json);
-        }
-        catch (JsonException e)
-        {
-            unreadable.Add($"key {StageKey} of the ConfigMap {OperationRecord.NameOf(id)}", e.Message);
-            return null;
-        }
-    }
+    private StageSight? ParseStage(string id, string? json) => json is null
+        ? null
+        : unreadable.Read($"key {StageKey} of the ConfigMap {OperationRecord.NameOf(id)}", () => StoredJson.Web.Read<StageSight>(json));
 }

@@ -36,7 +36,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         var (leaderRuns, otherRuns) = (Create<RunBook>(), Create<RunBook>());
         using var leader = await StartAsync(leaderRuns, store, KeepReports.ConfigMap, second: 0);
         using var other = await StartAsync(otherRuns, store, KeepReports.ConfigMap, second: 1);
-        await Until.SeenAsync("two heartbeats", () => records.Current.Count(map => ReplicaRegistry.Parse(map) is not null), n => n == 2);
+        await Until.SeenAsync("two heartbeats", () => records.Current.Count(map => map.Data.ContainsKey("replica.v1")), n => n == 2);
 
         PlayOutage(leaderRuns);
         Assert.Equal("running", Assert.Single(leader.Recent).Status);

@@ -166,7 +166,9 @@ public sealed class SharedRunTests
     {
         var json = JsonSerializer.Serialize(Self, LiveMessage.Options).Replace(part, edited, StringComparison.Ordinal);
 
-        Assert.Equal(isRead, ReplicaRegistry.Parse(new("self", "1", [new("replica.v1", json)])) is not null);
+        var error = Record.Exception(() => ReplicaRegistry.Parse(new("self", "1", [new("replica.v1", json)])));
+
+        Assert.Equal(isRead ? null : typeof(JsonException), error?.GetType());
     }
 
     private static SharedRun Beside(bool otherLeads, int? ended, int? saved)
