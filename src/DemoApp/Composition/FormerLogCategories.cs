@@ -11,6 +11,8 @@ internal static class FormerLogCategories
         ("DemoApp.Failures", "DemoApp.Platform.Errors"),
         ("DemoApp.Features.Operations.Storage.OperationClaims", "DemoApp.Features.Operations.Storage.LeaseManager"),
         ("DemoApp.Features.Operations.Storage.OperationKeeper", "DemoApp.Features.Operations.Storage.OperationStore"),
+        ("DemoApp.Features.Reports.Storage.ConfigMapKeeper", "DemoApp.Features.Reports.Storage.ReportStore"),
+        ("DemoApp.Features.Reports.Storage.DiskKeeper", "DemoApp.Features.Reports.Storage.ReportStore"),
         ("DemoApp.Hosting", "DemoApp.Composition"),
         ("DemoApp.Hosting.Keys", "DemoApp.Auth.Keys"),
         ("DemoApp.Operations", "DemoApp.Features.Operations"),
@@ -22,6 +24,8 @@ internal static class FormerLogCategories
         ("DemoApp.Testdb.Probing.OwnDatabaseProbe", "DemoApp.Redis.Probing.LocalDatabaseProbe"),
         ("DemoApp.Testdb.Probing.TestdbLookout", "DemoApp.Redis.Probing.LocalDatabaseProbe"),
         ("DemoApp.Timeline.Keeping", "DemoApp.Features.Reports.Storage"),
+        ("DemoApp.Timeline.Keeping.ConfigMapKeeper", "DemoApp.Features.Reports.Storage.ReportStore"),
+        ("DemoApp.Timeline.Keeping.DiskKeeper", "DemoApp.Features.Reports.Storage.ReportStore"),
     ];
 
     public static void AddFormerLogCategories(this IServiceCollection services) => services.PostConfigure<LoggerFilterOptions>(options =>

@@ -19,6 +19,8 @@ public sealed class FormerLogCategoriesTests
     [InlineData("DemoApp.Operations.Keeping.OperationKeeper", "Features.Operations.Storage.OperationStore")]
     [InlineData("DemoApp.Operations.Stories.StoryTeller", "Features.Talk.Stories.StoryRunner")]
     [InlineData("DemoApp.Timeline", "Features.Reports.Storage.ReportWriter")]
+    [InlineData("DemoApp.Features.Reports.Storage.DiskKeeper", "Features.Reports.Storage.ReportStore")]
+    [InlineData("DemoApp.Timeline.Keeping.ConfigMapKeeper", "Features.Reports.Storage.ReportStore")]
     [InlineData("DemoApp.Hosting", "Composition.ClusterFollower")]
     [InlineData("DemoApp.Hosting", "Auth.Keys.SessionFile")]
     [InlineData("DemoApp.Admin", "Auth.SignOuts")]

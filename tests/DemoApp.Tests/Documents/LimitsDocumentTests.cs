@@ -15,7 +15,7 @@ public sealed class LimitsDocumentTests
     [InlineData("operations kept", OperationStore.MaxRecords)]
     [InlineData("operations kept", OperationLog.MaxOperations)]
     [InlineData("timeline", EventLog.Kept)]
-    [InlineData("reports", ConfigMapKeeper.Largest / 1000)]
+    [InlineData("reports", ReportConfigMaps.Largest / 1000)]
     public void Limit_OfTheProgram_IsTheOneWrittenDown(string row, int value)
     {
         var limit = value.ToString("N0", CultureInfo.InvariantCulture);

@@ -80,7 +80,7 @@ public sealed class DefectTests(DefectiveApplication program) : IClassFixture<De
 
         Assert.Single(program.Log.With($"Gave up report {lost}"));
         await Until.SeenAsync(
-            "the stored report", () => program.Get<IReportKeeper>().FindAsync(next, Ct), report => report?.Status == "ended");
+            "the stored report", () => program.Get<ReportStore>().FindAsync(next, Ct), report => report?.Status == "ended");
     }
 
     [Fact]

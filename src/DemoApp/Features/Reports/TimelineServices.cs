@@ -8,6 +8,7 @@ using DemoApp.Features.Reports.Requests;
 using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Features.Reports.Storage;
+using DemoApp.Kubernetes;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Settings;
 using DemoApp.Platform.Targets;
@@ -40,13 +41,8 @@ internal static class TimelineServices
         services.AddSingleton<RunBook>();
         services.AddSingleton<ReportBuilder>();
         services.AddSingleton<TimelineAnswers>();
-        services.AddSingleton<IReportKeeper>(s => s.GetRequiredService<ReportOptions>().Keep switch
-        {
-            KeepReports.Disk => ActivatorUtilities.CreateInstance<DiskKeeper>(s),
-            KeepReports.ConfigMap => ActivatorUtilities.CreateInstance<ConfigMapKeeper>(s),
-            _ => new NoKeeper(),
-        });
-        services.AddSingleton(CreateShelf);
+        services.AddSingleton(CreateStore);
+        services.AddSingleton<ReportShelf>();
         services.AddSingleton<ReplicaRegistry>();
         services.AddSingleton<ReportWriter>();
         services.AddSingleton<IOperationController, ReportLinkController>();
@@ -68,15 +64,16 @@ internal static class TimelineServices
         app.MapGroup("").AddEndpointFilter(HideAsync).MapReports();
     }
 
-    /// <summary>Only viewers read through the cache. The writer must see what another replica has just saved.</summary>
-    private static ReportShelf CreateShelf(IServiceProvider services)
+    private static ReportStore CreateStore(IServiceProvider services)
     {
-        var store = services.GetRequiredService<IReportKeeper>();
-        if (store is ConfigMapKeeper)
+        var options = services.GetRequiredService<ReportOptions>();
+        IReportStorage? storage = options.Keep switch
         {
-            store = new CachedReportStore(store, services.GetRequiredService<TimeProvider>());
-        }
-        return ActivatorUtilities.CreateInstance<ReportShelf>(services, store);
+            KeepReports.Disk => new ReportFiles(options.Directory),
+            KeepReports.ConfigMap => new ReportConfigMaps(services.GetRequiredService<ClusterApis>().Home.Maps),
+            _ => null,
+        };
+        return new(storage, options.Most, services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ILogger<ReportStore>>());
     }
 
     /// <summary>Whoever may not know the cause gets another shelf: the same reports, as far as they are theirs to read.</summary>

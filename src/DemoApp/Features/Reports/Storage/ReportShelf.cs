@@ -15,11 +15,11 @@ namespace DemoApp.Features.Reports.Storage;
 /// The records: the run that goes on, the last that ended, and those kept. A place that cannot be read loses its own records only.
 /// </summary>
 internal sealed partial class ReportShelf(
-    RunBook runs, ReportWriter writer, IReportKeeper keeper, ILogger<ReportShelf> logger, bool isHiding = false)
+    RunBook runs, ReportWriter writer, ReportStore store, ILogger<ReportShelf> logger, bool isHiding = false)
 {
     /// <summary>For whom the story is hidden: until an outage is over, its report does not say what was done.</summary>
     public ReportShelf For(ClaimsPrincipal? caller, HiddenStory story) =>
-        story.IsFrom(caller) ? new(runs, writer, keeper, logger, isHiding: true) : this;
+        story.IsFrom(caller) ? new(runs, writer, store, logger, isHiding: true) : this;
 
     /// <summary>The run that goes on, else the last one; null: there was none.</summary>
     public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)
@@ -38,7 +38,7 @@ internal sealed partial class ReportShelf(
         ImmutableArray<ReportSummary> kept = [];
         try
         {
-            kept = await keeper.ListAsync(cancellationToken);
+            kept = await store.ListCachedAsync(cancellationToken);
         }
         catch (Exception e) when (IsOfThePlace(e))
         {
@@ -64,7 +64,7 @@ internal sealed partial class ReportShelf(
         }
         try
         {
-            return Shown(await keeper.FindAsync(id, cancellationToken));
+            return Shown(await store.FindCachedAsync(id, cancellationToken));
         }
         catch (Exception e) when (IsOfThePlace(e))
         {

@@ -14,7 +14,7 @@ namespace DemoApp.Features.Reports.Storage;
 /// <see cref="SharedRun"/> saves it, and the others read what it has saved.
 /// </summary>
 internal sealed partial class ReportWriter(
-    RunBook runs, ReportBuilder builder, IReportKeeper store, ReplicaRegistry replicas, TimeProvider time, ILogger<ReportWriter> logger)
+    RunBook runs, ReportBuilder builder, ReportStore store, ReplicaRegistry replicas, TimeProvider time, ILogger<ReportWriter> logger)
     : LoopService(time, logger)
 {
     private const int MaxRecent = 3;
@@ -135,7 +135,7 @@ internal sealed partial class ReportWriter(
         var isDue = now >= nextSave || nextSave - now > MaxSaveInterval;
         if (isDue && replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
         {
-            await store.KeepAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), ct);
+            await store.SaveAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), ct);
             // A long run is saved less often, because its report is larger and its last seconds matter less.
             var pause = (now - page.Run.BeganAt) / 60;
             nextSave = now + (pause < MaxSaveInterval ? pause : MaxSaveInterval);
@@ -165,7 +165,7 @@ internal sealed partial class ReportWriter(
             // Viewers get the report even if the store fails.
             var unsaved = run.WithUnsaved(report);
             Replace(unsaved);
-            await store.KeepAsync(report, ct);
+            await store.SaveAsync(report, ct);
             Replace(unsaved.AsSaved(Time.GetUtcNow()));
         }
         else if (step == SaveStep.Complete)

@@ -9,7 +9,6 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Background;
-using DemoApp.Platform.Files;
 
 namespace DemoApp.Features.Reports.Storage;
 
@@ -18,7 +17,7 @@ namespace DemoApp.Features.Reports.Storage;
 /// the screens get its ending back.
 /// </summary>
 internal sealed class RunResumer(
-    IReportKeeper store, RunBook runs, SecondLog seconds, RequestTallies tallies, DiagnosisService diagnosis,
+    ReportStore store, RunBook runs, SecondLog seconds, RequestTallies tallies, DiagnosisService diagnosis,
     ObservationStream observations, ReportOptions options, TimeProvider time, ILogger<RunResumer> logger) : LoopService(time, logger)
 {
     private const int MaxAttempts = 30;
@@ -68,16 +67,16 @@ internal sealed class RunResumer(
         {
             try
             {
-                return (await store.IdsAsync(ct)).FirstOrDefault() is { } id ? await store.FindAsync(id, ct) : null;
+                return await store.FindNewestAsync(ct);
             }
             catch (ApiAnswerException)
             {
                 // The API server may still be starting.
                 await Task.Delay(RetryInterval, Time, ct);
             }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException or NewerFormatException)
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                // The list of reports logs why this one cannot be read.
+                // The list of reports logs why their folder cannot be read.
                 break;
             }
         }

@@ -29,10 +29,12 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
+    private ConfigMaps Maps => program.Services.GetRequiredService<ClusterApis>().Home.Maps;
+
     [Fact]
     public async Task Report_OfTwoReplicas_EndsOnceBothHaveSentTheirShare_AndBothReturnIt()
     {
-        var (store, records) = (Create<ConfigMapKeeper>(), program.Services.GetRequiredService<ClusterRecords>());
+        var (store, records) = (CreateStore(new ReportConfigMaps(Maps)), program.Services.GetRequiredService<ClusterRecords>());
         var (leaderRuns, otherRuns) = (Create<RunBook>(), Create<RunBook>());
         using var leader = await StartAsync(leaderRuns, store, KeepReports.ConfigMap, second: 0);
         using var other = await StartAsync(otherRuns, store, KeepReports.ConfigMap, second: 1);
@@ -43,7 +45,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         PlayOutage(otherRuns);
         await Until.SeenAsync("the adopted report", () => Tick(() => other.Recent.Single().Status), status => status == "ended");
 
-        var stored = await store.FindAsync(Assert.Single(await store.IdsAsync(Ct)), Ct);
+        var stored = await store.FindAsync(Assert.Single(await store.ListCachedAsync(Ct)).Id, Ct);
         Assert.All([stored!, leader.Recent.Single(), other.Recent.Single()], report => Assert.Equal(new(2, 0), report.Replicas));
     }
 
@@ -53,7 +55,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         // A file takes the place of the reports' folder.
         var folder = Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, "blocked");
         await File.WriteAllTextAsync(folder, "", Ct);
-        var (runs, store) = (Create<RunBook>(), Create<DiskKeeper>(new ReportOptions { Directory = folder }));
+        var (runs, store) = (Create<RunBook>(), CreateStore(new ReportFiles(folder)));
         using var writer = await StartAsync(runs, store, KeepReports.Disk);
 
         PlayOutage(runs);
@@ -89,16 +91,16 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     public async Task ConfigMap_ThatIsDamaged_IsNamedOnceAndNotDeleted()
     {
         const string Id = "20200102-030405-a";
-        var maps = program.Services.GetRequiredService<ClusterApis>().Home.Maps;
-        await maps.PutAsync(new($"demoapp-report-{Id}", [new("report.json", "{}")], ("demoapp", "report")), Ct);
-        var store = Create<ConfigMapKeeper>(new ReportOptions { Most = 0 }, new Logger<ConfigMapKeeper>(log));
+        await Maps.PutAsync(new($"demoapp-report-{Id}", [new("report.json", "{}")], ("demoapp", "report")), Ct);
+        var storage = new ReportConfigMaps(Maps);
+        var store = CreateStore(storage, maxReports: 0);
 
-        await store.KeepAsync(Documents.Samples.Report(), Ct);
+        await store.SaveAsync(Documents.Samples.Report(), Ct);
 
-        Assert.Empty(await store.ListAsync(Ct));
-        Assert.Equal([Id], await store.IdsAsync(Ct));
+        Assert.Empty(await store.ListCachedAsync(Ct));
+        Assert.Equal(Id, Assert.Single(await storage.ListAsync(Ct)).Id);
         Assert.Single(log.With($"ConfigMap demoapp-report-{Id}"));
-        await maps.DeleteAsync($"demoapp-report-{Id}", Ct);
+        await storage.DeleteAsync(Id, Ct);
     }
 
     [Theory]
@@ -155,7 +157,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     }
 
     /// <param name="second">The registry's clock stands still there, so that no replica seems dead on a busy machine.</param>
-    private async Task<ReportWriter> StartAsync(RunBook runs, IReportKeeper store, KeepReports keep, int second = 0)
+    private async Task<ReportWriter> StartAsync(RunBook runs, ReportStore store, KeepReports keep, int second = 0)
     {
         var replicas = Create<ReplicaRegistry>(new ReportOptions { Keep = keep }, new FakeTimeProvider(RunPlay.Zero.AddSeconds(second)));
         var writer = Create<ReportWriter>(runs, store, replicas, clock, new Logger<ReportWriter>(log));
@@ -169,6 +171,9 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         clock.Advance(TimeSpan.FromMilliseconds(40));
         return observe();
     }
+
+    private ReportStore CreateStore(IReportStorage storage, int maxReports = 50) =>
+        new(storage, maxReports, clock, new Logger<ReportStore>(log));
 
     private T Create<T>(params object[] arguments) => ActivatorUtilities.CreateInstance<T>(program.Services, arguments);
 }

@@ -1,31 +1,32 @@
 using System.Text.Json.Nodes;
-using DemoApp.Features.Reports;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Storage;
 using DemoApp.Lab.Tests.Database;
 using DemoApp.Platform.Files;
 using DemoApp.Tests.Features.Reports.Documents;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Storage;
 
-public sealed class DiskKeeperTests : IDisposable
+public sealed class ReportStoreTests : IDisposable
 {
     private static readonly CancellationToken Ct = TestContext.Current.CancellationToken;
     private readonly string folder = Directory.CreateTempSubdirectory("reports-").FullName;
+    private readonly FakeTimeProvider clock = new();
+    private readonly LogLines log = new();
 
     [Fact]
     public async Task Report_KeptAndFoundByAnother_IsTheSame()
     {
         var report = Samples.Report(events: Samples.Event("break started", "presenter"));
-        await Keeper().KeepAsync(report, Ct);
+        await Store().SaveAsync(report, Ct);
 
-        var found = await Keeper().FindAsync(report.Id, Ct);
+        var found = await Store().FindAsync(report.Id, Ct);
 
         Assert.Equal(ReportJson.Write(report), ReportJson.Write(found!));
-        Assert.Equal(report.Id, Assert.Single(await Keeper().ListAsync(Ct)).Id);
+        Assert.Equal(report.Id, Assert.Single(await Store().ListCachedAsync(Ct)).Id);
     }
 
     [Fact]
@@ -33,10 +34,10 @@ public sealed class DiskKeeperTests : IDisposable
     {
         for (var second = 0; second < 5; second++)
         {
-            await Keeper(most: 3).KeepAsync(Samples.Report(second: second), Ct);
+            await Store(most: 3).SaveAsync(Samples.Report(second: second), Ct);
         }
         Assert.Equal(["20260102-030409", "20260102-030408", "20260102-030407"],
-            (await Keeper().ListAsync(Ct)).Select(kept => kept.Id[..15]));
+            (await Store().ListCachedAsync(Ct)).Select(kept => kept.Id[..15]));
     }
 
     [Theory]
@@ -45,15 +46,15 @@ public sealed class DiskKeeperTests : IDisposable
     [InlineData("20260102-030405-A")]
     [InlineData("20260102-030405-a\n")]
     [InlineData("")]
-    public async Task Id_ThatIsNone_IsLookedForNowhere(string id) => Assert.Null(await Keeper().FindAsync(id, Ct));
+    public async Task Id_ThatIsNone_IsLookedForNowhere(string id) => Assert.Null(await Store().FindAsync(id, Ct));
 
     [Fact]
     public async Task File_ThatIsNoReport_IsPassedOver()
     {
         await File.WriteAllTextAsync(Path.Combine(folder, "report-20260102-030406-b.json"), "{\"id\":", Ct);
         await File.WriteAllTextAsync(Path.Combine(folder, "report-20260102-030407-b.json"), "{}", Ct);
-        await Keeper().KeepAsync(Samples.Report(), Ct);
-        Assert.Single(await Keeper().ListAsync(Ct));
+        await Store().SaveAsync(Samples.Report(), Ct);
+        Assert.Single(await Store().ListCachedAsync(Ct));
     }
 
     [Fact]
@@ -62,18 +63,17 @@ public sealed class DiskKeeperTests : IDisposable
         var (old, newer) = (Samples.Report(), Samples.Report(second: 1));
         var damaged = ReportJson.Write(old).Replace("\"pods\":", "\"gone\":", StringComparison.Ordinal);
         await File.WriteAllTextAsync(PathOf(old.Id), damaged, Ct);
-        using var log = new LogLines();
-        var keeper = new DiskKeeper(new ReportOptions { Directory = folder, Most = 1 }, new Logger<DiskKeeper>(log));
+        var store = Store(most: 1);
 
-        await keeper.KeepAsync(newer, Ct);
+        await store.SaveAsync(newer, Ct);
 
-        Assert.Equal(newer.Id, Assert.Single(await keeper.ListAsync(Ct)).Id);
-        Assert.Null(await keeper.FindAsync(old.Id, Ct));
+        Assert.Equal(newer.Id, Assert.Single(await store.ListCachedAsync(Ct)).Id);
+        Assert.Null(await store.FindAsync(old.Id, Ct));
         Assert.Contains("'pods'", Assert.Single(log.With(PathOf(old.Id))), StringComparison.Ordinal);
         Assert.Equal(damaged, await File.ReadAllTextAsync(PathOf(old.Id), Ct));
 
         await File.WriteAllTextAsync(PathOf(old.Id), ReportJson.Write(old), Ct);
-        Assert.Equal(2, (await keeper.ListAsync(Ct)).Length);
+        Assert.Equal(2, (await store.ListCachedAsync(Ct)).Length);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class DiskKeeperTests : IDisposable
         written.Remove("format");
         await File.WriteAllTextAsync(PathOf(Samples.Report().Id), written.ToJsonString(), Ct);
 
-        Assert.Equal(Samples.Report().Cause, (await Keeper().FindAsync(Samples.Report().Id, Ct))!.Cause);
+        Assert.Equal(Samples.Report().Cause, (await Store().FindAsync(Samples.Report().Id, Ct))!.Cause);
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class DiskKeeperTests : IDisposable
         Assert.True(written.Remove("applications"));
         await File.WriteAllTextAsync(PathOf(Samples.Report().Id), written.ToJsonString(), Ct);
 
-        var found = (await Keeper().FindAsync(Samples.Report().Id, Ct))!;
+        var found = (await Store().FindAsync(Samples.Report().Id, Ct))!;
         Assert.Empty(found.Applications);
         Assert.Equal(ReportJson.Write(Samples.Report()), ReportJson.Write(found));
     }
@@ -104,11 +104,11 @@ public sealed class DiskKeeperTests : IDisposable
     public async Task File_WithAFinding_HasFormat2AndIsReadWhole()
     {
         var report = Samples.Report(events: Samples.Event("finding: a node failed", "Team 3", EventKind.Finding));
-        await Keeper().KeepAsync(report, Ct);
+        await Store().SaveAsync(report, Ct);
 
         var written = await File.ReadAllTextAsync(PathOf(report.Id), Ct);
         Assert.Equal(2, JsonNode.Parse(written)!["format"]!.GetValue<int>());
-        Assert.Equal(written, ReportJson.Write((await Keeper().FindAsync(report.Id, Ct))!));
+        Assert.Equal(written, ReportJson.Write((await Store().FindAsync(report.Id, Ct))!));
     }
 
     [Fact]
@@ -118,32 +118,60 @@ public sealed class DiskKeeperTests : IDisposable
         await File.WriteAllTextAsync(PathOf(id), newer, Ct);
 
         // It is the oldest, and beyond those to be kept.
-        await Keeper(most: 1).KeepAsync(Samples.Report(), Ct);
+        await Store(most: 1).SaveAsync(Samples.Report(), Ct);
 
-        Assert.Single(await Keeper().ListAsync(Ct));
-        var why = await Assert.ThrowsAsync<NewerFormatException>(() => Keeper().FindAsync(id, Ct));
+        Assert.Single(await Store().ListCachedAsync(Ct));
+        var why = await Assert.ThrowsAsync<NewerFormatException>(() => Store().FindCachedAsync(id, Ct));
         Assert.StartsWith($"Report {id} has format 99, written by a newer DemoApp", why.Message, StringComparison.Ordinal);
         Assert.Equal(newer, await File.ReadAllTextAsync(PathOf(id), Ct));
     }
 
     [Fact]
-    public async Task List_AskedAgain_ReadsNoFileAgain()
+    public async Task List_AskedAgain_ReadsOnlyWhatHasChanged_AndLosesAReportThatWasDamagedSince()
     {
-        var (keeper, report) = (Keeper(), Samples.Report());
-        await Keeper().KeepAsync(report, Ct);
-        var first = await keeper.ListAsync(Ct);
-        await File.WriteAllTextAsync(Path.Combine(folder, $"report-{report.Id}.json"), "", Ct);
-        Assert.Equal(first.Single(), (await keeper.ListAsync(Ct)).Single());
-        File.Delete(Path.Combine(folder, $"report-{report.Id}.json"));
-        Assert.Empty(await keeper.ListAsync(Ct));
+        var (files, report) = (new CountedFiles(folder), Samples.Report());
+        var store = Store(files);
+        await store.SaveAsync(report, Ct);
+        Assert.Single(await store.ListCachedAsync(Ct));
+        Assert.Single(await store.ListCachedAsync(Ct));
+        Assert.Equal(1, files.Reads);
+
+        await File.WriteAllTextAsync(PathOf(report.Id), "{}", Ct);
+
+        Assert.Empty(await store.ListCachedAsync(Ct));
+        Assert.Empty(await store.ListCachedAsync(Ct));
+        Assert.Null(await store.FindCachedAsync(report.Id, Ct));
+        Assert.Equal(2, files.Reads);
+    }
+
+    [Fact]
+    public async Task Viewers_ShareEachRead_AndSeeAChangeSoonAfterTheWriter()
+    {
+        var (files, report) = (new CountedFiles(folder, cacheLifetime: TimeSpan.FromSeconds(3)), Samples.Report());
+        var store = Store(files);
+        await files.WriteAsync(report, Ct);
+
+        for (var viewer = 1; viewer <= 50; viewer++)
+        {
+            Assert.Single(await store.ListCachedAsync(Ct));
+            Assert.NotNull(await store.FindCachedAsync(report.Id, Ct));
+            Assert.Null(await store.FindCachedAsync($"{report.Id}{viewer}", Ct));
+        }
+        Assert.Equal((2, 2), (files.Lists, files.Reads));
+
+        await files.WriteAsync(report with { By = "anna" }, Ct);
+        Assert.Equal("anna", (await store.FindAsync(report.Id, Ct))?.By);
+        Assert.Equal(report.By, (await store.FindCachedAsync(report.Id, Ct))?.By);
+        clock.Advance(TimeSpan.FromSeconds(3));
+        Assert.Equal("anna", (await store.FindCachedAsync(report.Id, Ct))?.By);
     }
 
     [Fact]
     public async Task Folder_ThatIsNotThereYet_HoldsNothing()
     {
         Directory.Delete(folder);
-        Assert.Empty(await Keeper().ListAsync(Ct));
-        Assert.Null(await Keeper().FindAsync("20260102-030405-a", Ct));
+        Assert.Empty(await Store().ListCachedAsync(Ct));
+        Assert.Null(await Store().FindAsync("20260102-030405-a", Ct));
         Directory.CreateDirectory(folder);
     }
 
@@ -159,10 +187,45 @@ public sealed class DiskKeeperTests : IDisposable
         Assert.Equal(cut.Seconds.At.Length, cut.Seconds.Sites[0].LagMs.Length);
     }
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose()
+    {
+        log.Dispose();
+        Directory.Delete(folder, recursive: true);
+    }
 
     private string PathOf(string id) => Path.Combine(folder, $"report-{id}.json");
 
-    private DiskKeeper Keeper(int most = 10) =>
-        new(new ReportOptions { Directory = folder, Most = most, Mode = "lab" }, NullLogger<DiskKeeper>.Instance);
+    private ReportStore Store(int most = 10) => Store(new ReportFiles(folder), most);
+
+    private ReportStore Store(IReportStorage storage, int most = 10) => new(storage, most, clock, new Logger<ReportStore>(log));
+
+    /// <summary>Counts the reads of the real files.</summary>
+    private sealed class CountedFiles(string folder, TimeSpan cacheLifetime = default) : IReportStorage
+    {
+        private readonly ReportFiles files = new(folder);
+
+        public int Lists { get; private set; }
+
+        public int Reads { get; private set; }
+
+        public TimeSpan CacheLifetime => cacheLifetime;
+
+        public string Describe(string id) => files.Describe(id);
+
+        public Task<IEnumerable<ReportEntry>> ListAsync(CancellationToken ct)
+        {
+            Lists++;
+            return files.ListAsync(ct);
+        }
+
+        public Task<string?> ReadAsync(string id, CancellationToken ct)
+        {
+            Reads++;
+            return files.ReadAsync(id, ct);
+        }
+
+        public Task WriteAsync(Report report, CancellationToken ct) => files.WriteAsync(report, ct);
+
+        public Task DeleteAsync(string id, CancellationToken ct) => files.DeleteAsync(id, ct);
+    }
 }

@@ -1,0 +1,58 @@
+using DemoApp.Features.Reports.Model;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>Keeps each report in a file.</summary>
+internal sealed class ReportFiles(string folder) : IReportStorage
+{
+    private const string Prefix = "report-";
+    private const string Suffix = ".json";
+
+    /// <summary>Windows neither replaces nor deletes a report while a request reads it.</summary>
+    private readonly Lock gate = new();
+
+    public TimeSpan CacheLifetime => TimeSpan.Zero;
+
+    public string Describe(string id) => $"file {PathOf(id)}";
+
+    public Task<IEnumerable<ReportEntry>> ListAsync(CancellationToken ct)
+    {
+        lock (gate)
+        {
+            var files = Directory.Exists(folder) ? new DirectoryInfo(folder).GetFiles($"{Prefix}*{Suffix}") : [];
+            return Task.FromResult<IEnumerable<ReportEntry>>([.. files.Select(ToEntry)]);
+        }
+    }
+
+    public Task<string?> ReadAsync(string id, CancellationToken ct)
+    {
+        lock (gate)
+        {
+            return Task.FromResult(File.Exists(PathOf(id)) ? File.ReadAllText(PathOf(id)) : null);
+        }
+    }
+
+    public Task WriteAsync(Report report, CancellationToken ct)
+    {
+        lock (gate)
+        {
+            AtomicFile.Write(PathOf(report.Id), file => ReportJson.Write(report, file));
+            return Task.CompletedTask;
+        }
+    }
+
+    public Task DeleteAsync(string id, CancellationToken ct)
+    {
+        lock (gate)
+        {
+            File.Delete(PathOf(id));
+            return Task.CompletedTask;
+        }
+    }
+
+    private static ReportEntry ToEntry(FileInfo file) =>
+        new(file.Name[Prefix.Length..^Suffix.Length], $"{file.LastWriteTimeUtc:O} {file.Length}");
+
+    private string PathOf(string id) => Path.Combine(folder, $"{Prefix}{id}{Suffix}");
+}

@@ -1,0 +1,154 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json;
+using DemoApp.Features.Reports.Model;
+using DemoApp.Platform.Files;
+
+namespace DemoApp.Features.Reports.Storage;
+
+/// <summary>
+/// Saves, prunes, lists and parses the stored reports. Viewers share each read for a moment, so that a room costs the API server no more
+/// than one of them. Everybody else reads what is stored now, because another replica may just have saved it.
+/// </summary>
+/// <param name="storage">Null if no reports are kept.</param>
+internal sealed partial class ReportStore(IReportStorage? storage, int maxReports, TimeProvider time, ILogger<ReportStore> logger)
+{
+    private readonly UnreadableRecords unreadable = new(logger);
+    private readonly ConcurrentDictionary<string, Parsed> parsed = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Task> cachedReads = [];
+    private long cacheClearedAt;
+
+    /// <summary>Also deletes the oldest reports, except those that it cannot read: a person or a later release still can.</summary>
+    public async Task SaveAsync(Report report, CancellationToken ct)
+    {
+        if (storage is null)
+        {
+            return;
+        }
+
+        await storage.WriteAsync(report, ct);
+        foreach (var old in (await ListEntriesAsync(ct)).Skip(maxReports))
+        {
+            if (await ReadAsync(old, ct) is not null)
+            {
+                await storage.DeleteAsync(old.Id, ct);
+            }
+        }
+    }
+
+    /// <returns>Null if there is none, or if it cannot be read, which the log then says.</returns>
+    public async Task<Report?> FindAsync(string id, CancellationToken ct) =>
+        (await ListEntriesAsync(ct)).FirstOrDefault(entry => entry.Id == id) is { } found ? await ReadAsync(found, ct) : null;
+
+    /// <inheritdoc cref="FindAsync"/>
+    public async Task<Report?> FindNewestAsync(CancellationToken ct) =>
+        await ListEntriesAsync(ct) is [var newest, ..] ? await ReadAsync(newest, ct) : null;
+
+    /// <summary>Lists the readable reports for a viewer, the newest first.</summary>
+    public async Task<ImmutableArray<ReportSummary>> ListCachedAsync(CancellationToken ct)
+    {
+        var entries = await CacheAsync("summaries", ParseChangedAsync, ct);
+        return [.. entries.Select(entry => parsed.GetValueOrDefault(entry.Id)?.Summary).OfType<ReportSummary>()];
+    }
+
+    /// <summary>Finds a report for a viewer. The id comes from an address, so one that is not listed causes no read.</summary>
+    /// <exception cref="NewerFormatException">A later release wrote it.</exception>
+    public async Task<Report?> FindCachedAsync(string id, CancellationToken ct)
+    {
+        if ((await CacheAsync("entries", ListEntriesAsync, ct)).FirstOrDefault(entry => entry.Id == id) is not { } found)
+        {
+            return null;
+        }
+
+        var report = await CacheAsync(id, token => ReadAsync(found, token), ct);
+        return parsed.GetValueOrDefault(id)?.NewerFormat is { } message ? throw new NewerFormatException(message) : report;
+    }
+
+    /// <summary>The newest comes first, because an id begins with its time.</summary>
+    private async Task<ReportEntry[]> ListEntriesAsync(CancellationToken ct)
+    {
+        var entries = storage is null ? [] : await storage.ListAsync(ct);
+        return [.. entries.Where(entry => ReportJson.IsId(entry.Id)).OrderByDescending(entry => entry.Id, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Brings the summaries up to date, and returns all entries.</summary>
+    private async Task<ReportEntry[]> ParseChangedAsync(CancellationToken ct)
+    {
+        var entries = await ListEntriesAsync(ct);
+        foreach (var changed in entries.Where(entry => FindParsed(entry) is null))
+        {
+            await ReadAsync(changed, ct);
+        }
+        foreach (var deleted in parsed.Keys.Except(entries.Select(entry => entry.Id)))
+        {
+            parsed.TryRemove(deleted, out _);
+        }
+        return entries;
+    }
+
+    private async Task<Report?> ReadAsync(ReportEntry entry, CancellationToken ct)
+    {
+        if (storage is null || FindParsed(entry) is { Summary: null })
+        {
+            return null;
+        }
+
+        var (id, name) = (entry.Id, storage.Describe(entry.Id));
+        try
+        {
+            var report = await storage.ReadAsync(id, ct) is { } text ? ReportJson.Read(text, $"Report {id}") : null;
+            parsed[id] = new(entry.Version, report?.Summarize());
+            unreadable.Remove(name);
+            return report;
+        }
+        catch (JsonException e)
+        {
+            parsed[id] = new(entry.Version, null);
+            unreadable.Add(name, e.Message);
+        }
+        catch (NewerFormatException e)
+        {
+            parsed[id] = new(entry.Version, null, e.Message);
+            Log.Newer(logger, e.Message);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // A file can become readable without changing, so it is tried again.
+            parsed.TryRemove(id, out _);
+            unreadable.Add(name, e.Message);
+        }
+        return null;
+    }
+
+    private Parsed? FindParsed(ReportEntry entry) =>
+        parsed.TryGetValue(entry.Id, out var known) && known.Version == entry.Version ? known : null;
+
+    /// <summary>An error is shared too. A viewer who leaves does not cancel the read for the others.</summary>
+    private Task<T> CacheAsync<T>(string key, Func<CancellationToken, Task<T>> read, CancellationToken ct)
+    {
+        lock (cachedReads)
+        {
+            if (time.GetElapsedTime(cacheClearedAt) >= storage?.CacheLifetime)
+            {
+                cachedReads.Clear();
+                cacheClearedAt = time.GetTimestamp();
+            }
+            if (!cachedReads.TryGetValue(key, out var shared))
+            {
+                cachedReads[key] = shared = read(CancellationToken.None);
+            }
+            return ((Task<T>)shared).WaitAsync(ct);
+        }
+    }
+
+    /// <summary>What was found in one version of a report.</summary>
+    /// <param name="Summary">Null if it cannot be used.</param>
+    /// <param name="NewerFormat">The message for a viewer, if a later release wrote it.</param>
+    private sealed record Parsed(string Version, ReportSummary? Summary, string? NewerFormat = null);
+
+    private static partial class Log
+    {
+        [LoggerMessage(Level = LogLevel.Warning, Message = "Left a report out of the list, because it cannot be read: {Why}")]
+        public static partial void Newer(ILogger logger, string why);
+    }
+}
