@@ -96,6 +96,22 @@ public sealed class LabControlTests : IAsyncLifetime
         Assert.Null(await Control.RestoreCheckpointAsync("another", Ct));
     }
 
+    [Fact]
+    public async Task Checkpoint_ThatIsDamaged_IsNamedOnceAndKept_AndRestoresNothing()
+    {
+        Assert.True(Control.SaveCheckpoint("one"));
+        var files = directory.GetFiles("checkpoint.json", SearchOption.AllDirectories);
+        string[] damage = ["""{"format":1,"id":"o""", """{"format":1,"id":"one","objects":{"api/v1/nodes/lab-node":null}}"""];
+        await Task.WhenAll(files.Zip(damage, (file, text) => File.WriteAllTextAsync(file.FullName, text, Ct)));
+
+        Assert.Null(await Control.RestoreCheckpointAsync("one", Ct));
+        Assert.Null(await Control.RestoreCheckpointAsync("one", Ct));
+
+        var copies = files.Select(file => Assert.Single(file.Directory!.GetFiles("checkpoint.json.damaged-*")));
+        Assert.Equal(damage, copies.Select(copy => File.ReadAllText(copy.FullName)));
+        Assert.All(files, file => Assert.Single(logs.With($"{file.FullName} was damaged")));
+    }
+
     private static V1Patch Merge(string patch) => new(patch, V1Patch.PatchType.MergePatch);
 
     private static Task WaitAsync<T>(T expected, Func<Task<T>> read) =>

@@ -47,7 +47,8 @@ internal sealed class OwnApi : IClusterApi
             SslCaCerts = [X509Certificate2.CreateFromPem(authority.AuthorityPem)],
         });
         Client.HttpClient.DefaultRequestHeaders.Add(AuditEvent.SkipHeader, "true");
-        Checkpoint = new(Path.Combine(plan.Directory.OfCluster(address.Name), "checkpoint.json"), server, new(Client));
+        var damaged = new DamagedFiles(containers.Time, loggers.CreateLogger<DamagedFiles>());
+        Checkpoint = new(Path.Combine(plan.Directory.OfCluster(address.Name), "checkpoint.json"), server, new(Client), damaged);
     }
 
     public Kubernetes Client { get; }

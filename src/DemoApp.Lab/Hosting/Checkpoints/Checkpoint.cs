@@ -8,7 +8,7 @@ using DemoApp.Lab.KubeApi;
 namespace DemoApp.Lab.Hosting.Checkpoints;
 
 /// <summary>Saves the objects of one cluster to a file, and restores them through its API server. The controllers do the rest.</summary>
-internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSender api)
+internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSender api, DamagedFiles damaged)
 {
     private const int Format = 1;
 
@@ -29,7 +29,7 @@ internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSend
     /// <returns>The paths of the objects that are not restored yet; null if the checkpoint with this id is not there.</returns>
     public async Task<List<string>?> RestoreAsync(string id, CancellationToken ct)
     {
-        if (Read() is not { Format: Format, Objects: { } saved } content || content.Id != id)
+        if (Read() is not { Objects: { } saved } content || content.Id != id)
         {
             return null;
         }
@@ -157,14 +157,26 @@ internal sealed class Checkpoint(string file, KubeApiServer server, ManifestSend
 
     private Dictionary<string, JsonObject> List() => server.ListObjects().Where(item => !item.Value.IsBookkeeping()).ToDictionary();
 
+    /// <returns>Null if the file is missing or damaged, or if a later release wrote it.</returns>
     private Content? Read()
     {
         try
         {
-            return JsonSerializer.Deserialize<Content>(File.ReadAllText(file), JsonSerializerOptions.Web);
+            return JsonSerializer.Deserialize<Content>(File.ReadAllText(file), JsonSerializerOptions.Web) switch
+            {
+                { Format: > Format } => null,
+                // An object that is null would be taken for one that the drill has added, and deleted.
+                { Format: Format, Id: not null, Objects: { } objects } content when !objects.ContainsValue(null!) => content,
+                _ => throw new JsonException("Its format, its id or an object is missing."),
+            };
         }
-        catch (Exception e) when (e is FileNotFoundException or JsonException)
+        catch (FileNotFoundException)
         {
+            return null;
+        }
+        catch (JsonException e)
+        {
+            damaged.SetAside(file, "only the drill's incident is undone. To undo other changes too, start once with --Lab:Reset", e);
             return null;
         }
     }

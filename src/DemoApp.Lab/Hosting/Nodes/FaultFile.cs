@@ -1,12 +1,13 @@
 using System.Text.Json;
 using DemoApp.Lab.Controllers.Chaos;
+using DemoApp.Lab.Hosting.Data;
 
 namespace DemoApp.Lab.Hosting.Nodes;
 
 /// <summary>
 /// Caches the active network faults of a cluster, because its database starts before the API server that has the NetworkChaos objects.
 /// </summary>
-internal sealed class FaultFile(string path)
+internal sealed class FaultFile(string path, DamagedFiles damaged)
 {
     private string? stored;
 
@@ -17,10 +18,15 @@ internal sealed class FaultFile(string path)
         {
             stored = File.ReadAllText(path);
             var faults = JsonSerializer.Deserialize<NetworkFault[]>(stored, JsonSerializerOptions.Strict);
-            return faults is null || faults.Any(fault => fault is null) ? null : faults;
+            return faults is null || faults.Any(fault => fault is null) ? throw new JsonException("A fault is null.") : faults;
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
+            return null;
+        }
+        catch (JsonException e)
+        {
+            damaged.SetAside(path, "the cluster's network faults return only once its controllers run", e);
             return null;
         }
     }

@@ -2,6 +2,7 @@ using System.Net;
 using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Controllers.Databases;
 using DemoApp.Lab.Database;
+using DemoApp.Lab.Hosting.Data;
 using DemoApp.Lab.Network;
 using Microsoft.Extensions.Logging;
 
@@ -39,7 +40,8 @@ internal sealed class LabNode : IAsyncDisposable
         Host = new(Database, Pods, network, record, KubeconfigFile.Namespace);
         var listenAddress = IPAddress.Parse(plan.Options.TestdbAddress);
         Proxy = new(address.Services.ToDictionary(s => s.Key, s => new IPEndPoint(listenAddress, s.Value.Port)), network, time, loggers);
-        Faults = new(Pods, network, Host, links, new(Path.Combine(directory, "faults.json")));
+        var faults = new FaultFile(Path.Combine(directory, "faults.json"), new(time, loggers.CreateLogger<DamagedFiles>()));
+        Faults = new(Pods, network, Host, links, faults);
     }
 
     /// <summary>The cluster began a moment ago, from its image: nothing that it says runs was interrupted.</summary>

@@ -1,9 +1,11 @@
 using DemoApp.Lab.Controllers.Chaos;
 using DemoApp.Lab.Hosting;
 using DemoApp.Lab.Hosting.Nodes;
+using DemoApp.Lab.Tests.Database;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Nodes;
@@ -14,8 +16,13 @@ public sealed class FaultRestartTests : IDisposable
     private static readonly string[] Pods = ["demo-clustera-0", "demo-clustera-1", "demo-clustera-2"];
 
     private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("demoapp-faults-");
+    private readonly LogLines log = new();
 
-    public void Dispose() => directory.Delete(true);
+    public void Dispose()
+    {
+        log.Dispose();
+        directory.Delete(true);
+    }
 
     [Fact]
     public async Task Faults_OfTheLastRun_ApplyBeforeTheControllersStart()
@@ -57,6 +64,10 @@ public sealed class FaultRestartTests : IDisposable
             nodes[0].Faults.Program([]);
             Assert.Equal([false, false], CutLinks(nodes));
         });
+
+        var copies = file.Directory!.GetFiles("faults.json.damaged-*");
+        Assert.Equal(content is null ? [] : [content], copies.Select(copy => File.ReadAllText(copy.FullName)));
+        Assert.Equal(copies.Length, log.With($"{file.FullName} was damaged").Count);
     }
 
     private static bool[] CutLinks(IReadOnlyList<LabNode> nodes) => [.. nodes.Select(node => node.Database.Links.Single().IsCut)];
@@ -66,6 +77,7 @@ public sealed class FaultRestartTests : IDisposable
         var builder = Host.CreateEmptyApplicationBuilder(new() { ContentRootPath = directory.FullName });
         builder.Configuration.AddInMemoryCollection(
             [new("Lab:KubernetesPort", "0"), new("Lab:TestdbPort", "0"), new("Lab:DataDirectory", directory.FullName)]);
+        builder.Services.AddSingleton<ILoggerFactory>(log);
         builder.AddLab();
         using var host = builder.Build();
         await using var clusters = host.Services.GetRequiredService<LabClusters>();
