@@ -56,6 +56,7 @@ internal sealed class DrillHost(
         var stopping = app.Lifetime.ApplicationStopping;
         try
         {
+            await ShopWarmUp.RunAsync(app);
             stopping.ThrowIfCancellationRequested();
             await ActivatorUtilities.CreateInstance<DrillHost>(app.Services)
                 .FollowAsync(options.Incident, StartBanner.Create(app, start), stopping);

@@ -1,4 +1,5 @@
 using System.Net;
+using DemoApp.Composition.Probes;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Assets;
@@ -8,13 +9,28 @@ using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
-/// <summary>Waits until every shop is ready, because a room that follows the banner at once would otherwise see a false outage.</summary>
+/// <summary>
+/// Waits until every shop is ready, because a room that follows the banner or <c>/readyz</c> at once would otherwise see a false outage.
+/// </summary>
 internal static class ShopWarmUp
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15), PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Never throws. Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
+    /// <summary>Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
     public static async Task RunAsync(WebApplication app)
+    {
+        var readiness = app.Services.GetRequiredService<Readiness>();
+        try
+        {
+            await WarmUpAsync(app);
+        }
+        finally
+        {
+            readiness.StopWaitingForWarmUp();
+        }
+    }
+
+    private static async Task WarmUpAsync(WebApplication app)
     {
         var services = app.Services;
         var (time, clusters) = (services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ClusterWatchers>());

@@ -1,6 +1,7 @@
 using System.Text;
 using DemoApp.Cli;
 using DemoApp.Composition;
+using DemoApp.Composition.Probes;
 using DemoApp.Lab.Controllers;
 using DemoApp.Platform.Files;
 using DemoApp.Platform.Targets;
@@ -70,6 +71,8 @@ internal sealed class InProcessHost : IProgramHost
                 await ShopWarmUp.RunAsync(app);
             }
 
+            // The other programs skip the warm-up, because they share their compiled code.
+            app.Services.GetRequiredService<Readiness>().StopWaitingForWarmUp();
             if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
             {
                 WriteLine(StartBanner.Create(app, start).GetText());

@@ -1,18 +1,23 @@
 using DemoApp.Platform.Draining;
+using DemoApp.Redis;
 
 namespace DemoApp.Composition.Probes;
 
 /// <summary>
 /// Whether requests may be sent here: pages can be served, the fail pages among them. Asks neither testdb nor Kubernetes, for without them
-/// the fail pages are the show.
+/// the fail pages are the show. A new replica waits for <see cref="ShopWarmUp"/>, because its cold code would show a false outage.
 /// </summary>
-internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, IWebHostEnvironment environment)
+internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, TestdbSites sites, IWebHostEnvironment environment)
 {
     /// <summary>Without these a page, or a fail page, is bare text.</summary>
     private static readonly string[] Needed = ["css/base.css", "css/shop.css", "css/failure.css", "js/shop/failure.js", "js/shop/shop.js"];
 
     /// <summary>Files do not come and go while the program runs.</summary>
     private readonly Lazy<string?> fault = new(() => Missing(environment));
+
+    private volatile bool waitsForWarmUp = true;
+
+    public void StopWaitingForWarmUp() => waitsForWarmUp = false;
 
     /// <returns>Why not; null: they may.</returns>
     public string? Fault()
@@ -21,7 +26,12 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
         {
             return "stopping";
         }
-        if (!lifetime.ApplicationStarted.IsCancellationRequested)
+        if (sites.All.Any(site => site.IsDown))
+        {
+            // Visitors must get the fail page, and the replica stays ready when the database returns.
+            StopWaitingForWarmUp();
+        }
+        if (!lifetime.ApplicationStarted.IsCancellationRequested || waitsForWarmUp)
         {
             return "starting";
         }
