@@ -38,7 +38,11 @@ internal sealed partial class ClusterWatcher(ClusterApi api, TimeProvider time, 
         }
 
         using var closing = ct.Register(() => inbox.Writer.TryComplete());
-        StartSources(ct);
+        // The sources outlive a failure of this loop, which is then started again.
+        if (sources.Count == 0)
+        {
+            StartSources(ct);
+        }
         await foreach (var report in inbox.Reader.ReadAllAsync(CancellationToken.None))
         {
             if (!boundary.Run($"the snapshot of {config.Name}", () => Apply(report)))

@@ -34,7 +34,7 @@ internal sealed class ClusterWatchers : LoopService
 
     protected override async Task RunAsync(CancellationToken stoppingToken)
     {
-        var running = Task.WhenAll(watchers.Select(watcher => watcher.RunAsync(stoppingToken)));
+        var running = Task.WhenAll(watchers.Select(watcher => RunLoopAsync(watcher.Current.Name, watcher.RunAsync, stoppingToken)));
         await FirstSync.WaitAsync(ApiServerProbe.FirstTimeout, Time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         firstSync.TrySetResult();
         await running;
