@@ -108,7 +108,7 @@ internal sealed class ApiAnswerException(string message, Exception? cause = null
     /// <summary>The account may not ask that: the server itself is well.</summary>
     public bool Forbidden { get; init; }
 
-    /// <summary>Whether the pod of an exec or a port-forward does not exist.</summary>
+    /// <summary>Whether the pod of an exec or a port-forward does not exist, or has stopped.</summary>
     public bool NotFound { get; init; }
 
     /// <summary>Whether the request may have taken effect, although no reply came.</summary>

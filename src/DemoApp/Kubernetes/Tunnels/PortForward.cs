@@ -34,7 +34,7 @@ internal static class PortForward
             var reason = timeout.Token.IsCancellationRequested
                 ? $"it did not open within {OpenTimeout.TotalSeconds:0} s"
                 : PlainText.Of(e.GetBaseException().Message);
-            throw new ApiAnswerException(reason, e) { NotFound = e.GetBaseException() is ApiAnswerException { NotFound: true } };
+            throw new ApiAnswerException(reason, e) { NotFound = IsPodGone(e.GetBaseException()) };
         }
     }
 
@@ -49,6 +49,10 @@ internal static class PortForward
         // The client learns of a failure by the end of its connection.
         await Task.WhenAll(directions).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    /// <summary>Until the kubelet forgets a stopped pod and answers 404, it passes on containerd's error with a 500.</summary>
+    private static bool IsPodGone(Exception error) => error is ApiAnswerException refusal
+        && (refusal.NotFound || refusal.Message.Contains("sandbox container is not running", StringComparison.Ordinal));
 
     private static async Task SendAsync(Stream client, WebSocket pod, CancellationToken ct)
     {

@@ -12,6 +12,7 @@ public sealed class PortForwardTests
 {
     [Theory]
     [InlineData(404, """pod not found ("rec-0_redis")""", true)]
+    [InlineData(500, "rpc error: code = Unknown desc = sandbox container is not running", true)]
     [InlineData(500, "error dialing backend: no route to host", false)]
     public async Task Refusal_KeepsItsCause_AndSaysWhetherThePodIsMissing(int status, string message, bool isMissing)
     {
