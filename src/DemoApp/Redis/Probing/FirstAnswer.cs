@@ -41,7 +41,8 @@ internal static class FirstAnswer
                         return result;
                     }
 
-                    isSilent = result.Status == TestdbStatus.Silent;
+                    // A database that answers with an error, such as LOADING, would end each watch at once.
+                    isSilent = result is { Status: TestdbStatus.Silent, Talks: false };
                     await onFailure(result);
                 }
 

@@ -17,10 +17,10 @@ internal static class RawPing
     /// A pod behind the service, or null for the service itself. A pod gets no password, because in another network its address may be a
     /// stranger's. So its NOAUTH counts as an answer.
     /// </param>
-    /// <param name="limit">A <see cref="SharedPing"/> has its own.</param>
+    /// <param name="limit">A caller that waits longer than a <see cref="SharedPing"/> does gets a connection of its own.</param>
     public static Task<PingResult> SendAsync(
         TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken) =>
-        endpoint is null && access.SharedPing is { } shared
+        endpoint is null && access.SharedPing is { } shared && limit <= shared.Timeout
             ? shared.SendAsync(cancellationToken)
             : SendCommandAsync(["PING"], access, endpoint, limit, time, cancellationToken);
 

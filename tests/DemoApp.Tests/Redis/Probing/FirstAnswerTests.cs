@@ -36,6 +36,24 @@ public sealed class FirstAnswerTests
         }
     }
 
+    [Fact]
+    public async Task Database_ThatAnswersWithAnError_IsNotWatched()
+    {
+        var (timeouts, loading) = (new List<TimeSpan>(), ServerComplaint.Of("LOADING")!.Value);
+        var pace = new OutageBackoff(TimeSpan.FromMilliseconds(1), TimeProvider.System);
+
+        var waiting = FirstAnswer.WaitAsync(PingAsync, _ => Task.CompletedTask, pace, Interval, TestContext.Current.CancellationToken);
+        await Until.EndedAsync("the first reply", waiting, () => timeouts);
+
+        Assert.Equal([Interval], timeouts.Distinct());
+
+        Task<PingResult> PingAsync(TimeSpan timeout, CancellationToken ct)
+        {
+            timeouts.Add(timeout);
+            return Task.FromResult(timeouts.Count < 5 ? loading : new(TestdbStatus.Serving, null, null));
+        }
+    }
+
     private static async Task PlayAsync(int seed)
     {
         var (random, clock, connections) = (new Random(seed), new FakeTimeProvider(), 0);

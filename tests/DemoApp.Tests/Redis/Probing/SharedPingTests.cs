@@ -8,6 +8,8 @@ namespace DemoApp.Tests.Redis.Probing;
 
 public sealed class SharedPingTests
 {
+    private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(3);
+
     private readonly FakeTimeProvider clock = new();
     private readonly TestdbAccess access = new($"127.0.0.1:{FreePort.Next()}", AccessFiles.None);
 
@@ -25,7 +27,7 @@ public sealed class SharedPingTests
                     sent.Add(clock.GetUtcNow());
                     return Task.FromResult(new PingResult(status, null, null));
                 },
-                clock);
+                ProbeLimit, clock);
             var maxPauseMs = random.Next(2, 500);
             for (var ask = 0; ask < 200; ask++)
             {
@@ -47,7 +49,7 @@ public sealed class SharedPingTests
     {
         var late = new TaskCompletionSource<PingResult>();
         Queue<Task<PingResult>> replies = new([Task.FromResult(new PingResult(TestdbStatus.Silent, null, null)), late.Task]);
-        access.SharedPing = new(replies.Dequeue, clock);
+        access.SharedPing = new(replies.Dequeue, ProbeLimit, clock);
         await PingAsync(Ct);
         clock.Advance(TimeSpan.FromSeconds(1));
         using var impatient = new CancellationTokenSource();
@@ -60,5 +62,15 @@ public sealed class SharedPingTests
         Assert.True((await second).IsServing);
     }
 
-    private Task<PingResult> PingAsync(CancellationToken ct) => RawPing.SendAsync(access, null, TimeSpan.FromSeconds(3), clock, ct);
+    [Fact]
+    public async Task Watch_ThatWaitsLongerThanTheSharedPing_GetsItsOwnConnection()
+    {
+        access.SharedPing = new(() => Task.FromResult(new PingResult(TestdbStatus.Silent, null, "shared")), ProbeLimit, clock);
+
+        var result = await RawPing.SendAsync(access, null, TimeSpan.FromHours(1), clock, Ct);
+
+        Assert.Equal("connection refused", result.Detail);
+    }
+
+    private Task<PingResult> PingAsync(CancellationToken ct) => RawPing.SendAsync(access, null, ProbeLimit, clock, ct);
 }
