@@ -9,26 +9,13 @@ using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
-/// <summary>
-/// Waits until every shop is ready, because a room that follows the banner or <c>/readyz</c> at once would otherwise see a false outage.
-/// </summary>
+/// <summary>Waits until every shop is ready, because a room that follows the banner or /readyz would see a false outage.</summary>
 internal static class ShopWarmUp
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15), PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
-    public static async Task RunAsync(WebApplication app)
-    {
-        var readiness = app.Services.GetRequiredService<Readiness>();
-        try
-        {
-            await WarmUpAsync(app);
-        }
-        finally
-        {
-            readiness.StopWaitingForWarmUp();
-        }
-    }
+    public static Task RunAsync(WebApplication app) => app.Services.GetRequiredService<Readiness>().WarmUp = WarmUpAsync(app);
 
     private static async Task WarmUpAsync(WebApplication app)
     {

@@ -41,23 +41,34 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeS
         {
             await pipeline.ExecuteAsync(async token => await ask(token), ct);
         }
-        catch (Exception e) when (Translate(what, e, ct) is { } translated)
+        catch (HttpOperationException e)
         {
-            throw translated;
+            throw new ApiAnswerException($"{config.Name} refused {what}: {ApiReader.MessageOf(e.Response.Content)}", e)
+            {
+                Forbidden = e.Response.StatusCode == HttpStatusCode.Forbidden,
+            };
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested
+            && e is HttpRequestException or IOException or TimeoutRejectedException or OperationCanceledException)
+        {
+            var reason = e is HttpRequestException or IOException ? e.Message : $"timed out after {timeout.TotalSeconds:0} s";
+            throw new ApiAnswerException($"{config.Name}'s API server is unreachable: {reason}", e)
+            {
+                IsReplyLost = e is not HttpRequestException { HttpRequestError: var error } || WasSent(error),
+            };
+        }
+        catch (JsonException e)
+        {
+            throw new ApiAnswerException($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({e.Message})", e);
         }
     }
 
     /// <inheritdoc cref="AskAsync"/>
     public async Task<T> AskAsync<T>(string what, Func<CancellationToken, Task<T>> ask, CancellationToken ct)
     {
-        try
-        {
-            return await pipeline.ExecuteAsync(async token => await ask(token), ct);
-        }
-        catch (Exception e) when (Translate(what, e, ct) is { } translated)
-        {
-            throw translated;
-        }
+        T result = default!;
+        await AskAsync(what, async Task (token) => result = await ask(token), ct);
+        return result;
     }
 
     /// <summary>Makes a call that returns whether it changed something. After a retry, the first attempt may have done it.</summary>
@@ -98,27 +109,6 @@ internal sealed class ApiCalls(ClusterConfig config, ClusterClient client, TimeS
             return false;
         }
     }
-
-    /// <returns>Null for a defect, and if the caller has cancelled.</returns>
-    private ApiAnswerException? Translate(string what, Exception error, CancellationToken ct) => error switch
-    {
-        HttpOperationException { Response: var response } =>
-            new($"{config.Name} refused {what}: {ApiReader.MessageOf(response.Content)}", error)
-            {
-                Forbidden = response.StatusCode == HttpStatusCode.Forbidden,
-            },
-        JsonException => new($"{config.Name} did not return valid JSON: is it a Kubernetes API server? ({error.Message})", error),
-        _ when ct.IsCancellationRequested => null,
-        TimeoutRejectedException or OperationCanceledException => Unreachable($"timed out after {timeout.TotalSeconds:0} s", error),
-        HttpRequestException or IOException => Unreachable(error.Message, error),
-        _ => null,
-    };
-
-    private ApiAnswerException Unreachable(string reason, Exception error) =>
-        new($"{config.Name}'s API server is unreachable: {reason}", error)
-        {
-            IsReplyLost = error is not HttpRequestException failure || WasSent(failure.HttpRequestError),
-        };
 
     /// <summary>A server that refuses connections is down for longer than the retries take.</summary>
     private static bool IsTransient(Exception? error) => error switch

@@ -16,15 +16,14 @@ internal sealed class ClusterLeases(ApiCalls calls)
     private string Namespace => calls.Config.Namespace;
 
     /// <returns>Null if there is no such Lease.</returns>
-    public Task<LeaseState?> ReadAsync(string name) => calls.AskAsync(
-        $"Lease {name}",
-        async ct =>
-        {
-            var found = await ApiCalls.FindAsync(
-                calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
-            return found is null ? null : ToState(found);
-        },
-        CancellationToken.None);
+    public async Task<LeaseState?> ReadAsync(string name)
+    {
+        var found = await calls.AskAsync(
+            $"Lease {name}",
+            ct => ApiCalls.FindAsync(calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct)),
+            CancellationToken.None);
+        return found is null ? null : ToState(found);
+    }
 
     /// <summary>Takes or renews a Lease.</summary>
     /// <param name="read">The Lease as it was read; null if there was none.</param>

@@ -18,7 +18,7 @@ internal sealed class ConfigMaps(ApiCalls calls, ApiReader reader)
     {
         var map = await calls.AskAsync(
             $"ConfigMap {name}",
-            timeout => ApiCalls.FindAsync(Core.ReadNamespacedConfigMapAsync(name, space, cancellationToken: timeout)),
+            limit => ApiCalls.FindAsync(Core.ReadNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
             ct);
         return map is null ? null : ClusterRecord.From(map);
     }
@@ -27,7 +27,7 @@ internal sealed class ConfigMaps(ApiCalls calls, ApiReader reader)
     public async Task<ImmutableArray<ClusterRecord>> ListAsync(string what, string selector, CancellationToken ct)
     {
         var maps = await calls.AskAsync(
-            $"to list {what}", timeout => Core.ListNamespacedConfigMapAsync(space, labelSelector: selector, cancellationToken: timeout), ct);
+            $"to list {what}", limit => Core.ListNamespacedConfigMapAsync(space, labelSelector: selector, cancellationToken: limit), ct);
         return [.. maps.Items.Select(ClusterRecord.From)];
     }
 
@@ -36,50 +36,40 @@ internal sealed class ConfigMaps(ApiCalls calls, ApiReader reader)
     public async Task<IEnumerable<(string Name, string Version)>> ListVersionsAsync(string what, string selector, CancellationToken ct)
     {
         var query = ResourceQuery.ConfigMaps.Labelled(selector) with { MetadataOnly = true };
-        var table = await calls.AskAsync($"to list {what}", timeout => reader.ListAsync(query, timeout), ct);
+        var table = await calls.AskAsync($"to list {what}", limit => reader.ListAsync(query, limit), ct);
         return ResourceTable<PartialObject>.From(table).Versions();
     }
 
     /// <returns>False if there is one of that name already.</returns>
-    public Task<bool> CreateAsync(ConfigMapWrite map, CancellationToken ct) =>
-        calls.AskAsync(map.Subject, timeout => ApiCalls.UncontestedAsync(() => SendCreateAsync(map, timeout)), ct);
+    public Task<bool> CreateAsync(ConfigMapWrite map, CancellationToken ct) => calls.AskAsync(
+        map.Subject,
+        limit => ApiCalls.UncontestedAsync(() => Core.CreateNamespacedConfigMapAsync(map.ToObject(), space, cancellationToken: limit)),
+        ct);
 
     /// <summary>Sets the given keys, and leaves the others as they are.</summary>
     /// <returns>False if there is none of that name.</returns>
-    public Task<bool> PatchAsync(ConfigMapWrite map, CancellationToken ct) =>
-        calls.AskAsync(map.Subject, timeout => ApiCalls.FoundAsync(() => SendPatchAsync(map, timeout)), ct);
-
-    /// <summary>Creates or patches. The patch comes first, because a remote cluster's Role allows it, but no create.</summary>
-    public Task PutAsync(ConfigMapWrite map, CancellationToken ct) => calls.AskAsync(
+    public Task<bool> PatchAsync(ConfigMapWrite map, CancellationToken ct) => calls.AskAsync(
         map.Subject,
-        async timeout =>
-        {
-            if (!await ApiCalls.FoundAsync(() => SendPatchAsync(map, timeout))
-                && !await ApiCalls.UncontestedAsync(() => SendCreateAsync(map, timeout)))
-            {
-                // Somebody else has created it between the two requests.
-                await SendPatchAsync(map, timeout);
-            }
-        },
+        limit => ApiCalls.FoundAsync(() => Core.PatchNamespacedConfigMapAsync(map.ToPatch(), map.Name, space, cancellationToken: limit)),
         ct);
+
+    /// <summary>
+    /// Creates or patches. It patches first, because the Role of a remote cluster allows no create, and once more if somebody else has
+    /// created the ConfigMap meanwhile.
+    /// </summary>
+    public async Task PutAsync(ConfigMapWrite map, CancellationToken ct)
+    {
+        if (!await PatchAsync(map, ct) && !await CreateAsync(map, ct) && !await PatchAsync(map, ct))
+        {
+            throw new ApiAnswerException($"somebody else keeps creating and deleting ConfigMap {map.Name} in {calls.Config.Name}");
+        }
+    }
 
     /// <summary>Succeeds also if there is none of that name.</summary>
     public Task DeleteAsync(string name, CancellationToken ct) => calls.AskAsync(
         $"to delete ConfigMap {name}",
-        timeout => ApiCalls.FoundAsync(() => Core.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: timeout)),
+        limit => ApiCalls.FoundAsync(() => Core.DeleteNamespacedConfigMapAsync(name, space, cancellationToken: limit)),
         ct);
-
-    private Task<V1ConfigMap> SendCreateAsync(ConfigMapWrite map, CancellationToken ct)
-    {
-        var created = new V1ConfigMap { Metadata = new() { Name = map.Name, Labels = map.Labels }, Data = map.Data };
-        return Core.CreateNamespacedConfigMapAsync(created, space, cancellationToken: ct);
-    }
-
-    private Task<V1ConfigMap> SendPatchAsync(ConfigMapWrite map, CancellationToken ct)
-    {
-        object patch = map.Label is null ? new { data = map.Data } : new { metadata = new { labels = map.Labels }, data = map.Data };
-        return Core.PatchNamespacedConfigMapAsync(ApiCalls.Merge(patch), map.Name, space, cancellationToken: ct);
-    }
 }
 
 /// <summary>The keys that are to be written to a ConfigMap.</summary>
@@ -92,9 +82,14 @@ internal sealed record ConfigMapWrite(string Name, ImmutableDictionary<string, s
     /// <summary>Names the write in an error.</summary>
     public string Subject { get; init; } = $"ConfigMap {Name}";
 
-    public Dictionary<string, string> Labels => Label is var (key, value)
+    private Dictionary<string, string> Labels => Label is var (key, value)
         ? new() { [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue, [key] = value }
         : new() { [ClusterConfig.StoredLabel] = ClusterConfig.StoredLabelValue };
+
+    public V1ConfigMap ToObject() => new() { Metadata = new() { Name = Name, Labels = Labels }, Data = Data };
+
+    public V1Patch ToPatch() =>
+        ApiCalls.Merge(Label is null ? new { data = Data } : new { metadata = new { labels = Labels }, data = Data });
 }
 
 /// <summary>A ConfigMap as it was read.</summary>

@@ -6,11 +6,7 @@ namespace DemoApp.Kubernetes;
 internal static class JsonFields
 {
     /// <returns>Null if the field is missing or is not a string.</returns>
-    public static string? Text(JsonElement json, params ReadOnlySpan<string> path) =>
-        Find(json, path) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
-
-    /// <returns>Null if the field is missing.</returns>
-    private static JsonElement? Find(JsonElement json, params ReadOnlySpan<string> path)
+    public static string? Text(JsonElement json, params ReadOnlySpan<string> path)
     {
         foreach (var name in path)
         {
@@ -20,6 +16,6 @@ internal static class JsonFields
             }
         }
 
-        return json;
+        return json.ValueKind == JsonValueKind.String ? json.GetString() : null;
     }
 }

@@ -32,13 +32,10 @@ internal sealed class RecCommands(ApiCalls calls)
     }
 
     /// <summary>Does what <c>kubectl patch rec NAME --type merge --patch JSON</c> does.</summary>
-    private async Task PatchAsync(object change, CancellationToken ct)
-    {
-        var patch = new V1Patch(JsonSerializer.Serialize(change), V1Patch.PatchType.MergePatch);
-        await calls.AskAsync(
-            "the patch",
-            timeout => calls.Client.CustomObjects.PatchNamespacedCustomObjectAsync(
-                patch, Group, Version, config.Namespace, Plural, config.Rec, cancellationToken: timeout),
-            ct);
-    }
+    private Task<object> PatchAsync(object change, CancellationToken ct) => calls.AskAsync(
+        "the patch",
+        timeout => calls.Client.CustomObjects.PatchNamespacedCustomObjectAsync(
+            new V1Patch(JsonSerializer.Serialize(change), V1Patch.PatchType.MergePatch),
+            Group, Version, config.Namespace, Plural, config.Rec, cancellationToken: timeout),
+        ct);
 }

@@ -9,14 +9,11 @@ internal sealed class RecEvents(ApiCalls calls)
 {
     private readonly ClusterConfig config = calls.Config;
 
-    public Task WriteAsync(string reason, string message, CancellationToken ct) =>
-        calls.AskAsync("an Event", timeout => CreateAsync(reason, message, timeout), ct);
-
-    private async Task CreateAsync(string reason, string message, CancellationToken ct)
+    public Task WriteAsync(string reason, string message, CancellationToken ct) => calls.AskAsync("an Event", async timeout =>
     {
         // kubectl finds an object's Events by its uid.
         var rec = await calls.Client.CustomObjects.GetNamespacedCustomObjectAsync<PartialObject>(
-            RecCommands.Group, RecCommands.Version, config.Namespace, RecCommands.Plural, config.Rec, ct);
+            RecCommands.Group, RecCommands.Version, config.Namespace, RecCommands.Plural, config.Rec, timeout);
         var now = calls.Time.GetUtcNow().UtcDateTime;
         var written = new Corev1Event
         {
@@ -37,6 +34,6 @@ internal sealed class RecEvents(ApiCalls calls)
             LastTimestamp = now,
             Count = 1,
         };
-        await calls.Client.CoreV1.CreateNamespacedEventAsync(written, config.Namespace, cancellationToken: ct);
-    }
+        await calls.Client.CoreV1.CreateNamespacedEventAsync(written, config.Namespace, cancellationToken: timeout);
+    }, ct);
 }

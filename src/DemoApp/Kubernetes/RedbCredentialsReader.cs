@@ -35,14 +35,8 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
 
     private async Task<DatabaseResource?> FindAsync(ResourceQuery query, string name, CancellationToken ct)
     {
-        try
-        {
-            return ResourceTable<DatabaseResource>.From(await api.ListAsync(query.Named(name), ct)).Find(name);
-        }
-        catch (ApiAnswerException e) when (e.Forbidden)
-        {
-            throw NotAllowed(new("list", query.Group, query.Resource));
-        }
+        var table = await RequireAsync(new("list", query.Group, query.Resource), api.ListAsync(query.Named(name), ct));
+        return ResourceTable<DatabaseResource>.From(table).Find(name);
     }
 
     /// <summary>The shop must also work for an account that may not see the rec.</summary>
@@ -61,31 +55,32 @@ internal sealed class RedbCredentialsReader(ApiCalls calls, ApiReader api)
 
     private async Task<int?> FindServicePortAsync(string name, CancellationToken ct)
     {
-        var service = await GetAsync("services", name, () => calls.Client.CoreV1.ReadNamespacedServiceAsync(name, space, null, ct));
+        var service = await GetAsync("services", name, calls.Client.CoreV1.ReadNamespacedServiceAsync(name, space, null, ct));
         return service?.Spec.Ports?.FirstOrDefault()?.Port;
     }
 
     /// <summary>Returns an empty string if the database has no password.</summary>
     private async Task<string> ReadPasswordAsync(string name, CancellationToken ct)
     {
-        var secret = await GetAsync("secrets", name, () => calls.Client.CoreV1.ReadNamespacedSecretAsync(name, space, null, ct));
+        var secret = await GetAsync("secrets", name, calls.Client.CoreV1.ReadNamespacedSecretAsync(name, space, null, ct));
         return secret?.Data?.TryGetValue("password", out var password) == true ? Encoding.UTF8.GetString(password) : "";
     }
 
     /// <returns>Null if the object does not exist.</returns>
-    private async Task<T?> GetAsync<T>(string resource, string name, Func<Task<T>> read)
-        where T : class
+    private Task<T?> GetAsync<T>(string resource, string name, Task<T> read) where T : class =>
+        RequireAsync(new("get", "", resource, name), ApiCalls.FindAsync(read));
+
+    /// <summary>Names the missing permission, if the read is forbidden.</summary>
+    private async Task<T> RequireAsync<T>(AccessNeed need, Task<T> read)
     {
         try
         {
-            return await read();
+            return await read;
         }
-        catch (HttpOperationException e) when (e.Response.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Forbidden)
+        catch (Exception e)
+            when (e is ApiAnswerException { Forbidden: true } or HttpOperationException { Response.StatusCode: HttpStatusCode.Forbidden })
         {
-            return e.Response.StatusCode == HttpStatusCode.NotFound ? null : throw NotAllowed(new("get", "", resource, name));
+            throw new ApiAnswerException(new AccessAnswer(need, cluster, space, false, null).Sentence) { Forbidden = true };
         }
     }
-
-    private ApiAnswerException NotAllowed(AccessNeed need) =>
-        new(new AccessAnswer(need, cluster, space, false, null).Sentence) { Forbidden = true };
 }

@@ -19,10 +19,7 @@ internal sealed class RepeatedWrites
         }
         catch (ApiAnswerException e)
         {
-            if (problems.IsNew(name))
-            {
-                log(e.Message);
-            }
+            problems.LogOnce(name, () => log(e.Message));
             return e.Result;
         }
     }

@@ -72,7 +72,7 @@ internal sealed class InProcessHost : IProgramHost
             }
 
             // The other programs skip the warm-up, because they share their compiled code.
-            app.Services.GetRequiredService<Readiness>().StopWaitingForWarmUp();
+            app.Services.GetRequiredService<Readiness>().WarmUp ??= Task.CompletedTask;
             if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
             {
                 WriteLine(StartBanner.Create(app, start).GetText());

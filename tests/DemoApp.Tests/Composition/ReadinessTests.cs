@@ -38,7 +38,8 @@ public sealed class ReadinessTests : IAsyncDisposable
     public async Task Replica_WhoseDatabaseIsDown_IsReadyWithoutItsWarmUp()
     {
         await StartAsync(
-            "--Clusters:0:Name=a", "--Clusters:0:Kubernetes=false", $"--Clusters:0:Testdb=127.0.0.1:{FreePort.Next()}", "--Report:Keep=None");
+            "--Clusters:0:Name=a", "--Clusters:0:Kubernetes=false", $"--Clusters:0:Testdb=127.0.0.1:{FreePort.Next()}",
+            $"--Report:Directory={folder}");
 
         await Until.SeenAsync("200 of /readyz", ProbeAsync, (HttpStatusCode status) => status == HttpStatusCode.OK);
     }

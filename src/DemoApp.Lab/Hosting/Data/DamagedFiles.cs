@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace DemoApp.Lab.Hosting.Data;
 
-/// <summary>Names a damaged file of a cluster in the log, and moves it out of the way, so that it is neither lost nor named again.</summary>
+/// <summary>Names a damaged file of a cluster in the log, and moves it aside, so that it is neither lost nor named again.</summary>
 internal sealed partial class DamagedFiles(TimeProvider time, ILogger<DamagedFiles> logger)
 {
     /// <param name="loss">Says what the lab lacks without the file.</param>

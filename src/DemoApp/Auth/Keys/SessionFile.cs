@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using DemoApp.Platform.Background;
 using DemoApp.Platform.Files;
 
 namespace DemoApp.Auth.Keys;
@@ -17,33 +16,27 @@ internal sealed partial class SessionFile
     private const int CurrentFormat = 1;
     private const int SecretBytes = 32;
     private readonly Lock gate = new();
-    private readonly RepeatedProblems problems = new();
     private readonly TimeProvider time;
     private readonly ILogger logger;
     private readonly string? path;
-    private Content content = new(Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []);
+    private readonly RecordFile<Content> file;
+    private Content content;
     private bool isSaved;
 
     /// <param name="path">The file, or null to keep everything in memory.</param>
     /// <param name="reset">Discards the stored secret and sign-outs.</param>
     public SessionFile(string? path, bool reset, TimeProvider time, ILogger logger)
     {
-        (this.time, this.logger) = (time, logger);
-        try
+        (this.path, this.time, this.logger, file) = (path, time, logger, new(path, CurrentFormat, isSecret: true));
+        var stored = reset ? null : file.Read();
+        (content, isSaved) = (stored ?? new(Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes)), []), stored is not null);
+        if (file.ReadError is NewerFormatException newer)
         {
-            if (path is not null && !reset && Read(path) is { } stored)
-            {
-                (content, isSaved) = (stored, true);
-            }
-            this.path = path;
+            Log.NewerFormat(logger, newer.Message);
         }
-        catch (NewerFormatException e)
+        else if (file.ReadError is { } error)
         {
-            Log.NewerFormat(logger, e.Message);
-        }
-        catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException)
-        {
-            Log.Unreadable(logger, path, e.Message);
+            Log.Unreadable(logger, path, error.Message);
         }
         Save();
     }
@@ -69,41 +62,14 @@ internal sealed partial class SessionFile
     {
         lock (gate)
         {
-            if (path is null || isSaved)
-            {
-                return true;
-            }
-            try
-            {
-                AtomicFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web), secret: true);
-                problems.Clear(path);
-                return isSaved = true;
-            }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-            {
-                if (problems.IsNew(path))
-                {
-                    Log.NotWritten(logger, path, e.Message);
-                }
-                return false;
-            }
+            return isSaved = isSaved || file.TryWrite(content, why => Log.NotWritten(logger, path, why));
         }
-    }
-
-    private static Content? Read(string file)
-    {
-        if (!File.Exists(file))
-        {
-            return null;
-        }
-        using var json = JsonDocument.Parse(File.ReadAllBytes(file));
-        FileFormat.Check(json.RootElement, CurrentFormat, file);
-        var stored = StoredJson.Web.Read<Content>(json.RootElement);
-        return stored.Secret.Length > 0 ? stored : throw new JsonException("it has no secret");
     }
 
     private sealed record Content(string Secret, ImmutableDictionary<string, DateTimeOffset> SignedOut)
     {
+        public string Secret { get; init; } = Secret is { Length: > 0 } ? Secret : throw new JsonException("it has no secret");
+
         [JsonPropertyOrder(-1)]
         public int Format { get; } = CurrentFormat;
     }
@@ -118,6 +84,6 @@ internal sealed partial class SessionFile
         public static partial void Unreadable(ILogger logger, string? file, string why);
 
         [LoggerMessage(Level = LogLevel.Warning, Message = "{File} cannot be written, so sign-ins may not survive a restart: {Why}")]
-        public static partial void NotWritten(ILogger logger, string file, string why);
+        public static partial void NotWritten(ILogger logger, string? file, string why);
     }
 }

@@ -15,9 +15,10 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
     /// <summary>Files do not come and go while the program runs.</summary>
     private readonly Lazy<string?> fault = new(() => Missing(environment));
 
-    private volatile bool waitsForWarmUp = true;
+    private volatile bool wasDown;
 
-    public void StopWaitingForWarmUp() => waitsForWarmUp = false;
+    /// <summary>Null until the warm-up has begun.</summary>
+    public Task? WarmUp { get; set; }
 
     /// <returns>Why not; null: they may.</returns>
     public string? Fault()
@@ -26,12 +27,9 @@ internal sealed class Readiness(IHostApplicationLifetime lifetime, Drain drain, 
         {
             return "stopping";
         }
-        if (sites.All.Any(site => site.IsDown))
-        {
-            // Visitors must get the fail page, and the replica stays ready when the database returns.
-            StopWaitingForWarmUp();
-        }
-        if (!lifetime.ApplicationStarted.IsCancellationRequested || waitsForWarmUp)
+        // In an outage visitors must get the fail page, and the replica stays ready when the database returns.
+        wasDown = wasDown || sites.All.Any(site => site.IsDown);
+        if (!lifetime.ApplicationStarted.IsCancellationRequested || !(wasDown || WarmUp is { IsCompleted: true }))
         {
             return "starting";
         }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using DemoApp.Platform.Background;
 using DemoApp.Platform.Files;
 
@@ -13,30 +12,20 @@ internal sealed partial class DrillStore
     private readonly Lock gate = new();
     private readonly ILogger logger;
     private readonly ErrorBoundary boundary;
-    private readonly RepeatedProblems problems = new();
-    private readonly string? path;
-    private volatile Content content = new(Format, [], null);
+    private readonly RecordFile<Content> file;
+    private volatile Content content;
     private Action<DrillRecord>? followers;
 
     /// <param name="folder">Null on real clusters, which have no drills.</param>
     public DrillStore(string? folder, ILogger logger)
     {
-        (path, this.logger, boundary) = (folder is null ? null : Path.Combine(folder, "drills.json"), logger, new(logger));
-        try
+        var path = folder is null ? null : Path.Combine(folder, "drills.json");
+        (file, this.logger, boundary) = (new(path, Format), logger, new(logger));
+        content = file.Read() ?? new(Format, [], null);
+        if (file.ReadError is { } error)
         {
-            if (File.Exists(path))
-            {
-                using var file = JsonDocument.Parse(File.ReadAllText(path));
-                FileFormat.Check(file.RootElement, Format, path);
-                content = StoredJson.Web.Read<Content>(file.RootElement);
-            }
-        }
-        catch (Exception e) when (e is JsonException or NewerFormatException or IOException or UnauthorizedAccessException)
-        {
-            // Saving would overwrite times that a person or a newer release can still read.
-            Problem = $"Cannot read {path}, so drills are not saved until it is removed: {e.Message}";
+            Problem = $"Cannot read {path}, so drills are not saved until it is removed: {error.Message}";
             Log.NotSaved(logger, Problem);
-            path = null;
         }
     }
 
@@ -87,23 +76,7 @@ internal sealed partial class DrillStore
                 boundary.Notify(followers, drill);
             }
 
-            if (path is null)
-            {
-                return;
-            }
-
-            try
-            {
-                AtomicFile.Write(path, JsonSerializer.Serialize(content, JsonSerializerOptions.Web));
-                problems.Clear(path);
-            }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-            {
-                if (problems.IsNew(path))
-                {
-                    Log.NotSaved(logger, $"Cannot save the drill, so it may not survive a restart: {e.Message}");
-                }
-            }
+            file.TryWrite(content, why => Log.NotSaved(logger, $"Cannot save the drill, so it may not survive a restart: {why}"));
         }
     }
 

@@ -9,22 +9,19 @@ namespace DemoApp.Kubernetes.Discovery;
 /// <summary>Lists the Redis Enterprise clusters and databases that exist, whatever the settings name.</summary>
 internal sealed partial class RedisResources(ApiCalls calls)
 {
-    private const string Group = "app.redislabs.com";
-    private const string Recs = "redisenterpriseclusters";
-
     private string Namespace => calls.Config.Namespace;
 
     /// <summary>Returns the recs of the namespace. If it has none, it returns those of all namespaces, where that is permitted.</summary>
     /// <exception cref="ApiAnswerException">The API server is unreachable, or forbids the list of the namespace.</exception>
     public async Task<ImmutableArray<FoundRec>> ListRecsAsync(CancellationToken ct)
     {
-        var recs = await ListAsync("v1", Recs, ct);
+        var recs = await ListAsync(RecCommands.Version, RecCommands.Plural, ct);
         if (recs.Count == 0)
         {
             recs = await UnlessForbiddenAsync(calls.AskAsync(
-                $"to list {Recs}",
-                timeout => ItemsAsync(
-                    calls.Client.CustomObjects.ListClusterCustomObjectAsync<ResourceList>(Group, "v1", Recs, cancellationToken: timeout)),
+                $"to list {RecCommands.Plural}",
+                timeout => ItemsAsync(calls.Client.CustomObjects.ListClusterCustomObjectAsync<ResourceList>(
+                    RecCommands.Group, RecCommands.Version, RecCommands.Plural, cancellationToken: timeout)),
                 ct));
         }
         return [.. recs.Select(rec => new FoundRec(rec.Metadata.Name, rec.Metadata.NamespaceProperty))];
@@ -57,7 +54,7 @@ internal sealed partial class RedisResources(ApiCalls calls)
     private Task<IList<PartialObject>> ListAsync(string version, string plural, CancellationToken ct) => calls.AskAsync(
         $"to list {plural}",
         timeout => ItemsAsync(calls.Client.CustomObjects.ListNamespacedCustomObjectAsync<ResourceList>(
-            Group, version, Namespace, plural, cancellationToken: timeout)),
+            RecCommands.Group, version, Namespace, plural, cancellationToken: timeout)),
         ct);
 
     /// <summary>A cluster without Redis' operator does not know its kinds, and answers 404.</summary>

@@ -137,43 +137,35 @@ internal sealed class FederationCommands(ApiCalls calls)
             var custom = calls.Client.CustomObjects;
             var export = await ApiCalls.FindAsync(custom.GetNamespacedCustomObjectAsync<ServiceExport>(
                 api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, limit));
-            if (export is null)
-            {
-                return Removal.NotThere;
-            }
-            if (!ManagedByLabel.IsOn(export.Metadata))
-            {
-                return Removal.NotOurs;
-            }
-            var options = new V1DeleteOptions { Preconditions = new() { Uid = export.Uid() } };
-            return dryRun || await ApiCalls.FoundAsync(() => custom.DeleteNamespacedCustomObjectAsync(
-                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, body: options, cancellationToken: limit))
-                ? Removal.Done : Removal.NotThere;
+            return await DeleteOwnAsync(export?.Metadata, dryRun, onlyThis => custom.DeleteNamespacedCustomObjectAsync(
+                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, body: onlyThis, cancellationToken: limit));
         },
         ct);
 
-    /// <summary>Deletes the federated Service if it is DemoApp's. A precondition protects one that replaced it meanwhile.</summary>
     public Task<Removal> DeleteServiceAsync(bool dryRun, CancellationToken ct) => calls.AskAsync(
         $"the deletion of the Service {ClusterConfig.Federated}",
-        async limit =>
-        {
-            if (await FindAsync(ClusterConfig.Federated, limit) is not { } service)
-            {
-                return Removal.NotThere;
-            }
-            if (!IsOwn(service))
-            {
-                return Removal.NotOurs;
-            }
-            return dryRun || await ApiCalls.FoundAsync(
-                () => Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, OnlyThis(service), cancellationToken: limit))
-                ? Removal.Done : Removal.NotThere;
-        },
+        async limit => await DeleteOwnAsync(
+            (await FindAsync(ClusterConfig.Federated, limit))?.Metadata, dryRun,
+            onlyThis => Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, onlyThis, cancellationToken: limit)),
         ct);
+
+    /// <summary>Deletes an object if it is DemoApp's. A precondition protects one that replaced it meanwhile.</summary>
+    private static async Task<Removal> DeleteOwnAsync(V1ObjectMeta? found, bool dryRun, Func<V1DeleteOptions, Task> delete)
+    {
+        if (found is null)
+        {
+            return Removal.NotThere;
+        }
+        if (!ManagedByLabel.IsOn(found))
+        {
+            return Removal.NotOurs;
+        }
+        return dryRun || await ApiCalls.FoundAsync(() => delete(OnlyThis(found))) ? Removal.Done : Removal.NotThere;
+    }
 
     private static bool IsOwn(V1Service service) => ManagedByLabel.IsOn(service.Metadata);
 
-    private static V1DeleteOptions OnlyThis(V1Service service) => new() { Preconditions = new() { Uid = service.Metadata.Uid } };
+    private static V1DeleteOptions OnlyThis(V1ObjectMeta found) => new() { Preconditions = new() { Uid = found.Uid } };
 
     private static string? ValueOf(IDictionary<string, string>? map, string key) =>
         map?.TryGetValue(key, out var value) == true ? value : null;
@@ -197,7 +189,7 @@ internal sealed class FederationCommands(ApiCalls calls)
             {
                 return false;
             }
-            await Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, OnlyThis(existing), cancellationToken: ct);
+            await Core.DeleteNamespacedServiceAsync(existing.Name(), config.Namespace, OnlyThis(existing.Metadata), cancellationToken: ct);
         }
         service.Metadata.NamespaceProperty = config.Namespace;
         await Core.CreateNamespacedServiceAsync(service, config.Namespace, cancellationToken: ct);

@@ -10,8 +10,14 @@ internal sealed class RepeatedProblems
     /// <summary>Counts an occurrence, and returns how many there have been.</summary>
     public long Count(string problem) => counts.AddOrUpdate(problem, 1, (_, before) => before + 1);
 
-    /// <summary>Counts an occurrence, and returns whether it is the first.</summary>
-    public bool IsNew(string problem) => Count(problem) == 1;
+    /// <summary>Counts an occurrence, and logs it if it is the first.</summary>
+    public void LogOnce(string problem, Action log)
+    {
+        if (Count(problem) == 1)
+        {
+            log();
+        }
+    }
 
     public bool Contains(string problem) => counts.ContainsKey(problem);
 

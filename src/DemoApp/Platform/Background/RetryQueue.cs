@@ -2,9 +2,7 @@ using System.Threading.Channels;
 
 namespace DemoApp.Platform.Background;
 
-/// <summary>
-/// Work that must not be dropped. An item that fails or throws is tried again after its own <see cref="Backoff"/>, so it holds up no other.
-/// </summary>
+/// <summary>Work that must not be dropped. An item that fails or throws is retried after its own pause, and holds up no other.</summary>
 internal sealed class RetryQueue<T>(string name, TimeProvider time, ILogger logger) where T : notnull
 {
     private readonly Channel<T> queue = Channel.CreateUnbounded<T>(new() { SingleReader = true });
@@ -43,7 +41,7 @@ internal sealed class RetryQueue<T>(string name, TimeProvider time, ILogger logg
         }
         if (result != AttemptResult.Done)
         {
-            var pause = Backoff.NextPause(result, last.Pause);
+            var pause = result.NextPause(last.Pause);
             retries[item] = (pause, time.CreateTimer(_ => Add(item), null, pause, Timeout.InfiniteTimeSpan));
         }
     }

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace DemoApp.Platform.Files;
 
 /// <summary>Writes a temporary file and renames it, so that readers never see a partial file and a full disk keeps the old one.</summary>
@@ -8,9 +6,6 @@ internal static class AtomicFile
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <param name="secret">Whether only the owner may read the file.</param>
-    public static void Write(string path, string text, bool secret = false) =>
-        Write(path, file => file.Write(Encoding.UTF8.GetBytes(text)), secret);
-
     public static void Write(string path, Action<Stream> write, bool secret = false)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);

@@ -29,13 +29,8 @@ internal sealed partial class UnreadableRecords(ILogger logger)
         }
     }
 
-    public void Add(string name, string reason)
-    {
-        if (problems.IsNew(name))
-        {
-            Log.Skipped(logger, name, TypedText.Clean(reason, MaxReasonLength));
-        }
-    }
+    public void Add(string name, string reason) =>
+        problems.LogOnce(name, () => Log.Skipped(logger, name, TypedText.Clean(reason, MaxReasonLength)));
 
     public bool Contains(string name) => problems.Contains(name);
 

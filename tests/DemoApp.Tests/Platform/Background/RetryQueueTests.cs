@@ -19,17 +19,17 @@ public sealed class RetryQueueTests : IDisposable
     }
 
     [Theory]
-    [InlineData(nameof(AttemptResult.NotYet), new[] { 1, 1, 1, 1, 1, 1, 1, 1 })]
-    [InlineData(nameof(AttemptResult.Failed), new[] { 1, 2, 4, 5, 5, 5, 5, 5 })]
-    [InlineData(nameof(AttemptResult.Forbidden), new[] { 1, 2, 4, 8, 16, 32, 60, 60 })]
-    public async Task Item_ThatKeepsFailing_WaitsAsLongAsItsFailureAllows(string result, int[] seconds)
+    [InlineData(0, new[] { 1, 1, 1, 1, 1, 1, 1, 1 })]
+    [InlineData(1, new[] { 1, 2, 4, 5, 5, 5, 5, 5 })]
+    [InlineData(2, new[] { 1, 2, 4, 8, 16, 32, 60, 60 })]
+    public async Task Item_ThatKeepsFailing_WaitsAsLongAsItsFailureAllows(int failure, int[] seconds)
     {
+        AttemptResult[] failures = [AttemptResult.NotYet, AttemptResult.Failed, AttemptResult.Forbidden];
         var (clock, attempts) = (new RecordingClock(TimeSpan.FromHours(1)), 0);
         var queue = new RetryQueue<string>("saving", clock, log);
         queue.Add("item");
 
-        _ = queue.RunAsync(
-            _ => Task.FromResult(++attempts > seconds.Length ? AttemptResult.Done : Enum.Parse<AttemptResult>(result)), stop.Token);
+        _ = queue.RunAsync(_ => Task.FromResult(++attempts > seconds.Length ? AttemptResult.Done : failures[failure]), stop.Token);
 
         Assert.Equal(seconds, (await clock.NextDelaysAsync(seconds.Length)).Select(milliseconds => milliseconds / 1000));
     }

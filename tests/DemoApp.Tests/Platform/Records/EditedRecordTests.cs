@@ -59,6 +59,18 @@ public sealed class EditedRecordTests : IDisposable
     });
 
     [Fact]
+    public void Operation_WithANumberThatTheFeedCannotWrite_IsRefused()
+    {
+        var record = Named("demoapp-operation-")[0];
+        var json = JsonNode.Parse(record.Data["operation"])!;
+        (json["finishedAt"], json["seconds"]) = (json["startedAt"]!.DeepClone(), JsonNode.Parse("1e999"));
+
+        OperationRecord.Read(record with { Data = record.Data.SetItem("operation", json.ToJsonString()) }, out var error);
+
+        Assert.Contains("infinity", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public Task Replica_WithAnEditedField_IsNamedOrUsable()
     {
         var report = ReportJson.Read(Named("demoapp-report-")[0].Data[ReportKey], "own");

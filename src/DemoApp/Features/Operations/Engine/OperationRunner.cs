@@ -83,20 +83,20 @@ internal sealed partial class OperationRunner(
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) => failedCancellations.RunAsync(
-        failed => Task.FromResult(TryCancel(failed.Id, failed.Cancellation) ? AttemptResult.Done : AttemptResult.NotYet), stoppingToken);
+    protected override Task RunAsync(CancellationToken stoppingToken) =>
+        failedCancellations.RunAsync(failed => Task.FromResult(TryCancel(failed.Id, failed.Cancellation)), stoppingToken);
 
     /// <summary>No caller sees an error of a stop's or another replica's cancellation, so nobody else would repeat it.</summary>
     private void CancelOrRetry(string id, Cancellation cancellation)
     {
-        if (!TryCancel(id, cancellation))
+        if (TryCancel(id, cancellation) != AttemptResult.Done)
         {
             failedCancellations.Add((id, cancellation));
         }
     }
 
-    private bool TryCancel(string id, Cancellation cancellation) =>
-        Boundary.Run($"cancelling operation {id}", () => Cancel(id, cancellation));
+    private AttemptResult TryCancel(string id, Cancellation cancellation) =>
+        Boundary.Run($"cancelling operation {id}", () => Cancel(id, cancellation)) ? AttemptResult.Done : AttemptResult.NotYet;
 
     private void Abort(string id) => _ = executions.GetValueOrDefault(id)?.Abort.CancelAsync();
 
@@ -193,8 +193,9 @@ internal sealed partial class OperationRunner(
     private async Task SaveAsync(string id)
     {
         var started = Time.GetTimestamp();
-        await store.SaveAsync(id);
-        while (store.MaySaveSoon(id) && !isStopping && states.Current.Clusters[0].Connected && Time.GetElapsedTime(started) < options.Lease)
+        var isAllowed = await store.SaveAsync(id) != AttemptResult.Forbidden;
+        while (isAllowed && registry.IsMine(id) && log.Find(id) is { Kept: false } && !isStopping && states.Current.Clusters[0].Connected
+            && Time.GetElapsedTime(started) < options.Lease)
         {
             await Task.Delay(SavePollInterval, Time);
         }

@@ -59,8 +59,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
         {
             error = null;
             var parsed = Parse(record);
-
-            // Serializing evaluates the computed properties here, and not first in the feed.
+            // A number such as 1e999 is read as infinity, which the feed could not write.
             _ = Of(parsed.View);
             return parsed;
         }

@@ -19,9 +19,6 @@ internal sealed partial class OperationStore(
 
     private readonly RetryQueue<string> queue = new("saving an operation", time, logger);
 
-    /// <summary>How the last write ended, for each operation that is not stored as it is now.</summary>
-    private readonly ConcurrentDictionary<string, AttemptResult> failures = new(StringComparer.Ordinal);
-
     /// <summary>The time limits that this replica has changed and not written yet, by operation.</summary>
     private readonly ConcurrentDictionary<string, TimeLimitView> unsavedLimits = new(StringComparer.Ordinal);
 
@@ -41,16 +38,15 @@ internal sealed partial class OperationStore(
     }
 
     /// <summary>Writes the operation as it is now. If that fails, the write is repeated in the background.</summary>
-    public async Task SaveAsync(string id)
+    public async Task<AttemptResult> SaveAsync(string id)
     {
-        if (await TryWriteAsync(id) != AttemptResult.Done)
+        var result = await TryWriteAsync(id);
+        if (result != AttemptResult.Done)
         {
             queue.Add(id);
         }
+        return result;
     }
-
-    /// <summary>Returns whether the last write of the operation has failed, and the next may do better.</summary>
-    public bool MaySaveSoon(string id) => failures.TryGetValue(id, out var result) && result != AttemptResult.Forbidden;
 
     /// <summary>Changes a time limit here, and then for every replica.</summary>
     public async Task SaveLimitAsync(string id, TimeLimitView limit)
@@ -136,7 +132,6 @@ internal sealed partial class OperationStore(
                 unsavedLimits.TryRemove(KeyValuePair.Create(id, limit));
             }
 
-            failures.TryRemove(id, out _);
             return AttemptResult.Done;
         }
         catch (Exception e)
@@ -152,7 +147,7 @@ internal sealed partial class OperationStore(
             }
 
             // Nothing is sent while the home cluster is down, and other replicas must learn of the operation as soon as it is back.
-            return failures[id] = e is ApiAnswerException refusal && clusters.IsHomeConnected ? refusal.Result : AttemptResult.NotYet;
+            return e is ApiAnswerException refusal && clusters.IsHomeConnected ? refusal.Result : AttemptResult.NotYet;
         }
         finally
         {

@@ -25,10 +25,7 @@ internal sealed partial class StopRecord(ILogger logger)
         }
         catch (JsonException e)
         {
-            if (damagedVersions.IsNew(record.Version))
-            {
-                Log.Unreadable(logger, record.Name, PlainText.Of(e.Message));
-            }
+            damagedVersions.LogOnce(record.Version, () => Log.Unreadable(logger, record.Name, PlainText.Of(e.Message)));
             return null;
         }
     }

@@ -35,15 +35,7 @@ internal sealed partial class ReportShelf(
     /// <summary>Those that ended, the newest first.</summary>
     public async Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken)
     {
-        ImmutableArray<ReportSummary> kept = [];
-        try
-        {
-            kept = await store.ListCachedAsync(cancellationToken);
-        }
-        catch (Exception e) when (IsOfThePlace(e))
-        {
-            Log.NotRead(logger, e.Message);
-        }
+        var kept = await TryReadAsync(store.ListCachedAsync(cancellationToken), fallback: []);
         // What is kept of the run that goes on is for the next start.
         kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
         var last = writer.Recent.Take(1).Select(report => report.Summarize());
@@ -62,18 +54,10 @@ internal sealed partial class ReportShelf(
         {
             return Shown(known);
         }
-        try
-        {
-            return Shown(await store.FindCachedAsync(id, cancellationToken));
-        }
-        catch (Exception e) when (IsOfThePlace(e))
-        {
-            Log.NotRead(logger, e.Message);
-            return null;
-        }
+        return Shown(await TryReadAsync(store.FindCachedAsync(id, cancellationToken), fallback: null));
     }
 
-    /// <summary>Reads the run that goes on, and then those that have ended. It skips a report that a later release wrote.</summary>
+    /// <summary>Reads the run that goes on, and then those that have ended. The list has no report that a later release wrote.</summary>
     public async IAsyncEnumerable<Report> ReadNewestFirstAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (Current is { } page)
@@ -83,22 +67,23 @@ internal sealed partial class ReportShelf(
 
         foreach (var summary in await ListAsync(cancellationToken))
         {
-            if (await FindReadableAsync(summary.Id, cancellationToken) is { } report)
+            if (await FindAsync(summary.Id, cancellationToken) is { } report)
             {
                 yield return report;
             }
         }
     }
 
-    private async Task<Report?> FindReadableAsync(string id, CancellationToken cancellationToken)
+    private async Task<T> TryReadAsync<T>(Task<T> read, T fallback)
     {
         try
         {
-            return await FindAsync(id, cancellationToken);
+            return await read;
         }
-        catch (NewerFormatException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ApiAnswerException)
         {
-            return null;
+            Log.NotRead(logger, e.Message);
+            return fallback;
         }
     }
 
@@ -119,8 +104,6 @@ internal sealed partial class ReportShelf(
     /// <summary>The record of a run may end while its outage goes on: when the program is stopped, or after the longest time.</summary>
     private bool IsOver(string status, EndReason? reason) =>
         (status == "ended" && reason != EndReason.TooLong) || (status != "running" && runs is { Current: null, IsVerified: true });
-
-    private static bool IsOfThePlace(Exception e) => e is IOException or UnauthorizedAccessException or ApiAnswerException;
 
     private static partial class Log
     {

@@ -195,11 +195,8 @@ internal sealed partial class ReportWriter(
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ApiAnswerException or OperationCanceledException)
         {
             var result = e is ApiAnswerException refusal ? refusal.Result : AttemptResult.Failed;
-            retries[what] = (Backoff.NextPause(result, last.Pause), Time.GetTimestamp());
-            if (problems.IsNew(what))
-            {
-                Log.NotKept(Logger, what, e.Message);
-            }
+            retries[what] = (result.NextPause(last.Pause), Time.GetTimestamp());
+            problems.LogOnce(what, () => Log.NotKept(Logger, what, e.Message));
         }
         catch (Exception e)
         {
