@@ -1,4 +1,5 @@
 using System.Net;
+using DemoApp.Composition.Probes;
 using DemoApp.Features.Shop;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Assets;
@@ -8,13 +9,15 @@ using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
-/// <summary>Waits until every shop is ready, because a room that follows the banner at once would otherwise see a false outage.</summary>
+/// <summary>Waits until every shop is ready, because a room that follows the banner or /readyz would see a false outage.</summary>
 internal static class ShopWarmUp
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15), PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Never throws. Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
-    public static async Task RunAsync(WebApplication app)
+    /// <summary>Behind a port-forward, a database that is down beside ready pods takes the whole timeout.</summary>
+    public static Task RunAsync(WebApplication app) => app.Services.GetRequiredService<Readiness>().WarmUp = WarmUpAsync(app);
+
+    private static async Task WarmUpAsync(WebApplication app)
     {
         var services = app.Services;
         var (time, clusters) = (services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ClusterWatchers>());

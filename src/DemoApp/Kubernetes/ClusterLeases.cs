@@ -11,20 +11,19 @@ internal sealed class ClusterLeases(ApiCalls calls)
 {
     private const string OperationAnnotation = "demoapp/operation";
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+    private readonly ApiCalls calls = calls.WithTimeout(TimeSpan.FromSeconds(2));
 
     private string Namespace => calls.Config.Namespace;
 
     /// <returns>Null if there is no such Lease.</returns>
-    public Task<LeaseState?> ReadAsync(string name) => calls.AskAsync(
-        $"Lease {name}",
-        async ct =>
-        {
-            var found = await ApiCalls.FindAsync(
-                calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct));
-            return found is null ? null : ToState(found);
-        },
-        CancellationToken.None, Timeout);
+    public async Task<LeaseState?> ReadAsync(string name)
+    {
+        var found = await calls.AskAsync(
+            $"Lease {name}",
+            ct => ApiCalls.FindAsync(calls.Client.CoordinationV1.ReadNamespacedLeaseAsync(name, Namespace, cancellationToken: ct)),
+            CancellationToken.None);
+        return found is null ? null : ToState(found);
+    }
 
     /// <summary>Takes or renews a Lease.</summary>
     /// <param name="read">The Lease as it was read; null if there was none.</param>
@@ -54,7 +53,7 @@ internal sealed class ClusterLeases(ApiCalls calls)
             ct => ApiCalls.UncontestedAsync(() => read is null
                 ? calls.Client.CoordinationV1.CreateNamespacedLeaseAsync(lease, Namespace, cancellationToken: ct)
                 : calls.Client.CoordinationV1.ReplaceNamespacedLeaseAsync(lease, name, Namespace, cancellationToken: ct)),
-            CancellationToken.None, Timeout);
+            CancellationToken.None);
     }
 
     /// <returns>False if the Lease has changed since it was read.</returns>

@@ -32,12 +32,16 @@ internal sealed class FederationCommands(ApiCalls calls)
     /// <summary>Labels the database's Service for a federation product, and signs the label. It never overwrites another value.</summary>
     public Task<bool> LabelAsync(string label, string value, CancellationToken ct) => calls.AskAsync(
         $"the label of {config.Service}",
-        async limit => ValueOf((await ReadDatabaseServiceAsync(limit)).Metadata.Labels, label) switch
+        async limit =>
         {
-            null => await PatchLabelAsync(label, value, limit),
-            var present when present == value => false,
-            var present => throw new ApiAnswerException(
-                $"the Service {config.Service} in {config.Name} already has the label {label}={present}, which DemoApp does not overwrite"),
+            if (ValueOf((await ReadDatabaseServiceAsync(limit)).Metadata.Labels, label) is { } present)
+            {
+                return present == value ? false : throw new ApiAnswerException(
+                    $"the Service {config.Service} in {config.Name} already has the label {label}={present}, "
+                    + "which DemoApp does not overwrite");
+            }
+            await PatchLabelAsync(label, value, limit);
+            return true;
         },
         ct);
 
@@ -60,7 +64,15 @@ internal sealed class FederationCommands(ApiCalls calls)
             var isOwn = ValueOf(metadata.Annotations, Signature) == label
                 || (isPartOfManifest && await FindAsync(ClusterConfig.Federated, limit) is { } federated && IsOwn(federated)
                     && ValueOf(federated.Metadata.Annotations, FoundLabel) != label);
-            return isOwn && present == value && (dryRun || await PatchLabelAsync(label, null, limit)) ? Removal.Done : Removal.NotOurs;
+            if (!isOwn || present != value)
+            {
+                return Removal.NotOurs;
+            }
+            if (!dryRun)
+            {
+                await PatchLabelAsync(label, null, limit);
+            }
+            return Removal.Done;
         },
         ct);
 
@@ -125,43 +137,35 @@ internal sealed class FederationCommands(ApiCalls calls)
             var custom = calls.Client.CustomObjects;
             var export = await ApiCalls.FindAsync(custom.GetNamespacedCustomObjectAsync<ServiceExport>(
                 api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, limit));
-            if (export is null)
-            {
-                return Removal.NotThere;
-            }
-            if (!ManagedByLabel.IsOn(export.Metadata))
-            {
-                return Removal.NotOurs;
-            }
-            var options = new V1DeleteOptions { Preconditions = new() { Uid = export.Uid() } };
-            return dryRun || await ApiCalls.FoundAsync(() => custom.DeleteNamespacedCustomObjectAsync(
-                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, body: options, cancellationToken: limit))
-                ? Removal.Done : Removal.NotThere;
+            return await DeleteOwnAsync(export?.Metadata, dryRun, onlyThis => custom.DeleteNamespacedCustomObjectAsync(
+                api.Group, api.Version, config.Namespace, ServiceExport.Plural, config.Service, body: onlyThis, cancellationToken: limit));
         },
         ct);
 
-    /// <summary>Deletes the federated Service if it is DemoApp's. A precondition protects one that replaced it meanwhile.</summary>
     public Task<Removal> DeleteServiceAsync(bool dryRun, CancellationToken ct) => calls.AskAsync(
         $"the deletion of the Service {ClusterConfig.Federated}",
-        async limit =>
-        {
-            if (await FindAsync(ClusterConfig.Federated, limit) is not { } service)
-            {
-                return Removal.NotThere;
-            }
-            if (!IsOwn(service))
-            {
-                return Removal.NotOurs;
-            }
-            return dryRun || await ApiCalls.FoundAsync(
-                () => Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, OnlyThis(service), cancellationToken: limit))
-                ? Removal.Done : Removal.NotThere;
-        },
+        async limit => await DeleteOwnAsync(
+            (await FindAsync(ClusterConfig.Federated, limit))?.Metadata, dryRun,
+            onlyThis => Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, onlyThis, cancellationToken: limit)),
         ct);
+
+    /// <summary>Deletes an object if it is DemoApp's. A precondition protects one that replaced it meanwhile.</summary>
+    private static async Task<Removal> DeleteOwnAsync(V1ObjectMeta? found, bool dryRun, Func<V1DeleteOptions, Task> delete)
+    {
+        if (found is null)
+        {
+            return Removal.NotThere;
+        }
+        if (!ManagedByLabel.IsOn(found))
+        {
+            return Removal.NotOurs;
+        }
+        return dryRun || await ApiCalls.FoundAsync(() => delete(OnlyThis(found))) ? Removal.Done : Removal.NotThere;
+    }
 
     private static bool IsOwn(V1Service service) => ManagedByLabel.IsOn(service.Metadata);
 
-    private static V1DeleteOptions OnlyThis(V1Service service) => new() { Preconditions = new() { Uid = service.Metadata.Uid } };
+    private static V1DeleteOptions OnlyThis(V1ObjectMeta found) => new() { Preconditions = new() { Uid = found.Uid } };
 
     private static string? ValueOf(IDictionary<string, string>? map, string key) =>
         map?.TryGetValue(key, out var value) == true ? value : null;
@@ -185,7 +189,7 @@ internal sealed class FederationCommands(ApiCalls calls)
             {
                 return false;
             }
-            await Core.DeleteNamespacedServiceAsync(ClusterConfig.Federated, config.Namespace, OnlyThis(existing), cancellationToken: ct);
+            await Core.DeleteNamespacedServiceAsync(existing.Name(), config.Namespace, OnlyThis(existing.Metadata), cancellationToken: ct);
         }
         service.Metadata.NamespaceProperty = config.Namespace;
         await Core.CreateNamespacedServiceAsync(service, config.Namespace, cancellationToken: ct);
@@ -200,7 +204,7 @@ internal sealed class FederationCommands(ApiCalls calls)
         ApiCalls.FindAsync(Core.ReadNamespacedServiceAsync(name, config.Namespace, cancellationToken: ct));
 
     /// <param name="value">Null removes the label and its signature.</param>
-    private async Task<bool> PatchLabelAsync(string label, string? value, CancellationToken ct)
+    private async Task PatchLabelAsync(string label, string? value, CancellationToken ct)
     {
         var metadata = new
         {
@@ -208,6 +212,5 @@ internal sealed class FederationCommands(ApiCalls calls)
             annotations = new Dictionary<string, string?> { [Signature] = value is null ? null : label },
         };
         await Core.PatchNamespacedServiceAsync(ApiCalls.Merge(new { metadata }), config.Service, config.Namespace, cancellationToken: ct);
-        return true;
     }
 }

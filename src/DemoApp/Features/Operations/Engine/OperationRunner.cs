@@ -14,9 +14,10 @@ internal sealed partial class OperationRunner(
     OperationLog log, ObservedStates states, OperationRegistry registry, OperationStore store, OperationOptions options,
     IServiceProvider services, TimeProvider time, ILogger<OperationRunner> logger) : LoopService(time, logger)
 {
+    private static readonly TimeSpan SavePollInterval = TimeSpan.FromMilliseconds(200);
+
     private readonly ConcurrentDictionary<string, Execution> executions = new(StringComparer.Ordinal);
-    private readonly RetryQueue<(string Id, Cancellation Cancellation)> failedCancellations =
-        new("cancelling an operation", TimeSpan.FromSeconds(1), time, logger);
+    private readonly RetryQueue<(string Id, Cancellation Cancellation)> failedCancellations = new("cancelling an operation", time, logger);
     private volatile bool isStopping;
 
     public bool IsExecuting(string id) => executions.ContainsKey(id);
@@ -88,14 +89,14 @@ internal sealed partial class OperationRunner(
     /// <summary>No caller sees an error of a stop's or another replica's cancellation, so nobody else would repeat it.</summary>
     private void CancelOrRetry(string id, Cancellation cancellation)
     {
-        if (!TryCancel(id, cancellation))
+        if (TryCancel(id, cancellation) != AttemptResult.Done)
         {
             failedCancellations.Add((id, cancellation));
         }
     }
 
-    private bool TryCancel(string id, Cancellation cancellation) =>
-        Boundary.Run($"cancelling operation {id}", () => Cancel(id, cancellation));
+    private AttemptResult TryCancel(string id, Cancellation cancellation) =>
+        Boundary.Run($"cancelling operation {id}", () => Cancel(id, cancellation)) ? AttemptResult.Done : AttemptResult.NotYet;
 
     private void Abort(string id) => _ = executions.GetValueOrDefault(id)?.Abort.CancelAsync();
 
@@ -192,10 +193,11 @@ internal sealed partial class OperationRunner(
     private async Task SaveAsync(string id)
     {
         var started = Time.GetTimestamp();
-        while (!await store.SaveAsync(id) && !isStopping && states.Current.Clusters[0].Connected
+        var isAllowed = await store.SaveAsync(id) != AttemptResult.Forbidden;
+        while (isAllowed && registry.IsMine(id) && log.Find(id) is { Kept: false } && !isStopping && states.Current.Clusters[0].Connected
             && Time.GetElapsedTime(started) < options.Lease)
         {
-            await Task.Delay(OperationStore.RetryInterval, Time);
+            await Task.Delay(SavePollInterval, Time);
         }
     }
 

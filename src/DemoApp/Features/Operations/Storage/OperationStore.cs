@@ -17,9 +17,7 @@ internal sealed partial class OperationStore(
 {
     public const int MaxRecords = 50;
 
-    public static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
-
-    private readonly RetryQueue<string> queue = new("saving an operation", RetryInterval, time, logger);
+    private readonly RetryQueue<string> queue = new("saving an operation", time, logger);
 
     /// <summary>The time limits that this replica has changed and not written yet, by operation.</summary>
     private readonly ConcurrentDictionary<string, TimeLimitView> unsavedLimits = new(StringComparer.Ordinal);
@@ -39,17 +37,15 @@ internal sealed partial class OperationStore(
                 && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt);
     }
 
-    /// <summary>Writes the operation as it is now.</summary>
-    /// <returns>False if a later attempt may do better.</returns>
-    public async Task<bool> SaveAsync(string id)
+    /// <summary>Writes the operation as it is now. If that fails, the write is repeated in the background.</summary>
+    public async Task<AttemptResult> SaveAsync(string id)
     {
-        if (await TryWriteAsync(id) is not { } error)
+        var result = await TryWriteAsync(id);
+        if (result != AttemptResult.Done)
         {
-            return true;
+            queue.Add(id);
         }
-
-        queue.Add(id);
-        return error is ApiAnswerException { Forbidden: true };
+        return result;
     }
 
     /// <summary>Changes a time limit here, and then for every replica.</summary>
@@ -122,11 +118,9 @@ internal sealed partial class OperationStore(
         writeLock.Dispose();
     }
 
-    protected override Task RunAsync(CancellationToken stoppingToken) =>
-        queue.RunAsync(async id => await TryWriteAsync(id) is null, stoppingToken);
+    protected override Task RunAsync(CancellationToken stoppingToken) => queue.RunAsync(TryWriteAsync, stoppingToken);
 
-    /// <returns>The error; null if everything is written.</returns>
-    private async Task<Exception?> TryWriteAsync(string id)
+    private async Task<AttemptResult> TryWriteAsync(string id)
     {
         await writeLock.WaitAsync();
         try
@@ -138,7 +132,7 @@ internal sealed partial class OperationStore(
                 unsavedLimits.TryRemove(KeyValuePair.Create(id, limit));
             }
 
-            return null;
+            return AttemptResult.Done;
         }
         catch (Exception e)
         {
@@ -152,7 +146,8 @@ internal sealed partial class OperationStore(
                 log.Note(id, view => view with { Kept = false });
             }
 
-            return e;
+            // Nothing is sent while the home cluster is down, and other replicas must learn of the operation as soon as it is back.
+            return e is ApiAnswerException refusal && clusters.IsHomeConnected ? refusal.Result : AttemptResult.NotYet;
         }
         finally
         {
