@@ -63,6 +63,8 @@ async ({ mayScroll, opensFolds }) => {
   }
 
   function isCovered({ left, top, right, bottom }, element) {
+    // A hit test rounds its point, so it may miss a sliver at the edge of a box that scrolls.
+    if (bottom - top < 3 * SLACK) return false;
     const own = element.closest("svg") ?? element, middle = (top + bottom) / 2;
     return [left + SLACK, (left + right) / 2, right - SLACK].some((x) => {
       const hit = document.elementFromPoint(x, middle);

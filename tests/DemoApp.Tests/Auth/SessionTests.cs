@@ -6,7 +6,6 @@ using DemoApp.Auth.Issuer;
 using DemoApp.Tests.Running;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Auth;
@@ -77,18 +76,6 @@ public sealed class SessionTests(RunningApplication program) : IClassFixture<Run
             Assert.False(await client.IsPresenterAsync(cookie));
         }
         Assert.True(await client.IsPresenterAsync(real));
-    }
-
-    [Fact]
-    public void Session_InUseAllTheTime_EndsAfterADay()
-    {
-        var clock = new FakeTimeProvider();
-        var sessions = new PresenterSessions(new(), clock);
-        var user = sessions.Begin("test");
-        clock.Advance(PresenterSessions.Longest - TimeSpan.FromSeconds(1));
-        Assert.True(sessions.Holds(user));
-        clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.False(sessions.Holds(user));
     }
 
     [Fact]

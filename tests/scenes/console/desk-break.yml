@@ -52,6 +52,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: No pod, no quorum, no database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -108,5 +109,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | 1 endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | 1 endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
 # drawn: demo-clustera | Shop | 200 | Database | serving | serving | down · 15 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break

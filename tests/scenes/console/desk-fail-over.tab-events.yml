@@ -47,6 +47,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: A replica brings the shop back.
   - region "Live state":
     - tabpanel "Events":
       - region "Operations":

@@ -47,6 +47,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: A replica brings the shop back.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -113,5 +114,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
 # drawn: demo-clustera | Shop | 200 | 500 · 27 s | 504 · 19 s | Database | down | serving | down · 26 s | silent · 23 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Start fault | End fault | Reset | Break | Fail over

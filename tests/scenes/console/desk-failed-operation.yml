@@ -50,6 +50,8 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: No pod, no quorum, no database.
+    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -104,5 +106,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 15 s | Service | testdb | no endpoint | Database | down for 15 s | 0 of 3 pods | no quorum | Redis cluster | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 · 14 s | Database | serving | down · 15 s | serving | down · 14 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break
+# drawn: A | demo-clustera | Shop | 500 Error | for 15 s | Service | testdb | no endpoint | Database | down for 15 s | 0 of 3 pods | no quorum | Redis cluster | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 · 14 s | Database | serving | down · 15 s | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break

@@ -47,6 +47,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: One lost pod cost 2 seconds.
   - region "Live state":
     - tabpanel "Overview":
       - list:

@@ -28,8 +28,8 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
+          - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
           - group:
-            - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
             - button "Fail over to demo-clusterb"
           - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
           - group:
@@ -50,6 +50,8 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: The pods are back. The database is not.
+    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -106,5 +108,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
 # drawn: demo-clustera | Shop | 200 | 500 · 27 s | Database | serving | down · 15 s | serving | down · 26 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break

@@ -28,7 +28,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: Now that the pods in demo-clusterb are back, the database waits for a repair. The shop times out with 504.
+          - paragraph: The database in demo-clusterb waits for a repair. The shop times out with 504.
           - group:
             - button "Running a drill …" [disabled]
           - list:
@@ -50,6 +50,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -106,5 +107,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
 # drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

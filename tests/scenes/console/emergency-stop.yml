@@ -34,8 +34,7 @@
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
-          - group:
-            - paragraph: Stopped at 03:42:02 UTC by presenter. Only repair, reset and endFault can start. Lift the stop on the console, or with DELETE /api/v1/operations/stop.
+          - paragraph: Stopped at 03:42:02 UTC by presenter. Only repair, reset and endFault can start. Lift the stop on the console, or with DELETE /api/v1/operations/stop.
         - listitem:
           - paragraph: Watch
         - listitem:
@@ -51,6 +50,7 @@
         - listitem:
           - button "Cut the link"
     - button "Other failures…"
+    - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -107,5 +107,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 20 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 20 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now

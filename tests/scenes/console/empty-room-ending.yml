@@ -46,6 +46,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -93,5 +94,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
 # drawn: demo-clustera | Shop | 200 | 500 · 6 s | 504 · 2 s | 200 | Database | serving | down · 6 s | silent · 4 s | serving | −0:05 | 0:00 | 0:05 | 0:10 | Break | Fail over | Repair

@@ -47,6 +47,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: One lost pod cost 1 second.
   - region "Live state":
     - tabpanel "Overview":
       - list:

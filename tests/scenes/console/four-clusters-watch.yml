@@ -7,6 +7,7 @@
     - button "Emergency stop"
   - tablist "Views":
     - tab "Overview" [selected]
+    - tab "Shop"
     - tab "kubectl"
     - tab "Charts"
     - tab "Routes"
@@ -28,8 +29,8 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
+          - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
           - group:
-            - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
             - button "Fail over to the other clusters"
           - group: The same with kubectl
         - listitem:
@@ -47,6 +48,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
       - list:

@@ -48,6 +48,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -104,5 +105,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 6 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 6 ms
 # drawn: demo-clustera | Shop | 200 | 504 | 504 | 200 | Database | serving | silent | silent | 0:00 | 0:15 | 0:30 | Start fault | End fault

@@ -47,6 +47,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Network fault
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -103,5 +104,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 4 s | Service | testdb | 1 endpoint | Database | silent for 4 s | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active | network partition
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 4 s | Service | testdb | 1 endpoint | Database | silent for 4 s | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | active | network partition
 # drawn: demo-clustera | Shop | 200 | 200 | Database | silent · 1 min 26 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Reset | Start fault

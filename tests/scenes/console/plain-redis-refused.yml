@@ -47,6 +47,7 @@
         - link "The report":
           - /url: /report
         - text: then has the outage in figures.
+    - paragraph: Redis is down
   - region "Live state":
     - tabpanel "Overview":
       - list:

@@ -26,8 +26,8 @@
         - listitem:
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
+          - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
           - group:
-            - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
             - button "Break demo-clustera"
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
           - button "Copy the kubectl equivalent": Copy
@@ -50,13 +50,14 @@
     - paragraph:
       - text: The talk takes five minutes, and tells you what to say.
       - link "Open the stage":
-        - /url: /stage
+        - /url: http://127.0.0.1:…/stage
       - text: on the projector. It shows the QR code for the phones.
     - group:
       - button "Start the talk"
       - button "Play by itself"
     - button "Other failures…"
     - button "Rehearsal…"
+    - paragraph: The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -113,5 +114,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 4 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 4 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now

@@ -27,12 +27,12 @@
       - paragraph:
         - strong: No pod, no quorum, no database.
       - paragraph: "Its Service has no endpoint: 500."
+      - heading "No pod, no quorum, no database." [level=2]
+      - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
       - group:
         - button "Next act" [disabled]
       - paragraph: Press nothing. Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
-      - heading "No pod, no quorum, no database." [level=2]
-      - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
       - list:
         - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
       - group: The same with kubectl
@@ -41,6 +41,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Break, act 2 of 6. No pod, no quorum, no database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -96,5 +97,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
 # drawn: demo-clustera | Shop | 200 | Database | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break

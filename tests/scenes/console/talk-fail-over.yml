@@ -31,17 +31,18 @@
         - text: ", and the shop connects to that."
       - paragraph: Nobody restarted anything, and your cart is still there.
       - paragraph: The broken database is still out.
+      - heading "A replica brings the shop back." [level=2]
+      - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group:
         - button "Next act"
       - paragraph: Press forward (→) to start Repair.
-      - heading "A replica brings the shop back." [level=2]
-      - paragraph: "The database in demo-clustera is out, but its shop works: Calico's federated Service has the endpoints of both clusters."
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Fail over, act 4 of 6. A replica brings the shop back.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -108,5 +109,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 17 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 17 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over

@@ -29,17 +29,18 @@
         - strong: Active-Active
         - text: ": each takes writes, and sends them to the others."
       - paragraph: Every page view writes to that database.
+      - heading "The shop depends on its database." [level=2]
+      - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
       - group:
         - button "Next act"
       - paragraph: Press forward (→) to start Break.
-      - heading "The shop depends on its database." [level=2]
-      - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Healthy, act 1 of 6. The shop depends on its database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -96,5 +97,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 8 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 8 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −2:00 | −1:30 | −1:00 | −0:30 | now

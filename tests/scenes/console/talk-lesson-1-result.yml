@@ -40,6 +40,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Lose one pod. One lost pod cost 1 second.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -68,4 +69,4 @@
       - option "every 10 s"
       - option "every 30 s"
 # drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45
-# drawn: One pod lost: demo-clustera | Shop | 200 | Database | serving | serving | 0:00 | 0:15 | 0:30 | 0:45
+# drawn: One pod lost: demo-clustera | Shop | 200 | Database | serving | 0:00 | 0:15 | 0:30 | 0:45

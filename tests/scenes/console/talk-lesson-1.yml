@@ -41,6 +41,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Lose one pod. One pod is lost. The others are a quorum.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -97,5 +98,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 21 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill
+# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill

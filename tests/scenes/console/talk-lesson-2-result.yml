@@ -39,6 +39,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Break it again, prepared. Prepared, losing all pods cost no downtime.
   - region "Live state":
     - tabpanel "Overview":
       - list:

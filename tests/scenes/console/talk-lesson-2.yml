@@ -40,6 +40,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Break it again, prepared. The same break, with the failover in place.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -96,5 +97,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 21 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Fail over | Break
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Fail over | Break

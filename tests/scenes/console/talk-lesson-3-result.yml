@@ -32,12 +32,15 @@
       - heading "The counts drifted apart, and met again." [level=2]
       - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 80. During it: 36 in demo-clustera and 17 in demo-clusterb."
       - group:
-        - button "Start over"
+        - button "Back to the takeaways"
         - button "Play it again"
       - paragraph: Press forward (→) for the takeaways.
       - group: Questions that audiences ask
       - group: Lessons, replay and report
     - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Cut the link. The counts drifted apart, and met again.
   - region "Live state":
     - tabpanel "Overview":
       - list:

@@ -41,6 +41,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Cut the link. Every database has the same count.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -97,5 +98,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | link cut
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | link cut
 # drawn: demo-clustera | Shop | 500 | 504 | 200 | Database | down | silent · 21 s | serving | serving | down · 15 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Fail over | Break | Repair | Reset | Start fault

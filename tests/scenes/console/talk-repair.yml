@@ -28,17 +28,18 @@
         - strong: the database needs its own recovery
         - text: ", from a snapshot on its disk or from another cluster."
       - paragraph: The database catches up with what was written meanwhile, and serves again.
+      - heading "It takes a person to repair the database." [level=2]
+      - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
       - group:
         - button "Next act"
       - paragraph: Press forward (→) for the takeaways. That also resets everything.
-      - heading "It takes a person to repair the database." [level=2]
-      - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Repair, act 5 of 6. It takes a person to repair the database.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -95,5 +96,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 | 200 | Database | serving | down | silent · 21 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair

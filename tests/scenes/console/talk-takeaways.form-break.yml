@@ -21,16 +21,6 @@
 - main:
   - region "Guide":
     - group "The guide's text":
-      - heading "Takeaways" [level=2]
-      - timer "Length of the talk": 0:48
-      - paragraph: Here are three things to take home.
-      - paragraph:
-        - strong: Ready pods are not a working database.
-      - paragraph:
-        - strong: Every call needs a timeout.
-      - paragraph:
-        - strong: The replica has to exist before the outage.
-      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5 s."
       - tablist "Operations":
         - tab "Break" [selected]
         - tab "Fail over"
@@ -87,6 +77,7 @@
     - button "Back to the guide"
     - group:
       - button "Start over"
+    - paragraph: Takeaways. The outage is over.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -136,5 +127,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 2 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 2 ms
 # drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45 | Break | Fail over | Repair | Reset

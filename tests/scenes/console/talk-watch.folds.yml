@@ -30,11 +30,11 @@
         - text: The shop's probe times out, so its
         - strong: circuit breaker
         - text: is open, and nobody waits for the 504.
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
         - button "Next act"
       - paragraph: Press forward (→) to start Fail over.
-      - heading "The pods are back. The database is not." [level=2]
-      - paragraph: "Now that the pods in demo-clustera are back, the database waits for a repair. The Service has an endpoint, but nothing replies: 504."
       - group:
         - text: The same with kubectl
         - code: export KUBECONFIG=…
@@ -115,6 +115,7 @@
     - button "Other failures…"
     - group:
       - button "Start over"
+    - paragraph: Watch, act 3 of 6. The pods are back. The database is not.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -171,5 +172,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | Database | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Break
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Break

@@ -1,6 +1,6 @@
 - banner:
   - heading "Drill 0:06" [level=1]
-  - paragraph: The shop in demo-clusterb times out with 504. No team has answered yet. Key A reveals the answer.
+  - paragraph: "First alert: The shop in demo-clusterb times out with 504. No team has answered yet. Key A reveals the answer."
   - paragraph: LAB
   - status
 - main:

@@ -1,6 +1,6 @@
 - banner:
   - heading "The pods are back. The database is not." [level=1]
-  - paragraph: "Now that the pods in demo-clustera are back, the database waits for a repair. The Service has an endpoint, but nothing replies: 504."
+  - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
   - paragraph: LAB Watch
   - img "Act 3 of 6"
   - status

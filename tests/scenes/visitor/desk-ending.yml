@@ -145,6 +145,7 @@
               - text: ▸
               - time: 03:30:08
               - text: Reset everything Reset in 1.1 s. by presenter (story)
+    - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -176,5 +177,5 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
 # drawn: demo-clustera | Shop | 200 | 500 · 27 s | 504 · 19 s | 200 | Database | down · 26 s | silent · 1 min 26 s | 0:00 | 0:30 | 1:00 | 1:30 | Break | Fail over | Repair

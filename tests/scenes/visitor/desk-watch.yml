@@ -28,7 +28,7 @@
         - listitem:
           - paragraph: Watch
           - heading "The pods are back. The database is not." [level=2]
-          - paragraph: "Now that the pods in demo-clustera are back, the database waits for a repair. The Service has an endpoint, but nothing replies: 504."
+          - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
         - listitem:
           - paragraph: Fail over
         - listitem:
@@ -146,6 +146,8 @@
               - text: ▸
               - time: 03:30:04
               - text: Fail over Failover set up in 1.4 s. by presenter (story)
+    - paragraph: The pods are back. The database is not.
+    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -186,5 +188,5 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
 # drawn: demo-clustera | Shop | 200 | 500 · 27 s | Database | serving | down · 15 s | serving | down · 26 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break

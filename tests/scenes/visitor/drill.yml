@@ -58,6 +58,7 @@
         - text: in the terminal where DemoApp started. If you set
         - code: Presenter:Passcode
         - text: ", use that."
+    - paragraph: The database is out.
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -98,5 +99,5 @@
       - option "demo-clusterb" [selected]
     - button "Refresh"
     - iframe
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent for 2 s | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent for 2 s | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | unknown | no response
 # drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now

@@ -32,7 +32,7 @@ export function createStartPanel({ onSignedOut }) {
   const real = el("p.plan-warning.small"), warnings = el("ul.plan-warning.small");
   const result = createResultLine({ onSignedOut }), verdict = createVerdict();
 
-  const stage = el("a", { href: rooted("/stage"), target: "_blank" }, "Open the stage"), phones = el("span");
+  const stage = el("a", { target: "_blank" }, "Open the stage"), phones = el("span");
   const panel = el("div.guide-panel", {}, el("h2", {}, "Rehearsal and choices"), result.element, verdict.element,
     controls("div.button-row", rehearse, el("p.small.soft", {}, "checks your setup in about a minute")),
     cluster.element, el("h3", {}, "When it plays by itself"), mode.element, pause.element,
@@ -78,7 +78,7 @@ export function createStartPanel({ onSignedOut }) {
       play.hidden = isStrip;
       setSentence(phones, missingSettings && phonesHint(missingSettings));
       // Without phones, the room sees the shop only if the stage shows it.
-      stage.search = missingSettings?.length ? "shop" : "";
+      stage.href = rooted(missingSettings?.length ? "/stage?shop" : "/stage");
       cluster.show(feed.clusters.map(({ name }) => name), cluster.value());
       planner.observe(feed);
     },

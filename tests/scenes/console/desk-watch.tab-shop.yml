@@ -1,0 +1,63 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview"
+    - tab "Shop" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - list "Steps":
+        - listitem:
+          - paragraph: ✓ Break
+        - listitem:
+          - paragraph: Watch
+        - listitem:
+          - paragraph: Fail over
+        - listitem:
+          - paragraph: Repair
+      - list "Lessons"
+      - heading "The pods are back. The database is not." [level=2]
+      - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
+      - group:
+        - button "Fail over to demo-clusterb"
+      - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+      - group:
+        - button "Undo"
+      - group: The same with kubectl
+    - button "Lessons and more"
+    - group:
+      - button "Start over"
+    - paragraph: The pods are back. The database is not.
+    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+  - tabpanel "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 has not refreshed
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
