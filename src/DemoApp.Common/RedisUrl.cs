@@ -30,6 +30,9 @@ internal sealed partial record RedisUrl(
 
     public static bool HasScheme(string text) => Scheme().IsMatch(text.Trim());
 
+    /// <summary>Returns whether the text has a URL or a call of redis-cli anywhere in it, as a line from a provider's console does.</summary>
+    public static bool OccursIn(string text) => UrlOrCommand().IsMatch(text);
+
     /// <param name="refusal">Names a part that cannot be honoured, and follows the name of the flag. It never quotes a password.</param>
     /// <returns>Null if the text is no such URL, or has such a part.</returns>
     public static RedisUrl? Parse(string text, out string? refusal)
@@ -43,7 +46,16 @@ internal sealed partial record RedisUrl(
             return null;
         }
 
-        if (AfterScheme().Match(text.Trim()[prefix.Length..]) is not { Success: true, Groups: var parts })
+        // Everything before the last @ would pass for the user and the password.
+        var rest = text.Trim()[prefix.Length..];
+        if (OccursIn(rest))
+        {
+            refusal = "has more than an address, such as redis-cli -u or NAME= before it. "
+                + "Give only the URL, as in redis://USER:PASSWORD@HOST:PORT.";
+            return null;
+        }
+
+        if (AfterScheme().Match(rest) is not { Success: true, Groups: var parts })
         {
             return null;
         }
@@ -112,6 +124,9 @@ internal sealed partial record RedisUrl(
 
     [GeneratedRegex("^(?<name>[a-zA-Z][a-zA-Z+-]*)://")]
     private static partial Regex Scheme();
+
+    [GeneratedRegex(@"(redis|valkey)(s?://|-cli\s)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex UrlOrCommand();
 
     // System.Uri is not used, because it rejects the unescaped '/', '#' and '@' that generated passwords often contain.
     [GeneratedRegex(

@@ -29,7 +29,7 @@ internal sealed record Arguments(List<string> Words, List<string> Settings, List
                 var takesNext = parts.Length == 1 && args.ElementAtOrDefault(i + 1) is [not '-', ..];
                 split.AddFlag(flag, takesNext ? args[++i] : parts.ElementAtOrDefault(1));
             }
-            else if (RedisUrl.HasScheme(word))
+            else if (RedisUrl.HasScheme(word) || RedisUrl.OccursIn(parts[0]))
             {
                 split.Errors.Add("A URL needs its flag: write --redis URL. It is not repeated here, because it may contain a password.");
             }

@@ -33,6 +33,12 @@ public sealed class TargetFlagsTests
     }
 
     [Theory]
+    [InlineData("redis-cli -u redis://:secret@host")]
+    [InlineData("redis-cli -u redis://:secret@host?db=1")]
+    public async Task PastedCommand_WithoutItsFlag_IsNotRepeated(string word) =>
+        Assert.StartsWith("A URL needs its flag", Assert.Single((await CommandRun.RunAsync(word)).Errors), StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("redis://:secret@host?db=1", "A URL needs its flag")]
     [InlineData("--port 70000", "--port is '70000'")]
     [InlineData("--port localhost:80", "use --Urls")]
