@@ -5,7 +5,6 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Setup;
 using DemoApp.Kubernetes;
-using DemoApp.Platform.Settings;
 using DemoApp.Redis;
 using Microsoft.Extensions.Options;
 
@@ -53,7 +52,7 @@ internal static class CheckHost
         try
         {
             await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
-            var ignored = UnknownSettings.Find(app.Configuration, SettingCatalog.All)
+            var ignored = SettingCatalog.FindUnknown(app.Configuration)
                 .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
             return new([.. (await ObserveAsync(app.Services, onChecked)).Checks, .. ignored]);
         }

@@ -1,6 +1,7 @@
 using DemoApp.Auth;
 using DemoApp.Auth.Issuer;
 using DemoApp.Auth.Keys;
+using DemoApp.Cli;
 using DemoApp.Features.Audience;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports;
@@ -44,4 +45,7 @@ internal static class SettingCatalog
             "Discover", "PortForward", "ActiveActive", "Kubernetes",
         ]).Select(key => new Setting($"Clusters:0:{key}")),
     ];
+
+    /// <returns>A message for each setting that nothing reads.</returns>
+    public static IEnumerable<string> FindUnknown(IConfiguration configuration) => UnknownSettings.Find(configuration, All, TargetFlags.Names);
 }

@@ -86,6 +86,7 @@ public sealed class CommandsTests
     /// <summary>The first release started with such options.</summary>
     [Theory]
     [InlineData("--rom is neither an option nor a setting. Did you mean --room?", "--rom")]
+    [InlineData("--hlep is neither an option nor a setting. Did you mean --help?", "--hlep")]
     [InlineData("--Lab:Rest is neither an option nor a setting. Did you mean --Lab:Reset?", "--Lab:Rest")]
     [InlineData("--Lab:Pace has no value. Write --Lab:Pace=VALUE.", "--Lab:Pace", "--Urls=http://127.0.0.1:0")]
     [InlineData("-p=80 is neither an option nor a setting. See demoapp --help.", "-p=80")]

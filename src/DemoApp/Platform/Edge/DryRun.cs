@@ -49,7 +49,7 @@ internal static class DryRun
     }
 
     private static bool HasSwappedLetters(string word, string name) =>
-        word.Length == name.Length && Spelling.Distance(word, name) == 2 && word.Order().SequenceEqual(name.Order());
+        word.Length == name.Length && Spelling.Distance(word, name) <= 2 && word.Order().SequenceEqual(name.Order());
 
     private static string? FindInHeaders(IHeaderDictionary headers)
     {

@@ -10,19 +10,27 @@ internal static class Spelling
         known.Select(name => (Name: name, Distance: Distance(name, word))).MinBy(one => one.Distance) is var (name, distance)
             && distance <= MaxDistance && distance * 2 < word.Length ? name : null;
 
-    /// <summary>Computes the Levenshtein distance, ignoring case.</summary>
+    /// <summary>Counts the letters that are missing, extra or wrong, ignoring case. Two swapped neighbours count as one.</summary>
     public static int Distance(string a, string b)
     {
-        var row = Enumerable.Range(0, b.Length + 1).ToArray();
-        for (var i = 1; i <= a.Length; i++)
+        (a, b) = (a.ToUpperInvariant(), b.ToUpperInvariant());
+        // Each cell has the distance between the first i letters of a and the first j letters of b.
+        var distances = new int[a.Length + 1, b.Length + 1];
+        for (var i = 0; i <= a.Length; i++)
         {
-            var before = row[0]++;
-            for (var j = 1; j <= b.Length; j++)
+            for (var j = 0; j <= b.Length; j++)
             {
-                var changed = before + (char.ToUpperInvariant(a[i - 1]) == char.ToUpperInvariant(b[j - 1]) ? 0 : 1);
-                (before, row[j]) = (row[j], Math.Min(changed, Math.Min(row[j], row[j - 1]) + 1));
+                distances[i, j] = i == 0 || j == 0 ? i + j : Cheapest(i, j);
             }
         }
-        return row[^1];
+        return distances[a.Length, b.Length];
+
+        int Cheapest(int i, int j)
+        {
+            var replaced = distances[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+            var best = Math.Min(replaced, Math.Min(distances[i - 1, j], distances[i, j - 1]) + 1);
+            var isSwapped = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
+            return isSwapped ? Math.Min(best, distances[i - 2, j - 2] + 1) : best;
+        }
     }
 }

@@ -15,8 +15,9 @@ internal static class UnknownSettings
         "SuppressStatusMessages", "WebRoot",
     ];
 
+    /// <param name="flags">The flags that take a value, such as <c>--port</c>. A misspelt one arrives as a setting.</param>
     /// <returns>A message for each unknown setting.</returns>
-    public static IEnumerable<string> Find(IConfiguration configuration, IEnumerable<Setting> settings)
+    public static IEnumerable<string> Find(IConfiguration configuration, IEnumerable<Setting> settings, IReadOnlyList<string> flags)
     {
         var known = settings.Select(setting => setting.Name).ToList();
         var sections = known.Where(name => name.Contains(':')).Select(name => name[..name.IndexOf(':')]).Distinct().Where(IsOwn).ToList();
@@ -29,7 +30,7 @@ internal static class UnknownSettings
             {
                 foreach (var path in GetLeaves(section).Where(path => !known.Any(name => Matches(name, path))))
                 {
-                    yield return Describe(path, known);
+                    yield return Describe(path, known, flags);
                 }
             }
         }
@@ -54,7 +55,13 @@ internal static class UnknownSettings
     private static string ZeroIndexes(string path) => string.Join(
         ':', path.Split(':').Select(part => int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out _) ? "0" : part));
 
-    private static string Describe(string path, IReadOnlyList<string> known) =>
-        Spelling.FindNearest(ZeroIndexes(path), known) is { } nearest
-            ? $"{path} is not a setting. Did you mean {nearest}?" : $"{path} is not a setting. See demoapp help settings.";
+    private static string Describe(string path, IReadOnlyList<string> known, IReadOnlyList<string> flags)
+    {
+        var nearest = Spelling.FindNearest(ZeroIndexes(path), known);
+        if (nearest is null && Spelling.FindNearest(path, flags.Select(flag => flag.TrimStart('-'))) is { } name)
+        {
+            nearest = $"--{name}";
+        }
+        return $"{path} is not a setting. {(nearest is null ? "See demoapp help settings." : $"Did you mean {nearest}?")}";
+    }
 }

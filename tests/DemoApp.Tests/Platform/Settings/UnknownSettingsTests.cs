@@ -1,5 +1,4 @@
 using DemoApp.Composition;
-using DemoApp.Platform.Settings;
 using Microsoft.Extensions.Configuration;
 using Xunit;
 
@@ -28,14 +27,16 @@ public sealed class UnknownSettingsTests
     /// <summary>What was typed was meant for this program, whatever section it names.</summary>
     [Theory]
     [InlineData("Urlz", "Urlz is not a setting. Did you mean Urls?")]
+    [InlineData("prot", "prot is not a setting. Did you mean --port?")]
+    [InlineData("contxt", "contxt is not a setting. Did you mean --context?")]
     [InlineData("Weather:Today", "Weather:Today is not a setting. See demoapp help settings.")]
     [InlineData("Environment", null)]
     [InlineData("Logging:LogLevel:Default", null)]
     [InlineData("urls", null)]
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT", null)]
     public void Find_Typed_NamesWhatNothingReads(string name, string? sentence) =>
-        Assert.Equal(sentence, UnknownSettings.Find(new ConfigurationBuilder().AddCommandLine([$"--{name}=1"]).Build(), SettingCatalog.All).SingleOrDefault());
+        Assert.Equal(sentence, SettingCatalog.FindUnknown(new ConfigurationBuilder().AddCommandLine([$"--{name}=1"]).Build()).SingleOrDefault());
 
     private static IEnumerable<string> Find(string name) =>
-        UnknownSettings.Find(new ConfigurationBuilder().AddInMemoryCollection([new(name, "1")]).Build(), SettingCatalog.All);
+        SettingCatalog.FindUnknown(new ConfigurationBuilder().AddInMemoryCollection([new(name, "1")]).Build());
 }
