@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace DemoApp.Platform.Edge;
 
 /// <param name="Setting">The setting that the address comes from.</param>
@@ -11,6 +13,14 @@ internal sealed record ListenAddress(string Setting, string Url, string Certific
 
     /// <summary>Whether only this machine can reach the address.</summary>
     public bool IsLocal => Uri is { IsLoopback: true };
+
+    /// <summary>The loopback addresses that a wildcard or the name localhost includes.</summary>
+    public IPAddress[] Loopbacks => Uri?.Host switch
+    {
+        "0.0.0.0" when Url.Contains("//0.0.0.0", StringComparison.Ordinal) => [IPAddress.Loopback],
+        "0.0.0.0" or "[::]" or "localhost" => [IPAddress.Loopback, IPAddress.IPv6Loopback],
+        _ => [],
+    };
 }
 
 /// <summary>

@@ -31,7 +31,7 @@ internal static class UrlCheck
             return null;
         }
         var endpoint = new IPEndPoint(ip, uri.Port);
-        return TryBind(endpoint) switch
+        return TryListen(address, endpoint) switch
         {
             null => null,
             { SocketErrorCode: SocketError.AddressAlreadyInUse } when !willListen => null,
@@ -52,10 +52,15 @@ internal static class UrlCheck
     {
         var port = $":{taken.Port}";
         var free = Enumerable.Range(taken.Port + 1, MaxPortsTried)
-            .FirstOrDefault(next => next <= IPEndPoint.MaxPort && TryBind(new(taken.Address, next)) is null);
+            .FirstOrDefault(next => next <= IPEndPoint.MaxPort && TryListen(address, new(taken.Address, next)) is null);
         return free == 0 || address.Setting != "Urls" || !address.Url.Contains(port, StringComparison.Ordinal)
             ? "" : $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}";
     }
+
+    /// <summary>Also tries localhost, because Windows lets a wildcard bind beside a program there, which then gets the local requests.</summary>
+    private static SocketException? TryListen(ListenAddress address, IPEndPoint endpoint) => TryBind(endpoint)
+        ?? address.Loopbacks.Select(loopback => TryBind(new(loopback, endpoint.Port)))
+            .FirstOrDefault(error => error?.SocketErrorCode == SocketError.AddressAlreadyInUse);
 
     /// <returns>The error, or null if the endpoint is free.</returns>
     private static SocketException? TryBind(IPEndPoint endpoint)

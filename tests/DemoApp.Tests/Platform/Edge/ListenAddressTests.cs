@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using DemoApp.Auth;
 using DemoApp.Platform.Edge;
@@ -59,6 +60,24 @@ public sealed class ListenAddressTests
         var sentence = Assert.Single(UrlCheck.FindErrors(Of($"Urls=http://127.0.0.1:{port}")));
 
         Assert.StartsWith($"Urls http://127.0.0.1:{port} is taken: another program listens on port {port}. Stop it or set Urls", sentence, StringComparison.Ordinal);
+    }
+
+    /// <summary>Node.js listens on ::1 for "localhost". Only Windows lets a wildcard bind beside a program on 127.0.0.1.</summary>
+    [Theory]
+    [InlineData("*", "127.0.0.1")]
+    [InlineData("*", "::1")]
+    [InlineData("localhost", "::1")]
+    public void Check_PortThatIsTakenOnLocalhostOnly_IsNoticed(string host, string taken)
+    {
+        var address = IPAddress.Parse(taken);
+        var own = NetworkInterface.GetAllNetworkInterfaces().SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses);
+        Assert.SkipUnless(own.Any(unicast => unicast.Address.Equals(address)), $"This machine has no address {taken}.");
+        using var other = new TcpListener(address, 0);
+        other.Start();
+
+        var errors = UrlCheck.FindErrors(Of($"Urls=http://{host}:{((IPEndPoint)other.LocalEndpoint).Port}"));
+
+        Assert.Contains("is taken: another program listens", Assert.Single(errors), StringComparison.Ordinal);
     }
 
     [Fact]
