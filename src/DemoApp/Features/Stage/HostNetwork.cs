@@ -19,11 +19,23 @@ internal static class HostNetwork
 
     /// <summary>Returns the addresses to print for phones, the most likely first; none if the program listens on loopback only.</summary>
     /// <param name="isRequested">Whether LAN access was requested. If so and there is no address, the result is a hint.</param>
-    public static IReadOnlyList<string> GetRoomAddresses(IServer server, StageOptions options, bool isRequested) =>
-        ListenUrls(server).All(listener => listener.IsLoopback) ? []
-        : options.Address is { } configured ? [configured]
-        : Machine(server, isVisible: true).AddressesFor("/").ToList() is [_, ..] found ? found
-        : isRequested ? ["no network yet: connect this machine to the room's network, then reload the stage"] : [];
+    public static IReadOnlyList<string> GetRoomAddresses(IServer server, StageOptions options, bool isRequested)
+    {
+        if (ListenUrls(server).All(listener => listener.IsLoopback))
+        {
+            return [];
+        }
+        if (options.Address is { } configured)
+        {
+            return [configured];
+        }
+        var found = Machine(server, isVisible: true).AddressesFor("/").ToList();
+        if (found.Count > 0 || !isRequested)
+        {
+            return found;
+        }
+        return [WslNetwork.IsPrivate ? WslNetwork.Advice : "no network yet: connect this machine to the room's network, then reload the stage"];
+    }
 
     /// <summary>Reads the hosts file, whose names may resolve on this machine only.</summary>
     public static IReadOnlyList<string> Hosts()
@@ -46,10 +58,10 @@ internal static class HostNetwork
             .Select(address => Uri.TryCreate(address, UriKind.Absolute, out var uri) ? uri : null).OfType<Uri>(),
     ];
 
-    /// <summary>Returns the addresses that phones may reach, the most likely first. A container has none.</summary>
+    /// <summary>Returns the addresses that phones may reach, the most likely first. A container has none, and by default neither has WSL 2.</summary>
     private static ImmutableArray<IPAddress> Addresses()
     {
-        if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null)
+        if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null || WslNetwork.IsPrivate)
         {
             return [];
         }
