@@ -2,12 +2,13 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Kinds.Faults;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Talk.Setup;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
 
 namespace DemoApp.Composition;
 
-/// <summary>Names each real cluster that is broken when DemoApp starts or ends, with the commands that repair it.</summary>
+/// <summary>Names each database that is down when DemoApp starts, and each real cluster that is broken when it ends.</summary>
 internal static class BrokenClusters
 {
     public static void PrintWhenStopping(WebApplication app) => app.Lifetime.ApplicationStopping.Register(() =>
@@ -22,9 +23,13 @@ internal static class BrokenClusters
         }
     });
 
-    /// <summary>A cluster that has not been read yet is left out, because that says nothing about it.</summary>
+    /// <summary>Gives the reasons of <c>demoapp check</c>. A database that has not been probed yet is left out.</summary>
     public static string[] DescribeAtStart(ObservedState world) =>
-        [.. world.Clusters.Where(cluster => cluster.Connected && cluster.IsListed).SelectMany(cluster => DescribeDatabase(cluster, world))];
+    [
+        .. world.Clusters.Where(cluster => world.Health(cluster.Name) is { IsDown: true })
+            .Select(cluster => SetupRules.Database(cluster, world))
+            .SelectMany(check => (string[])[$"× {check.Cluster}: {check.Summary}", $"  {check.Remedy}"]),
+    ];
 
     public static string[] DescribeAtExit(ObservedState world)
     {

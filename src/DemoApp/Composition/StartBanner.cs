@@ -1,7 +1,9 @@
 using System.Net;
 using DemoApp.Auth;
 using DemoApp.Cli;
+using DemoApp.Features.Drill;
 using DemoApp.Features.Operations.Model;
+using DemoApp.Features.Operations.Storage;
 using DemoApp.Features.Stage;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Background;
@@ -31,7 +33,7 @@ internal sealed record StartBanner(string Address, Target Target)
     /// <summary>Remarks on settings that were ignored, or read in a way that may surprise.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Names the real clusters that are broken already.</summary>
+    /// <summary>Says why a database does not serve, and what to do.</summary>
     public string[] Broken { get; init; } = [];
 
     /// <summary>Null on real clusters.</summary>
@@ -51,6 +53,11 @@ internal sealed record StartBanner(string Address, Target Target)
     private static async Task PrintWhenReadyAsync(WebApplication app, StartOptions start)
     {
         await ShopWarmUp.RunAsync(app);
+        if (app.Services.GetRequiredService<Target>().IsLab)
+        {
+            // The stored operations tell whether a drill resumes.
+            await app.Services.GetRequiredService<OperationRegistry>().FirstSync;
+        }
         // The event also fires after a start that was interrupted, or whose lab failed.
         if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
@@ -87,10 +94,11 @@ internal sealed record StartBanner(string Address, Target Target)
         var address = (app.Urls.FirstOrDefault() ?? "").Replace("//[::]:", "//localhost:", StringComparison.Ordinal)
             .Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
         var target = services.GetRequiredService<Target>();
+        var isInDrill = services.GetRequiredService<DrillService>().Current.Status is DrillStatus.Preparing or DrillStatus.Running;
         return new(address, target)
         {
-            Broken = target.Kind == TargetKind.Clusters
-                ? BrokenClusters.DescribeAtStart(services.GetRequiredService<ObservedStates>().Current) : [],
+            // The reason would give a drill's answer away.
+            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(services.GetRequiredService<ObservedStates>().Current),
             // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
             LinkToken = !presenter.IsOwn || isLocal ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
             Passcode = presenter.IsOwn ? null : presenter.Passcode,
@@ -100,7 +108,7 @@ internal sealed record StartBanner(string Address, Target Target)
             Tunnels = services.GetRequiredService<DatabaseTunnels>().Endpoints,
             Notes =
             [
-                .. UnknownSettings.Find(app.Configuration, SettingCatalog.All),
+                .. SettingCatalog.FindUnknown(app.Configuration),
                 .. services.GetServices<SettingNote>().Select(note => note.Text),
             ],
         };

@@ -67,6 +67,10 @@ public sealed class DrillTests
         Assert.Matches($@"{drill.Broken} +\[ok\] the shop has a pod +\[NO\] the shop fails", first.Output);
         await first.InterruptAsync();
 
+        await using var plain = await DemoProgram.RestartAsync(first, DemoProgram.Launch);
+        Assert.DoesNotContain("does not serve at", plain.Output, StringComparison.Ordinal);
+        await plain.InterruptAsync();
+
         await using var lab = await DemoProgram.RestartAsync(first, DemoProgram.Launch, "drill");
         drill = drill with { Lab = lab };
         using var signedIn = await lab.Http.GetAsync(lab.SignInLink, Ct);

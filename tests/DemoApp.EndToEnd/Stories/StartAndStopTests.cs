@@ -21,6 +21,7 @@ public sealed class StartAndStopTests
         Assert.Equal(2, program.TestdbPorts.Count);
         Assert.Contains(program.Kubeconfig, program.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("is not a setting", program.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("×", program.Output, StringComparison.Ordinal);
         Assert.Contains("KUBECONFIG=", program.Output, StringComparison.Ordinal);
         Assert.StartsWith(program.Address.ToString(), program.SignInLink, StringComparison.Ordinal);
         Assert.Contains($"{program.Address}sites/demo-clusterb", program.Output, StringComparison.Ordinal);
@@ -29,6 +30,19 @@ public sealed class StartAndStopTests
             Assert.True(await program.StatusAsync(path) == 200, path);
         }
         Assert.Equal(0, await program.InterruptAsync());
+    }
+
+    [Fact]
+    public async Task Start_IntoAnOutage_NamesTheBrokenClusterAndItsRepair()
+    {
+        await using var before = await DemoProgram.StartAsync();
+        await before.DoAsync(Requests.Break);
+        await before.InterruptAsync();
+
+        await using var after = await DemoProgram.RestartAsync(before, DemoProgram.Launch);
+
+        Assert.Matches(@"× demo-clustera: .*\s+Repair it .* rladmin recover all", after.Output);
+        Assert.DoesNotContain("× demo-clusterb", after.Output, StringComparison.Ordinal);
     }
 
     [Fact]

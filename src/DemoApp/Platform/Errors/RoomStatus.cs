@@ -12,6 +12,9 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
     /// <summary>Whether DemoApp cannot reach a site's API server or its port-forward, which no act of the demo causes.</summary>
     public Func<string, bool> IsCutOff { get; init; } = _ => false;
 
+    /// <summary>Whether a site's database rejects DemoApp's password or TLS settings, which no act of the demo causes either.</summary>
+    public Func<string, bool> IsMisconfigured { get; init; } = _ => false;
+
     /// <summary>Whether the room has to find the cause, which an error reply such as OOM would give away.</summary>
     public Func<bool> IsCauseHidden { get; init; } = () => false;
 

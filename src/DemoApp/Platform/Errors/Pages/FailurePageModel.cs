@@ -9,7 +9,12 @@ public sealed class FailurePageModel
     {
         (Failure, Notice, RefreshSeconds) = (failure, notice, room.RefreshSeconds());
         HasPods = room.HasPods;
-        IsCutOff = failure.Site is { } failing && room.IsCutOff(failing);
+        Origin = failure.Site switch
+        {
+            { } failing when room.IsCutOff(failing) => "DemoApp has lost its own connection to this cluster.",
+            { } failing when room.IsMisconfigured(failing) => "DemoApp's settings for this database are wrong.",
+            _ => "This is part of the demo.",
+        };
         Status = failure.Site is { } name ? room.FailPage(name) : FailPageStatus.Unknown;
         OtherShop = sites.FirstOrDefault(site => site != failure.Site && !room.IsShopDown(site));
     }
@@ -23,8 +28,8 @@ public sealed class FailurePageModel
 
     internal FailPageStatus Status { get; }
 
-    /// <inheritdoc cref="RoomStatus.IsCutOff"/>
-    internal bool IsCutOff { get; }
+    /// <summary>Tells attendees whether the outage is intended.</summary>
+    internal string Origin { get; }
 
     /// <summary>An automatic reload may meet a busy or faulty server. Only the page of an outage follows the feed instead.</summary>
     internal bool ShouldRetry => Failure is { IsOutage: false, Status: 429 or >= 500 };
