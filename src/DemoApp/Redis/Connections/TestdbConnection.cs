@@ -44,6 +44,9 @@ internal sealed partial class TestdbConnection(
     /// <summary>Whether it is connected to at least one node of a Redis Cluster.</summary>
     public bool HasShards => current is { IsConnected: true } connected && ShardProbe.IsCluster(connected.GetDatabase());
 
+    /// <summary>Whether the address is that of a Sentinel, which the library asks for the primary.</summary>
+    private bool HasServiceName => access.Address.ToOptions().ServiceName is not null;
+
     /// <summary>A PING on a fresh socket; the best of several at once where the address spreads.</summary>
     public async Task<PingResult> PingAfreshAsync(CancellationToken cancellationToken)
     {
@@ -122,6 +125,11 @@ internal sealed partial class TestdbConnection(
         }
         catch (TimeoutException error) when (error is not RedisTimeoutException)
         {
+            // The library keeps asking a Sentinel whose primary is down.
+            if (HasServiceName && await FindRejectionAsync(cancellationToken) == ServerComplaint.UnusablePrimary)
+            {
+                return ServerComplaint.UnusablePrimary with { Status = TestdbStatus.Silent };
+            }
             return new(TestdbStatus.Silent, null, "accepts connections but does not finish the handshake");
         }
         catch (RedisConnectionException error) when (error.FailureType == ConnectionFailureType.AuthenticationFailure)
@@ -265,6 +273,10 @@ internal sealed partial class TestdbConnection(
     {
         string[] select = ["SELECT", $"{access.Address.ToOptions().DefaultDatabase ?? 0}"];
         var result = await RawPing.SendCommandAsync(select, access, null, options.ProbeLimit, time, cancellationToken);
+        if (HasServiceName && result == ServerComplaint.Sentinel)
+        {
+            return ServerComplaint.UnusablePrimary;
+        }
         return result.Talks ? result : null;
     }
 

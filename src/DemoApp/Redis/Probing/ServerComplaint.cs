@@ -40,7 +40,7 @@ internal static class ServerComplaint
         ("ERR syntax error", TestdbStatus.Refused, "does not understand the shop's commands",
             "The shop needs Redis 6.2 or later, for ZADD GT."),
         ("ERR unknown command", TestdbStatus.Refused, "lacks the commands for data, as a Sentinel does",
-            "Use the address of the primary. SENTINEL MASTERS shows it."),
+            "Use the address of the primary, or add ,serviceName=NAME to follow its failovers. SENTINEL MASTERS shows both."),
     ];
 
     public static PingResult HeldWrites { get; } = new(TestdbStatus.Silent, null, "answers, but holds back writes")
@@ -59,6 +59,14 @@ internal static class ServerComplaint
     {
         Detail = "answers, but does not allow this user to list the nodes of its Redis Cluster (NOPERM)",
         Remedy = "Add these rules to the user's ACL on every node: +cluster|nodes +cluster|slots",
+    };
+
+    public static PingResult Sentinel { get; } = Of("ERR unknown command")!.Value;
+
+    public static PingResult UnusablePrimary { get; } = Sentinel with
+    {
+        Detail = "answers as a Sentinel, but names no primary that DemoApp can use",
+        Remedy = "Check the name and state of the primary with SENTINEL MASTERS. If it has a password, set Clusters:n:TestdbNodes to its network.",
     };
 
     public static PingResult RuledOutNode(string rule) =>

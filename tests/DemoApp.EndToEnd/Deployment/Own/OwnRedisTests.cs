@@ -43,6 +43,38 @@ public sealed partial class OwnRedisTests
         Assert.DoesNotContain("Warning", demo.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Start_WithoutThePassword_GivesTheReasonOfTheCheck()
+    {
+        using var redis = new PlainRedis();
+        await redis.StartAsync("--requirepass", "secret");
+        string[] flags = ["--redis", $"redis://{redis.Address}"];
+
+        await using var demo = DemoProgram.Launch("1", [.. flags, "--Report:Keep=none"]);
+        await demo.BannerAsync();
+
+        var check = Assert.Single((await OwnSetup.CheckAsync(flags)).Checks);
+        Assert.Contains("requires a password", check.Remedy, StringComparison.Ordinal);
+        Assert.Contains($"× my-redis: {check.Summary}\n    {check.Remedy}", demo.Output, StringComparison.Ordinal);
+        Assert.Contains("settings for this database are wrong", (await demo.PageAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [FullTier("It waits for the check's timeouts.")]
+    public async Task Check_OfASentinel_BlamesItsPrimary_UntilThatCanBeUsed()
+    {
+        using PlainRedis primary = new(), sentinel = new();
+        await primary.StartAsync("--requirepass", "secret");
+        await sentinel.StartSentinelAsync($"sentinel monitor shop {primary.Address.Replace(':', ' ')} 1\nsentinel auth-pass shop secret");
+        string[] flags = ["--redis", $"{sentinel.Address},serviceName=shop,password=secret"];
+        string[] withNodes = [.. flags, "--Clusters:0:TestdbNodes=127.0.0.1/32"];
+
+        Assert.Contains("TestdbNodes", (await OwnSetup.CheckAsync(flags)).Checks[0].Remedy, StringComparison.Ordinal);
+        Assert.True((await OwnSetup.CheckAsync(withNodes)).Ok);
+        await primary.SignalAsync("KILL");
+        Assert.Contains("names no primary", (await OwnSetup.CheckAsync(withNodes)).Checks[0].Remedy, StringComparison.Ordinal);
+    }
+
     [GeneratedRegex(@"\b(rec|quorum|[Pp]ods?|kubectl|API server)\b")]
     private static partial Regex KubernetesWords();
 }

@@ -11,12 +11,14 @@ internal sealed class PlainRedis : IDisposable
 
     public string Address => $"127.0.0.1:{port}";
 
-    public async Task StartAsync(params string[] options)
+    public Task StartAsync(params string[] options) => LaunchAsync(["--save", "", .. options]);
+
+    /// <summary>A Sentinel starts only with a file that it can rewrite.</summary>
+    public async Task StartSentinelAsync(string configuration)
     {
-        Dispose();
-        server =
-            Tool.Start("redis-server", ["--port", $"{port}", "--bind", "127.0.0.1", "--save", "", "--loglevel", "warning", .. options]);
-        await Until.SeenAsync("redis-server", () => CallAsync("PING"), answer => answer.Error == "");
+        var file = Repository.Output("logs", $"sentinel-{port}.conf");
+        await File.WriteAllTextAsync(file, configuration);
+        await LaunchAsync([file, "--sentinel"]);
     }
 
     public Task<ToolAnswer> CallAsync(params string[] command) => Tool.RunAsync("redis-cli", ["-p", $"{port}", .. command]);
@@ -28,5 +30,12 @@ internal sealed class PlainRedis : IDisposable
         server?.Kill();
         server?.WaitForExit();
         server?.Dispose();
+    }
+
+    private async Task LaunchAsync(string[] arguments)
+    {
+        Dispose();
+        server = Tool.Start("redis-server", [.. arguments, "--port", $"{port}", "--bind", "127.0.0.1", "--loglevel", "warning"]);
+        await Until.SeenAsync("redis-server", () => CallAsync("PING"), answer => answer.Error == "");
     }
 }
