@@ -1,5 +1,5 @@
 # docker build -t demoapp . && docker run --rm -p 8080:8080 demoapp
-# docs/hosting.md has the options.
+# docs/hosting.md has the options. "failed to parse platform" means that Docker lacks its plugin buildx, which sets BUILDPLATFORM.
 ARG NODE=docker.io/library/node:22.21.1-bookworm-slim
 ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0.401-noble
 ARG BASE=mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
