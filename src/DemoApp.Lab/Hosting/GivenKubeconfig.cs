@@ -43,9 +43,12 @@ internal static partial class GivenKubeconfig
     /// <summary>Returns whether the text can name a rec or a database.</summary>
     public static bool IsName(string text) => text.Length <= LongestName && RecName().IsMatch(text);
 
-    /// <summary>One word for a POSIX shell: the line is there to be copied.</summary>
-    private static string Quoted(string name) =>
-        PlainWord().IsMatch(name) ? name : $"'{name.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    /// <summary>Makes the name one word for a POSIX shell, or for PowerShell on Windows, because the line is there to be copied.</summary>
+    private static string Quoted(string name)
+    {
+        var apostrophe = OperatingSystem.IsWindows() ? "''" : @"'\''";
+        return PlainWord().IsMatch(name) ? name : $"'{name.Replace("'", apostrophe, StringComparison.Ordinal)}'";
+    }
 
     private static K8SConfiguration? Load(string path, ICollection<string> mistakes)
     {

@@ -19,11 +19,18 @@ public sealed class ShellCommandTests
     [InlineData("demo-clustera", "demo-clustera")]
     [InlineData("arn:aws:eks:eu-west-1:1:cluster/x", "arn:aws:eks:eu-west-1:1:cluster/x")]
     [InlineData("admin@lab", "admin@lab")]
+    [InlineData("@lab", "'@lab'")]
+    [InlineData("=lab", "'=lab'")]
     [InlineData("", "''")]
     [InlineData("~/x", "'~/x'")]
     [InlineData("{\"a\":1}", "'{\"a\":1}'")]
     [InlineData("a\u0003touch ran\r", "'a?touch ran?'")]
-    public void Word_IsQuotedOnlyWhereItNeedsIt(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word));
+    public void Word_IsQuotedOnlyWhereItNeedsIt(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: false));
+
+    [Theory]
+    [InlineData("it's", "'it''s'")]
+    [InlineData("it’s", "'it’’s'")]
+    public void Apostrophe_OnWindows_IsDoubled(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: true));
 
     [Fact]
     public async Task Line_ReadByAShell_HasTheWordsItWasMadeOf()
