@@ -35,6 +35,13 @@ conda_tools() { # servers that Debian lacks or has only in old versions; tests/C
   fi
 }
 
+powershell() { # goes beside the pinned kubectl, because test.sh has that folder on the PATH
+  if [ -d "$prefix/kubectl" ] && ! command -v pwsh >/dev/null; then
+    dotnet tool install PowerShell --version 7.6.10 --tool-path "$prefix/kubectl" >"$results/pwsh.log" 2>&1 || tail -n 3 "$results/pwsh.log"
+  fi
+  need pwsh
+}
+
 ci_tools() {
   need chromium chromium
   need chromium-headless-shell chromium-headless-shell >/dev/null # faster, but the tests fall back to chromium
@@ -54,6 +61,7 @@ ci_tools() {
 
 full_tools() {
   ci_tools
+  powershell
   need firefox-esr firefox-esr
   need WebKitWebDriver webkit2gtk-driver
   need Xvfb xvfb

@@ -30,7 +30,7 @@ internal sealed partial record RedisUrl(
 
     public static bool HasScheme(string text) => Scheme().IsMatch(text.Trim());
 
-    /// <summary>Returns whether the text has a URL or a call of redis-cli anywhere in it, as a line from a provider's console does.</summary>
+    /// <summary>Returns whether the text has a URL or a call of redis-cli anywhere in it, as a pasted line does.</summary>
     public static bool OccursIn(string text) => UrlOrCommand().IsMatch(text);
 
     /// <param name="refusal">Names a part that cannot be honoured, and follows the name of the flag. It never quotes a password.</param>

@@ -47,5 +47,6 @@ internal static class SettingCatalog
     ];
 
     /// <returns>A message for each setting that nothing reads.</returns>
-    public static IEnumerable<string> FindUnknown(IConfiguration configuration) => UnknownSettings.Find(configuration, All, TargetFlags.Names);
+    public static IEnumerable<string> FindUnknown(IConfiguration configuration) =>
+        UnknownSettings.Find(configuration, All, TargetFlags.Names);
 }

@@ -5,7 +5,6 @@ using DemoApp.Kubernetes.Chaos;
 using DemoApp.Kubernetes.Discovery;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Kubernetes.Tunnels;
-using DemoApp.Platform.Targets;
 
 namespace DemoApp.Kubernetes;
 
@@ -127,12 +126,6 @@ internal sealed record ClusterSnapshot(
             _ => null,
         };
     }
-
-    /// <summary>A kubectl line for this cluster, to be copied into a shell.</summary>
-    public string Line(params IEnumerable<string> words) => $"{Kubectl} {ShellCommand.Of(words)}";
-
-    /// <summary>Returns a line that carries the object itself, because a manifest's file exists only in a checkout.</summary>
-    public string ApplyLine(string json) => $"{ShellCommand.Of("printf", "%s", json)} | {Line("apply", "-f", "-")}";
 
     /// <summary>Says why there is no <see cref="Rec"/>, and what to do.</summary>
     public string DescribeMissingRec()

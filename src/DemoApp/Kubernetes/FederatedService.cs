@@ -11,12 +11,12 @@ internal static class FederatedService
 
     public static V1Service Read() => ManifestReader.Read<V1Service>(Manifest);
 
-    /// <summary>Returns the manifest for a namespace, with quotes that a reader can recognize.</summary>
+    /// <summary>Returns the manifest for a namespace.</summary>
     public static string ToJson(string space)
     {
         var service = Read();
         service.Metadata.NamespaceProperty = space;
-        return KubernetesJson.Serialize(service).Replace(@"\u0022", @"\""", StringComparison.Ordinal);
+        return KubernetesJson.Serialize(service);
     }
 
     /// <summary>Whether Calico is to write its endpoints.</summary>

@@ -25,12 +25,14 @@ public sealed class ShellCommandTests
     [InlineData("~/x", "'~/x'")]
     [InlineData("{\"a\":1}", "'{\"a\":1}'")]
     [InlineData("a\u0003touch ran\r", "'a?touch ran?'")]
-    public void Word_IsQuotedOnlyWhereItNeedsIt(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: false));
+    public void Word_IsQuotedOnlyWhereItNeedsIt(string word, string quoted) =>
+        Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: false));
 
     [Theory]
     [InlineData("it's", "'it''s'")]
     [InlineData("it’s", "'it’’s'")]
-    public void Apostrophe_OnWindows_IsDoubled(string word, string quoted) => Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: true));
+    public void Apostrophe_OnWindows_IsDoubled(string word, string quoted) =>
+        Assert.Equal(quoted, ShellCommand.Quote(word, isWindows: true));
 
     [Fact]
     public async Task Line_ReadByAShell_HasTheWordsItWasMadeOf()
@@ -42,7 +44,7 @@ public sealed class ShellCommandTests
     }
 
     [Fact]
-    public void EveryCommand_OfEveryKind_NamesAnOddContextAsOneWord()
+    public void EveryCommand_OfEveryKind_NamesAnOddContextAsOneWord_AndSuitsPowerShell()
     {
         var config = new ClusterConfig("a", null, "my lab $(touch ran)", "redis", "it's a rec", "testdb");
         var cluster = ClusterSnapshot.Unseen(config) with { Connected = true, Rec = new("it's a rec", "Running", "Valid", false), Federated = [],
@@ -62,6 +64,8 @@ public sealed class ShellCommandTests
         {
             Assert.StartsWith("kubectl --context 'my lab $(touch ran)' -n redis ", line.Split(" | ")[^1], StringComparison.Ordinal);
             Assert.DoesNotContain(" it's", line, StringComparison.Ordinal);
+            Assert.DoesNotContain("&&", line, StringComparison.Ordinal);
+            Assert.True(line == RecoverySteps.PatchLine(cluster) || !line.Split(" | ")[^1].Contains('"'), line);
         }));
     }
 }

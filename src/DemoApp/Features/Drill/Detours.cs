@@ -11,8 +11,8 @@ namespace DemoApp.Features.Drill;
 /// </summary>
 internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cluster, DrillObjects objects, DrillSpecs specs)
 {
-    private const string TolerateCordon =
-        """[{"op":"add","path":"/spec/template/spec/tolerations/-","value":{"key":"node.kubernetes.io/unschedulable","operator":"Exists"}}]""";
+    public const string TolerateCordon =
+        "[{op: add, path: /spec/template/spec/tolerations/-, value: {key: node.kubernetes.io/unschedulable, operator: Exists}}]";
 
     private bool IsBroken => cluster.Name == scene.Setup.Cluster;
 
@@ -71,7 +71,7 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
         if (IsInMaintenance)
         {
             text += " The maintenance note on the node allows it to run, so let it tolerate the cordon.";
-            commands.Add(cluster.Line("patch", target, "--type", "json", "--patch", TolerateCordon));
+            commands.Add(cluster.PatchLine("deploy", deployment, TolerateCordon, type: "json"));
         }
         return new(text, [.. commands, cluster.Line("rollout", "status", target, "--timeout=2m")]);
     }

@@ -31,8 +31,7 @@ internal sealed record Scene(Setup Setup, ObservedState World)
     public static string WaitForRecovery(ClusterSnapshot cluster) =>
         cluster.Line("wait", $"rec/{cluster.RecName}", "--for=jsonpath={.spec.clusterRecovery}=false", "--timeout=5m");
 
-    public static string RaiseMemory(ClusterSnapshot cluster) =>
-        cluster.Line("patch", "redb", cluster.Database, "--type", "merge", "--patch", """{"spec":{"memorySize":"256MB"}}""");
+    public static string RaiseMemory(ClusterSnapshot cluster) => cluster.PatchLine("redb", cluster.Database, "spec: {memorySize: 256MB}");
 
     public string Rladmin(params string[] arguments) => Broken.Line(["exec", DatabaseRecovery.Pod(Broken), "--", "rladmin", .. arguments]);
 

@@ -34,7 +34,8 @@ internal static class HostNetwork
         {
             return found;
         }
-        return [WslNetwork.IsPrivate ? WslNetwork.Advice : "no network yet: connect this machine to the room's network, then reload the stage"];
+        return WslNetwork.IsPrivate
+            ? [WslNetwork.Advice] : ["no network yet: connect this machine to the room's network, then reload the stage"];
     }
 
     /// <summary>Reads the hosts file, whose names may resolve on this machine only.</summary>
@@ -58,7 +59,7 @@ internal static class HostNetwork
             .Select(address => Uri.TryCreate(address, UriKind.Absolute, out var uri) ? uri : null).OfType<Uri>(),
     ];
 
-    /// <summary>Returns the addresses that phones may reach, the most likely first. A container has none, and by default neither has WSL 2.</summary>
+    /// <summary>Returns the addresses that phones may reach, the most likely first. A container has none, nor does WSL 2's NAT.</summary>
     private static ImmutableArray<IPAddress> Addresses()
     {
         if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null || WslNetwork.IsPrivate)

@@ -57,7 +57,9 @@ internal static class UrlCheck
             ? "" : $", such as --Urls={address.Url.Replace(port, $":{free}", StringComparison.Ordinal)}";
     }
 
-    /// <summary>Also tries localhost, because Windows lets a wildcard bind beside a program there, which then gets the local requests.</summary>
+    /// <summary>
+    /// Also tries localhost, because Windows lets a wildcard bind beside a program there, which then gets the local requests.
+    /// </summary>
     private static SocketException? TryListen(ListenAddress address, IPEndPoint endpoint) => TryBind(endpoint)
         ?? address.Loopbacks.Select(loopback => TryBind(new(loopback, endpoint.Port)))
             .FirstOrDefault(error => error?.SocketErrorCode == SocketError.AddressAlreadyInUse);

@@ -66,7 +66,8 @@ internal static class ServerComplaint
     public static PingResult UnusablePrimary { get; } = Sentinel with
     {
         Detail = "answers as a Sentinel, but names no primary that DemoApp can use",
-        Remedy = "Check the name and state of the primary with SENTINEL MASTERS. If it has a password, set Clusters:n:TestdbNodes to its network.",
+        Remedy = "Check the name and state of the primary with SENTINEL MASTERS. "
+            + "If it has a password, set Clusters:n:TestdbNodes to its network.",
     };
 
     public static PingResult RuledOutNode(string rule) =>

@@ -23,12 +23,14 @@ internal static class AddressGuard
         BrokenTunnel(cluster, world) is { } problem ? OperationRefusal.Conflict("Port-forward broken", problem) : null;
 
     /// <summary>
-    /// This is only a suspicion, because DemoApp may have started after a break. An outage that it has seen rules it out.
+    /// This is only a suspicion, because DemoApp may have started after a break. An outage that it has seen rules it out, and so
+    /// does the lab, whose addresses nobody has typed.
     /// </summary>
     public static string? NeverAnswered(ClusterSnapshot cluster, ObservedState world)
     {
         var isBroken = cluster.Rec is not null && world.Diagnose(cluster.Name).HasLostNodes;
-        if (isBroken || world.Health(cluster.Name) is not { NeverAnswered: true, IsDown: true, TunnelError: null } health)
+        if (world.IsLab || isBroken
+            || world.Health(cluster.Name) is not { NeverAnswered: true, IsDown: true, TunnelError: null } health)
         {
             return null;
         }

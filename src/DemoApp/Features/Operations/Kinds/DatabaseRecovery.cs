@@ -1,5 +1,6 @@
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Operations.Kinds;
 
@@ -21,7 +22,7 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     public static string Line(ClusterSnapshot cluster, ClusterSnapshot[] sources)
     {
         string[][] commands = sources.Length > 0 ? [FromPeers(cluster), FromDisk] : [FromDisk];
-        return string.Join("; ", commands.Select(command => cluster.Line(["exec", Pod(cluster), "--", "rladmin", .. command])));
+        return ShellCommand.Sequence(commands.Select(command => cluster.Line(["exec", Pod(cluster), "--", "rladmin", .. command])));
     }
 
     public async Task<StepProgress> RunAsync(CancellationToken ct)

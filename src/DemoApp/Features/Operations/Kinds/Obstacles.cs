@@ -30,7 +30,7 @@ internal static class Obstacles
         {
             return $"waiting for the pod {held.Name}, which the finalizer {Wording.List(held.Finalizers)} keeps in Terminating. "
                 + "If its controller does not remove that, do it by hand: "
-                + cluster.Line("patch", "pod", held.Name, "--type", "merge", "--patch", """{"metadata":{"finalizers":null}}""");
+                + cluster.PatchLine("pod", held.Name, "metadata: {finalizers: null}");
         }
 
         if (pods.FirstOrDefault(pod => pod.IsDeleting) is { } deleted)

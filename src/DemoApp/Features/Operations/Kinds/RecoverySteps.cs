@@ -11,8 +11,7 @@ internal static class RecoverySteps
 
     private static readonly TimeSpan OperatorTimeout = TimeSpan.FromMinutes(2);
 
-    public static string PatchLine(ClusterSnapshot cluster) => cluster.Line(
-        "patch", "rec", cluster.Rec?.Name ?? cluster.Name, "--type", "merge", "--patch", """{"spec":{"clusterRecovery":true}}""");
+    public static string PatchLine(ClusterSnapshot cluster) => cluster.RecoveryLine(OperatingSystem.IsWindows());
 
     /// <summary>The timeout for the operator's first reaction to <c>spec.clusterRecovery</c>.</summary>
     public static StepTimeout OperatorReaction(ClusterSnapshot cluster) => new(

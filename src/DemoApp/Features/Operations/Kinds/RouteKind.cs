@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Text.Json;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
+using DemoApp.Platform.Targets;
 using DemoApp.Redis;
 
 [assembly: RegisterKind<DemoApp.Features.Operations.Kinds.RouteKind>(Order = 5)]
@@ -113,13 +113,12 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         var (map, key) = (ClusterConfig.RouteMap, ClusterConfig.RouteKey);
         if (!cluster.LacksRouteMap)
         {
-            var patch = $"{{\"data\":{{\"{key}\":{JsonSerializer.Serialize(service)}}}}}";
-            return cluster.Line("patch", "configmap", map, "--type", "merge", "--patch", patch);
+            return cluster.PatchLine("configmap", map, $"data: {{{key}: {service}}}");
         }
 
         var create = cluster.Line("create", "configmap", map, $"--from-literal={key}={service}");
         var label = cluster.Line("label", "configmap", map, $"{ClusterConfig.StoredLabel}={ClusterConfig.StoredLabelValue}");
-        return service == ClusterConfig.Own ? null : $"{create} && {label}";
+        return service == ClusterConfig.Own ? null : ShellCommand.Sequence(create, label);
     }
 
     private static PlanLine PendingWarning(ClusterSnapshot cluster) => PlanLine.Warning(

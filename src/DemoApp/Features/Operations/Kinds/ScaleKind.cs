@@ -95,9 +95,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, int nodes, int? before)
     {
         var (name, rec) = (cluster.Name, cluster.Rec?.Name ?? cluster.Name);
-        var patch = $"{{\"spec\":{{\"nodes\":{nodes}}}}}";
-        yield return new(
-            name, "patch-nodes", $"{name}: patch spec.nodes", cluster.Line("patch", "rec", rec, "--type", "merge", "--patch", patch))
+        yield return new(name, "patch-nodes", $"{name}: patch spec.nodes", cluster.PatchLine("rec", rec, $"spec: {{nodes: {nodes}}}"))
         {
             Needs = AccessNeeds.PatchRec(rec),
             Act = async (context, _) =>

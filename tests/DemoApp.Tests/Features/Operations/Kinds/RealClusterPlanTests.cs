@@ -58,6 +58,10 @@ public sealed class RealClusterPlanTests
     }
 
     [Fact]
+    public void Check_OfTheLab_SuspectsNoAddress() => Assert.DoesNotContain(
+        "Testdb", SetupRules.Database(Cluster, NeverAnswered(Cluster) with { IsLab = true }).Remedy, StringComparison.Ordinal);
+
+    [Fact]
     public void Check_OfAFederation_Passes_ButLeavesTheProofOfTheLinkToARehearsal()
     {
         var check = SetupRules.Failover(new FederateRequest(["a"]), Worlds.Of(Worlds.Seen("a"), Worlds.Seen("b")));
@@ -67,10 +71,10 @@ public sealed class RealClusterPlanTests
     }
 
     [Fact]
-    public void Banner_NamesTheRepair_AndSaysNothingOfAClusterThatWasNotReadYet()
+    public void Banner_NamesTheRepair_AndSaysNothingOfADatabaseThatWasNotProbedYet()
     {
         Assert.Contains("rladmin recover", BrokenClusters.DescribeAtStart(NeverAnswered(Cluster))[^1], StringComparison.Ordinal);
-        Assert.Empty(BrokenClusters.DescribeAtStart(NeverAnswered(Cluster with { Connected = false, IsListed = false })));
+        Assert.Empty(BrokenClusters.DescribeAtStart(NeverAnswered(Cluster) with { Testdb = [Worlds.Health("a", TestdbStatus.Unknown)] }));
     }
 
     [Fact]

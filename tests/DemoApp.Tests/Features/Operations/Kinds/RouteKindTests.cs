@@ -17,7 +17,7 @@ public sealed class RouteKindTests
         Assert.Equal(["a", "b"], draft.Clusters);
         Assert.All(
             draft.Kubectl,
-            line => Assert.EndsWith("patch configmap demoapp-route --type merge --patch '{\"data\":{\"service\":\"testdb-federated\"}}'", line, StringComparison.Ordinal),
+            line => Assert.EndsWith("patch configmap demoapp-route --type merge --patch 'data: {service: testdb-federated}'", line, StringComparison.Ordinal),
             throwIfEmpty: true);
     }
 

@@ -14,7 +14,7 @@ public sealed class ScaleKindTests
         var draft = Draft(5, Of(Nodes(3)) with { CanRemoveNodes = true });
 
         Assert.Null(draft.Refusal);
-        Assert.EndsWith("patch rec a --type merge --patch '{\"spec\":{\"nodes\":5}}'", Assert.Single(draft.Kubectl), StringComparison.Ordinal);
+        Assert.EndsWith("patch rec a --type merge --patch 'spec: {nodes: 5}'", Assert.Single(draft.Kubectl), StringComparison.Ordinal);
         Assert.Contains(draft.WillHappen, sentence => sentence.Contains("2 of 5 nodes may fail", StringComparison.Ordinal));
         var look = draft.Steps[1].Check!;
         Assert.Equal((false, "3 of 5 ready"), (look(Of(Nodes(3)), false).Over, look(Of(Nodes(3)), false).Detail));

@@ -26,7 +26,8 @@ internal sealed class CalicoProvider : IFederationProvider
     public IEnumerable<OperationStep> Steps(ClusterSnapshot cluster)
     {
         var name = cluster.Name;
-        yield return FederationSteps.Label(cluster, Label, LabelValue, "label", "svc", cluster.Service, $"{Label}={LabelValue}");
+        var label = cluster.Line("label", "svc", cluster.Service, $"{Label}={LabelValue}");
+        yield return FederationSteps.Label(cluster, Label, LabelValue, label);
         yield return new(
             name, "create-service", $"{name}: apply Service {ClusterConfig.Federated}",
             cluster.ApplyLine(FederatedService.ToJson(cluster.Namespace)))

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Operations.Kinds.Federations;
 
@@ -11,8 +12,6 @@ namespace DemoApp.Features.Operations.Kinds.Federations;
 /// </summary>
 internal sealed class CiliumProvider : IFederationProvider
 {
-    private const string Overrides = """{"apiVersion":"v1","metadata":{"annotations":{"service.cilium.io/global":"true"}}}""";
-
     public FederationProduct Product => FederationProduct.Cilium;
 
     public string Name => "Cilium Cluster Mesh";
@@ -30,10 +29,12 @@ internal sealed class CiliumProvider : IFederationProvider
         var name = cluster.Name;
         var expose = cluster.Line(
             "expose", "svc", cluster.Service, "--name", ClusterConfig.Federated,
-            "--labels", $"{ManagedByLabel.Key}={ManagedByLabel.Value}", "--overrides", Overrides);
+            "--labels", $"{ManagedByLabel.Key}={ManagedByLabel.Value}");
+        // The flag --overrides could do both at once, but takes only JSON.
+        var annotate = cluster.Line("annotate", "svc", ClusterConfig.Federated, $"{FederatedStatus.Global}=true");
         yield return new(
             name, "create-global-service", $"{name}: create global Service {ClusterConfig.Federated}",
-            cluster.FederatedUid is null ? expose : null)
+            cluster.FederatedUid is null ? ShellCommand.Sequence(expose, annotate) : null)
         {
             Needs = AccessNeeds.CopyService(cluster.Service),
             Act = async (context, ct) => await context.Commands.Federation.CopyServiceAsync(FederatedStatus.Global, "true", ct)

@@ -37,9 +37,9 @@ internal static class FederationSteps
     public static PlanLine NoPeerWarning(ClusterSnapshot cluster) => PlanLine.Warning(
         $"no other cluster's database is behind {ClusterConfig.Federated} in {cluster.Name}, so the shop there cannot fail over.");
 
-    /// <param name="command">The equivalent kubectl arguments.</param>
-    public static OperationStep Label(ClusterSnapshot cluster, string label, string value, params string[] command) =>
-        new(cluster.Name, "add-label", $"{cluster.Name}: label {cluster.Service}", cluster.Line(command))
+    /// <param name="command">The equivalent kubectl line.</param>
+    public static OperationStep Label(ClusterSnapshot cluster, string label, string value, string command) =>
+        new(cluster.Name, "add-label", $"{cluster.Name}: label {cluster.Service}", command)
         {
             Needs = AccessNeeds.Label(cluster.Service),
             Act = async (context, ct) => await context.Commands.Federation.LabelAsync(label, value, ct)

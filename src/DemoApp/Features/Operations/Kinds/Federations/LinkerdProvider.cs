@@ -11,9 +11,7 @@ internal sealed class LinkerdProvider : IFederationProvider
     private const string Label = "mirror.linkerd.io/federated";
     private const string LabelValue = "member";
     private const string Signature = FederationCommands.Signature;
-
-    private const string Patch =
-        $$$$"""{"metadata":{"labels":{"{{{{Label}}}}":"{{{{LabelValue}}}}"},"annotations":{"{{{{Signature}}}}":"{{{{Label}}}}"}}}""";
+    private const string Patch = $"metadata: {{labels: {{{Label}: {LabelValue}}}, annotations: {{{Signature}: {Label}}}}}";
 
     public FederationProduct Product => FederationProduct.Linkerd;
 
@@ -29,7 +27,7 @@ internal sealed class LinkerdProvider : IFederationProvider
 
     public IEnumerable<OperationStep> Steps(ClusterSnapshot cluster) =>
     [
-        FederationSteps.Label(cluster, Label, LabelValue, "patch", "svc", cluster.Service, "--type", "merge", "--patch", Patch),
+        FederationSteps.Label(cluster, Label, LabelValue, cluster.PatchLine("svc", cluster.Service, Patch)),
         FederationSteps.WaitForEndpoint(cluster.Name, "Linkerd", $"the Service {cluster.Service}-federated"),
     ];
 

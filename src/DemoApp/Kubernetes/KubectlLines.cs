@@ -1,0 +1,26 @@
+using DemoApp.Platform.Targets;
+
+namespace DemoApp.Kubernetes;
+
+/// <summary>
+/// Writes the kubectl lines that users copy into Bash, zsh or PowerShell. No argument may contain a double quote, because Windows
+/// PowerShell 5.1 removes it. So a patch is YAML, and a manifest goes through a pipe.
+/// </summary>
+internal static class KubectlLines
+{
+    public static string Line(this ClusterSnapshot cluster, params IEnumerable<string> words) =>
+        $"{cluster.Kubectl} {ShellCommand.Of(words)}";
+
+    /// <param name="yaml">It must not begin with a brace, because kubectl would take it for JSON.</param>
+    public static string PatchLine(this ClusterSnapshot cluster, string kind, string name, string yaml, string type = "merge") =>
+        cluster.Line("patch", kind, name, "--type", type, "--patch", yaml);
+
+    /// <summary>Returns the break's line. It is the one exception: outside Windows, it has the JSON that the workshop shows.</summary>
+    public static string RecoveryLine(this ClusterSnapshot cluster, bool isWindows) => cluster.PatchLine(
+        "rec", cluster.Rec?.Name ?? cluster.Name, isWindows ? "spec: {clusterRecovery: true}" : """{"spec":{"clusterRecovery":true}}""");
+
+    /// <summary>Returns a line that carries the object itself, because a manifest's file exists only in a checkout.</summary>
+    /// <param name="json">The echo of zsh keeps an escaped quote, but changes other escapes, such as a line break's.</param>
+    public static string ApplyLine(this ClusterSnapshot cluster, string json) =>
+        $"{ShellCommand.Of("echo", json.Replace(@"\u0022", @"\""", StringComparison.Ordinal))} | {cluster.Line("apply", "-f", "-")}";
+}
