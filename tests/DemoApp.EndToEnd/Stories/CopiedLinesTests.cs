@@ -70,7 +70,7 @@ public sealed partial class CopiedLinesTests
         ];
         string[] withoutAField =
         [
-            Cluster.Line("get", "rec,redb"), Scene.WaitForRecovery(Cluster),
+            Cluster.Line("get", "rec,redb"),
             $"{Cluster.Line("get", "configmap/demoapp-route", "-o", "yaml")} | {Cluster.Line("replace", "-f", "-")}",
         ];
 
@@ -84,7 +84,7 @@ public sealed partial class CopiedLinesTests
 
     private static async Task PlayAsync(DemoProgram lab, string breakLine, Func<string, Task<ToolAnswer>> paste)
     {
-        (await paste(breakLine)).Succeeded();
+        (await paste($"{breakLine}\n{Scene.WaitForRecovery(Cluster)}")).Succeeded();
         await PhaseAsync("AwaitingRepair");
 
         (await paste(await LinesAsync(lab, """{"kind":"federate","cluster":"demo-clustera"}"""))).Succeeded();

@@ -44,7 +44,7 @@ public sealed class ShellCommandTests
     }
 
     [Fact]
-    public void EveryCommand_OfEveryKind_NamesAnOddContextAsOneWord_AndSuitsPowerShell()
+    public void EveryCommand_OfEveryKind_NamesAnOddContextAsOneWord()
     {
         var config = new ClusterConfig("a", null, "my lab $(touch ran)", "redis", "it's a rec", "testdb");
         var cluster = ClusterSnapshot.Unseen(config) with { Connected = true, Rec = new("it's a rec", "Running", "Valid", false), Federated = [],
