@@ -89,6 +89,6 @@ public sealed partial class DatabaseNameTests
         };
     }
 
-    [GeneratedRegex("""(?<!"service":")testdb(?!-federated)""")]
+    [GeneratedRegex("(?<!{service: )testdb(?!-federated)")]
     private static partial Regex DefaultName();
 }
