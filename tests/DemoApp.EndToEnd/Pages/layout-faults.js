@@ -63,8 +63,6 @@ async ({ mayScroll, opensFolds }) => {
   }
 
   function isCovered({ left, top, right, bottom }, element) {
-    // A hit test rounds its point, so it may miss a sliver at the edge of a box that scrolls.
-    if (bottom - top < 3 * SLACK) return false;
     const own = element.closest("svg") ?? element, middle = (top + bottom) / 2;
     return [left + SLACK, (left + right) / 2, right - SLACK].some((x) => {
       const hit = document.elementFromPoint(x, middle);
@@ -76,11 +74,13 @@ async ({ mayScroll, opensFolds }) => {
     const faults = [], drawn = [];
     for (const { name, element, boxes } of [...textsOf(root), ...controlsOf(root)]) {
       const clipped = boxes.map((box) => clip(box, element)), seen = clipped.map((part) => part.seen).filter(hasArea);
+      // A hit test would miss the round corner of a button that is partly scrolled away.
+      const whole = boxes.filter((box, i) => hasArea(box) && isWithinY(box, clipped[i].seen));
       const isAnother = (other) => !other.element.contains(element) && !element.contains(other.element);
       const under = drawn.find((other) => isAnother(other) && other.seen.some((a) => seen.some((b) => hasArea(intersect(a, b)))));
       if (clipped.some(({ isCut }) => isCut)) faults.push(`cut off: ${name}`);
       else if (under) faults.push(`drawn over ${under.name}: ${name}`);
-      else if (seen.some((box) => isCovered(box, element))) faults.push(`covered: ${name}`);
+      else if (whole.some((box) => isCovered(box, element))) faults.push(`covered: ${name}`);
       drawn.push({ name, element, seen });
     }
     return faults;

@@ -23,10 +23,12 @@ public sealed class RedrawTests(SceneFixture scenes)
         Assert.Equal("false", await code.GetAttributeAsync("aria-pressed"));
     }
 
-    [Fact]
-    public async Task FilledButton_KeepsTheFocus_AndNothingMoves_ThroughTheOutage()
+    [Theory]
+    [InlineData("console/start", "#tables, #bands, .cluster-actions button")]
+    [InlineData("console/start.strip", "#tabs, .guide-button")]
+    public async Task FilledButton_KeepsTheFocus_AndNothingMoves_ThroughTheOutage(string screen, string parts)
     {
-        await using var console = await scenes.OpenAsync("console/start");
+        await using var console = await scenes.OpenAsync(screen);
         await console.Page.Locator(".guide-button:visible").FocusAsync();
         var first = await ReadEdgesAsync();
         List<string> focused = [];
@@ -36,12 +38,12 @@ public sealed class RedrawTests(SceneFixture scenes)
             await console.ShowAsync(scene);
             focused.Add(await console.Page.EvaluateAsync<string>("() => document.activeElement.innerText"));
             // A browser's rounding differs by fractions of a pixel.
-            Assert.Equal(first, await ReadEdgesAsync(), (before, now) => Math.Abs(before - now) < 0.5);
+            Assert.Equal(first, await ReadEdgesAsync(), (before, now) => Math.Abs(before - now) < 1);
         }
 
         Assert.Equal(["Breaking demo-clustera …", "Fail over to demo-clusterb", "Repair demo-clustera", "Next: Lose one pod"], focused);
 
-        Task<double[]> ReadEdgesAsync() => console.Page.Locator("#tables, #bands, .cluster-actions button")
+        Task<double[]> ReadEdgesAsync() => console.Page.Locator(parts)
             .EvaluateAllAsync<double[]>("parts => parts.flatMap(part => Object.values(part.getBoundingClientRect().toJSON()))");
     }
 

@@ -43,13 +43,13 @@ public sealed class SceneFixture : IAsyncDisposable
     private async Task<(DemoProgram Program, ScenePlayer Player)> GetRendererAsync(string scene)
     {
         var name = scene.StartsWith("plain-redis", StringComparison.Ordinal) ? scene : "lab";
-        if (!renderers.ContainsKey(name))
+        if (!renderers.TryGetValue(name, out var renderer))
         {
             browsers ??= await Browsers.StartAsync();
             var program = await StartAsync(name);
-            renderers[name] = (program, new(browsers, program));
+            renderers[name] = renderer = (program, new(browsers, program));
         }
-        return renderers[name];
+        return renderer;
     }
 
     private async Task<DemoProgram> StartAsync(string name)

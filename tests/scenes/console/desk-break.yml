@@ -30,7 +30,7 @@
           - group:
             - button "Breaking demo-clustera …" [disabled]
           - list:
-            - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
+            - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
           - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
           - button "Copy the kubectl equivalent": Copy
           - status
@@ -80,34 +80,34 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 3m59s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 20s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 76s":
-            - row "demo-clustera-1 2/2 Terminating 0 66s":
-            - row "demo-clustera-2 2/2 Terminating 0 65s":
+            - row "demo-clustera-0 2/2 Terminating 0 20s":
+            - row "demo-clustera-1 2/2 Terminating 0 20s":
+            - row "demo-clustera-2 2/2 Terminating 0 20s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 3 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 15 s, then serving for 58 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 16 s, then 500 for 3 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 16 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees 500
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | 1 endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | Database | serving | serving | down · 15 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break
+# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | 1 endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

@@ -55,14 +55,14 @@
         - region "Apps connected to testdb, by cluster":
           - table:
             - rowgroup "demo-clustera":
-              - 'row "demo-clustera Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."':
-                - 'rowheader "demo-clustera Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."':
+              - 'row "demo-clustera Down now: connections refused for 16 s and no response for 40 s. Results will appear when testdb is back."':
+                - 'rowheader "demo-clustera Down now: connections refused for 16 s and no response for 40 s. Results will appear when testdb is back."':
                   - code: demo-clustera
-                  - text: "Down now: connections refused for 26 s and no response for 24 s. Results will appear when testdb is back."
-              - row "demoapp-shop this shop, for comparison Connections none for 50 s Commands/s 0":
+                  - text: "Down now: connections refused for 16 s and no response for 40 s. Results will appear when testdb is back."
+              - row "demoapp-shop this shop, for comparison Connections none for 55 s Commands/s 0":
                 - cell:
                   - strong
-              - row "orders-service SE.Redis 3.4.35.20751 Connections none for 50 s Commands/s 0":
+              - row "orders-service SE.Redis 3.4.35.20751 Connections none for 55 s Commands/s 0":
                 - cell:
                   - strong
   - region "The shop's page":
@@ -71,13 +71,13 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

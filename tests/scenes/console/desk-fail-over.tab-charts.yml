@@ -72,13 +72,13 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

@@ -56,923 +56,257 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 03:33:42
-              - text: Fail over Failover set up in 2.3 s. by presenter
+              - time: 04:28:30
+              - text: Fail over Failover set up in 3 s. by presenter
             - group:
               - button "Undo"
           - listitem:
             - group:
               - text: ▸
-              - time: 03:32:57
-              - text: "Break demo-clustera Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0 by presenter"
+              - time: 04:27:40
+              - text: Break demo-clustera The cluster is back after 16 s. Repair its database if that has not returned with it. by presenter
             - group:
               - button "Undo"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:52
-              - text: "Reset everything Nothing to reset: no cluster had to change. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:30
-              - text: End the fault in demo-clustera and demo-clusterb Fault ended in 0.6 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:23
-              - text: Inject a fault into demo-clustera and demo-clusterb Fault started in 1.4 s. testdb in demo-clustera reports its replication as down. testdb in demo-clusterb reports its replication as down. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:21
-              - text: "Play a lesson in demo-clustera The counts drifted apart, and met again. Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 80. During it: 36 in demo-clustera and 17 in demo-clusterb. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:00
-              - text: Reset everything Reset in 5.4 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:59
-              - text: Repair demo-clustera Repaired in 0.9 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:44
-              - text: Break demo-clustera The cluster is back after 14 s. Repair its database if that has not returned with it. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:38
-              - text: Fail over Failover set up in 5.5 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:37
-              - text: "Play a lesson in demo-clustera Prepared, losing all pods cost no downtime. The failover was in place, so another cluster served the shop. Failed requests: 11 of 23 before, 0 of 11 now. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:18
-              - text: Kill pods in demo-clustera The pod was back after 10 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:18
-              - text: "Play a lesson in demo-clustera One lost pod cost 1 second. Another pod took over, and the lost one returned without a person. Failed requests: 11 of 23 before, 0 of 5 now. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:07
-              - text: Reset everything Reset in 0.7 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:58
-              - text: Repair demo-clustera Repaired in 1.3 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:47
-              - text: Fail over Failover set up in 1.1 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:24
-              - text: Break demo-clustera The cluster is back after 11 s. Repair its database if that has not returned with it. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:19
-              - text: Story (demo-clustera) Finished in 49 s. by presenter
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:08
-              - text: Reset everything Reset in 1.1 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:06
-              - text: Repair demo-clustera Repaired in 1.8 s. by presenter (story)
       - region "Events":
         - heading "Events" [level=2]
         - list "Events":
           - listitem:
-            - time: 03:33:45
-            - code
-            - text: Set up the failover between demo-clustera and demo-clusterb (presenter)
-          - listitem:
-            - time: 03:33:44
-            - code: demo-clustera
-            - text: shop routed via testdb-federated
-          - listitem:
-            - time: 03:33:44
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:33:43
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:33:42
-            - code
-            - text: Setting up the failover between demo-clustera and demo-clusterb (presenter)
-          - listitem:
-            - time: 03:33:25
-            - code: demo-clustera
-            - text: testdb Silent
-          - listitem:
-            - time: 03:33:23
-            - code: demo-clustera
-            - text: Redis cluster Running
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: spec.clusterRecovery cleared
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Running
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-2 1/2 Running
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Running
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 ContainerCreating
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Pending
-          - listitem:
-            - time: 03:33:22
-            - code: demo-clustera
-            - text: demo-clustera-1 2/2 Running
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-1 1/2 Running
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Running
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 ContainerCreating
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: endpoints 10.244.0.18:11069
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Pending
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: Redis cluster Initializing
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Running
-          - listitem:
-            - time: 03:33:21
-            - code: demo-clustera
-            - text: demo-clustera-0 1/2 Running
-          - listitem:
-            - time: 03:33:20
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Running
-          - listitem:
-            - time: 03:33:20
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 ContainerCreating
-          - listitem:
-            - time: 03:33:10
-            - code: demo-clustera
-            - text: "Breaking demo-clustera failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0 (presenter)"
-          - listitem:
-            - time: 03:33:03
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Pending
-          - listitem:
-            - time: 03:33:02
-            - code: demo-clustera
-            - text: Redis cluster RecoveringFirstPod
-          - listitem:
-            - time: 03:33:02
-            - code: demo-clustera
-            - text: demo-clustera-0 deleted
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: demo-clustera-2 deleted
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Terminating
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Terminating
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Terminating
-          - listitem:
-            - time: 03:33:01
-            - code: demo-clustera
-            - text: endpoints <none>
-          - listitem:
-            - time: 03:32:59
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Terminating
-          - listitem:
-            - time: 03:32:59
-            - code: demo-clustera
-            - text: demo-clustera-1 2/2 Terminating
-          - listitem:
-            - time: 03:32:58
-            - code: demo-clustera
-            - text: testdb Down
-          - listitem:
-            - time: 03:32:58
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Terminating
-          - listitem:
-            - time: 03:32:58
-            - code: demo-clustera
-            - text: Redis cluster RecoveryReset
-          - listitem:
-            - time: 03:32:58
-            - code: demo-clustera
-            - text: spec.clusterRecovery set to true
-          - listitem:
-            - time: 03:32:57
-            - code: demo-clustera
-            - text: Breaking demo-clustera (presenter)
-          - listitem:
-            - time: 03:32:52
-            - code
-            - text: Reset demo-clustera and demo-clusterb (presenter)
-          - listitem:
-            - time: 03:32:52
-            - code
-            - text: Resetting demo-clustera and demo-clusterb (presenter)
-          - listitem:
-            - time: 03:32:33
-            - code: demo-clustera
-            - text: Played a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:32:31
-            - code
-            - text: Ended the fault in demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:30
-            - code: demo-clusterb
-            - text: fault link-cut ended
-          - listitem:
-            - time: 03:32:30
-            - code: demo-clustera
-            - text: fault link-cut ended
-          - listitem:
-            - time: 03:32:30
-            - code
-            - text: Ending the fault in demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:24
-            - code
-            - text: Injected a fault in demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:24
-            - code: demo-clustera
-            - text: fault link-cut started (linkCut)
-          - listitem:
-            - time: 03:32:24
-            - code: demo-clusterb
-            - text: fault link-cut started (linkCut)
-          - listitem:
-            - time: 03:32:23
-            - code
-            - text: Injecting a fault in demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:21
-            - code: demo-clustera
-            - text: Playing a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:32:10
-            - code: demo-clustera
-            - text: Played a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:32:06
-            - code
-            - text: Reset demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:05
-            - code: demo-clustera
-            - text: testdb-federated has no endpoints
-          - listitem:
-            - time: 03:32:05
-            - code: demo-clusterb
-            - text: testdb-federated has no endpoints
-          - listitem:
-            - time: 03:32:04
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:32:04
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:32:02
-            - code: demo-clustera
-            - text: shop routed via testdb
-          - listitem:
-            - time: 03:32:00
-            - code
-            - text: Resetting demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:32:00
-            - code: demo-clustera
-            - text: Repaired demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:32:00
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:32:00
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:32:00
-            - code: demo-clustera
-            - text: testdb Serving
-          - listitem:
-            - time: 03:31:59
-            - code: demo-clustera
-            - text: Repairing demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: Finished breaking demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: Redis cluster Running
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: spec.clusterRecovery cleared
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Running
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-2 1/2 Running
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Running
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 ContainerCreating
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Pending
-          - listitem:
-            - time: 03:31:57
-            - code: demo-clustera
-            - text: demo-clustera-1 2/2 Running
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: demo-clustera-1 1/2 Running
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Running
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 ContainerCreating
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Pending
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clustera
-            - text: endpoints 10.244.0.15:11069
-          - listitem:
-            - time: 03:31:56
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Unknown, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:55
-            - code: demo-clustera
-            - text: Redis cluster Initializing
-          - listitem:
-            - time: 03:31:55
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Running
-          - listitem:
-            - time: 03:31:55
-            - code: demo-clustera
-            - text: demo-clustera-0 1/2 Running
-          - listitem:
-            - time: 03:31:55
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Running
-          - listitem:
-            - time: 03:31:55
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 ContainerCreating
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Pending
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: Redis cluster RecoveringFirstPod
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-2 deleted
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-2 0/2 Terminating
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-0 deleted
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-1 0/2 Terminating
-          - listitem:
-            - time: 03:31:46
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Terminating
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-1 Unknown, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: endpoints <none>
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-1 Down, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-1 Down, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: testdb Down
-          - listitem:
-            - time: 03:31:45
-            - code: demo-clustera
-            - text: demo-clustera-2 2/2 Terminating
-          - listitem:
-            - time: 03:31:44
-            - code: demo-clustera
-            - text: demo-clustera-1 2/2 Terminating
-          - listitem:
-            - time: 03:31:44
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Terminating
-          - listitem:
-            - time: 03:31:44
-            - code: demo-clustera
-            - text: Redis cluster RecoveryReset
-          - listitem:
-            - time: 03:31:44
-            - code: demo-clustera
-            - text: spec.clusterRecovery set to true
-          - listitem:
-            - time: 03:31:44
-            - code: demo-clustera
-            - text: Breaking demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:31:43
-            - code
-            - text: Set up the failover between demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:31:43
-            - code: demo-clustera
-            - text: shop routed via testdb-federated
-          - listitem:
-            - time: 03:31:41
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-1 Serving, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:40
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-1 Serving, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:38
-            - code
-            - text: Setting up the failover between demo-clustera and demo-clusterb (presenter (lesson))
-          - listitem:
-            - time: 03:31:37
-            - code: demo-clustera
-            - text: Playing a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:31:31
-            - code: demo-clustera
-            - text: Played a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:31:29
-            - code: demo-clustera
-            - text: Killed pods in demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:31:29
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Running
-          - listitem:
-            - time: 03:31:29
-            - code: demo-clustera
-            - text: demo-clustera-0 1/2 Running
-          - listitem:
-            - time: 03:31:28
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Running
-          - listitem:
-            - time: 03:31:28
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 ContainerCreating
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: endpoints 10.244.0.12:11069
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Pending
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: demo-clustera-0 deleted
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: demo-clustera-0 0/2 Terminating
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: endpoints <none>
-          - listitem:
-            - time: 03:31:19
-            - code: demo-clustera
-            - text: testdb Serving
-          - listitem:
-            - time: 03:31:18
-            - code: demo-clustera
-            - text: testdb Down
-          - listitem:
-            - time: 03:31:18
-            - code: demo-clustera
-            - text: demo-clustera-0 2/2 Terminating
-          - listitem:
-            - time: 03:31:18
-            - code: demo-clustera
-            - text: Killing pods in demo-clustera (presenter (lesson))
-          - listitem:
-            - time: 03:31:18
-            - code: demo-clustera
-            - text: Playing a lesson in demo-clustera (presenter)
-          - listitem:
-            - time: 03:31:08
-            - code: demo-clustera
-            - text: Story (demo-clustera) finished (presenter)
-          - listitem:
-            - time: 03:31:08
-            - code
-            - text: Reset demo-clustera and demo-clusterb (presenter (story))
-          - listitem:
-            - time: 03:31:08
-            - code: demo-clusterb
-            - text: testdb-federated has no endpoints
-          - listitem:
-            - time: 03:31:08
-            - code: demo-clustera
-            - text: testdb-federated has no endpoints
-          - listitem:
-            - time: 03:31:08
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:31:07
-            - code: demo-clustera
-            - text: shop routed via testdb
-          - listitem:
-            - time: 03:31:07
-            - code
-            - text: Resetting demo-clustera and demo-clusterb (presenter (story))
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clustera
-            - text: Repaired demo-clustera (presenter (story))
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Serving, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Serving, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clustera
-            - text: testdb Serving
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clusterb
-            - text: "testdb-federated: demo-clustera/demo-clustera-0 Down, demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clustera-0 Down, demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:30:59
-            - code: demo-clustera
-            - text: testdb Down
-          - listitem:
-            - time: 03:30:58
-            - code: demo-clustera
-            - text: Repairing demo-clustera (presenter (story))
-          - listitem:
-            - time: 03:30:49
-            - code
-            - text: Set up the failover between demo-clustera and demo-clusterb (presenter (story))
-          - listitem:
-            - time: 03:30:49
-            - code: demo-clustera
-            - text: shop routed via testdb-federated
-          - listitem:
-            - time: 03:30:49
+            - time: 04:28:34
             - code: demo-clustera
             - text: attendees see the shop again, via testdb-federated
           - listitem:
-            - time: 03:30:48
+            - time: 04:28:33
+            - code
+            - text: Set up the failover between demo-clustera and demo-clusterb (presenter)
+          - listitem:
+            - time: 04:28:33
+            - code: demo-clustera
+            - text: shop routed via testdb-federated
+          - listitem:
+            - time: 04:28:33
             - code: demo-clustera
             - text: "testdb-federated: demo-clustera-0 Silent, demo-clusterb/demo-clusterb-0 Serving"
           - listitem:
-            - time: 03:30:48
+            - time: 04:28:33
             - code: demo-clusterb
             - text: "testdb-federated: demo-clustera/demo-clustera-0 Silent, demo-clusterb-0 Serving"
           - listitem:
-            - time: 03:30:47
+            - time: 04:28:30
             - code
-            - text: Setting up the failover between demo-clustera and demo-clusterb (presenter (story))
+            - text: Setting up the failover between demo-clustera and demo-clusterb (presenter)
           - listitem:
-            - time: 03:30:38
+            - time: 04:27:58
             - code: demo-clustera
             - text: attendees get 504 via testdb
           - listitem:
-            - time: 03:30:37
+            - time: 04:27:57
             - code: demo-clustera
             - text: testdb Silent
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:56
             - code: demo-clustera
-            - text: Finished breaking demo-clustera (presenter (story))
+            - text: Finished breaking demo-clustera (presenter)
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:56
             - code: demo-clustera
             - text: Redis cluster Running
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:56
             - code: demo-clustera
             - text: spec.clusterRecovery cleared
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-2 2/2 Running
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-2 1/2 Running
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Running
           - listitem:
-            - time: 03:30:35
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 ContainerCreating
           - listitem:
-            - time: 03:30:34
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Pending
           - listitem:
-            - time: 03:30:34
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-1 2/2 Running
           - listitem:
-            - time: 03:30:34
+            - time: 04:27:55
             - code: demo-clustera
             - text: demo-clustera-1 1/2 Running
           - listitem:
-            - time: 03:30:34
+            - time: 04:27:54
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Running
           - listitem:
-            - time: 03:30:34
+            - time: 04:27:54
+            - code: demo-clustera
+            - text: endpoints 10.244.0.8:11069
+          - listitem:
+            - time: 04:27:54
             - code: demo-clustera
             - text: demo-clustera-1 0/2 ContainerCreating
           - listitem:
-            - time: 03:30:34
-            - code: demo-clustera
-            - text: endpoints 10.244.0.11:11069
-          - listitem:
-            - time: 03:30:33
+            - time: 04:27:53
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Pending
           - listitem:
-            - time: 03:30:33
+            - time: 04:27:52
             - code: demo-clustera
             - text: Redis cluster Initializing
           - listitem:
-            - time: 03:30:33
+            - time: 04:27:52
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Running
           - listitem:
-            - time: 03:30:33
+            - time: 04:27:52
             - code: demo-clustera
             - text: demo-clustera-0 1/2 Running
           - listitem:
-            - time: 03:30:33
+            - time: 04:27:51
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Running
           - listitem:
-            - time: 03:30:32
+            - time: 04:27:51
             - code: demo-clustera
             - text: demo-clustera-0 0/2 ContainerCreating
           - listitem:
-            - time: 03:30:27
-            - code: demo-clustera
-            - text: attendees get 500 via testdb
-          - listitem:
-            - time: 03:30:27
+            - time: 04:27:46
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Pending
           - listitem:
-            - time: 03:30:27
+            - time: 04:27:46
             - code: demo-clustera
             - text: Redis cluster RecoveringFirstPod
           - listitem:
-            - time: 03:30:26
-            - code: demo-clustera
-            - text: demo-clustera-1 deleted
-          - listitem:
-            - time: 03:30:26
-            - code: demo-clustera
-            - text: demo-clustera-2 deleted
-          - listitem:
-            - time: 03:30:26
+            - time: 04:27:45
             - code: demo-clustera
             - text: demo-clustera-0 deleted
           - listitem:
-            - time: 03:30:26
+            - time: 04:27:44
+            - code: demo-clustera
+            - text: demo-clustera-2 deleted
+          - listitem:
+            - time: 04:27:44
+            - code: demo-clustera
+            - text: demo-clustera-1 deleted
+          - listitem:
+            - time: 04:27:44
             - code: demo-clustera
             - text: demo-clustera-2 0/2 Terminating
           - listitem:
-            - time: 03:30:26
+            - time: 04:27:44
             - code: demo-clustera
             - text: demo-clustera-1 0/2 Terminating
           - listitem:
-            - time: 03:30:26
+            - time: 04:27:43
             - code: demo-clustera
             - text: demo-clustera-0 0/2 Terminating
           - listitem:
-            - time: 03:30:26
+            - time: 04:27:43
             - code: demo-clustera
             - text: endpoints <none>
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:41
             - code: demo-clustera
             - text: demo-clustera-2 2/2 Terminating
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:41
             - code: demo-clustera
-            - text: demo-clustera-1 2/2 Terminating
+            - text: attendees get 500 via testdb
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:41
             - code: demo-clustera
             - text: testdb Down
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:41
+            - code: demo-clustera
+            - text: demo-clustera-1 2/2 Terminating
+          - listitem:
+            - time: 04:27:41
             - code: demo-clustera
             - text: demo-clustera-0 2/2 Terminating
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:40
             - code: demo-clustera
             - text: Redis cluster RecoveryReset
           - listitem:
-            - time: 03:30:25
+            - time: 04:27:40
             - code: demo-clustera
             - text: spec.clusterRecovery set to true
           - listitem:
-            - time: 03:30:24
+            - time: 04:27:40
             - code: demo-clustera
-            - text: Breaking demo-clustera (presenter (story))
+            - text: Breaking demo-clustera (presenter)
           - listitem:
-            - time: 03:30:19
+            - time: 04:27:27
             - code: demo-clustera
-            - text: Story (demo-clustera) started (presenter)
+            - text: endpoints 10.244.0.2:11069
           - listitem:
-            - time: 03:30:09
-            - code: demo-clustera
-            - text: Story (demo-clustera) finished (presenter)
-          - listitem:
-            - time: 03:30:09
-            - code
-            - text: Reset demo-clustera and demo-clusterb (presenter (story))
-          - listitem:
-            - time: 03:30:09
-            - code: demo-clustera
-            - text: testdb-federated has no endpoints
-          - listitem:
-            - time: 03:30:09
-            - code: demo-clustera
-            - text: "testdb-federated: demo-clusterb/demo-clusterb-0 Serving"
-          - listitem:
-            - time: 03:30:09
+            - time: 04:27:27
             - code: demo-clusterb
-            - text: testdb-federated has no endpoints
+            - text: endpoints 10.244.1.2:11069
           - listitem:
-            - time: 03:30:08
+            - time: 04:27:25
             - code: demo-clusterb
-            - text: "testdb-federated: demo-clusterb-0 Serving"
+            - text: demo-clusterb-0 2/2 Running; demo-clusterb-1 2/2 Running; demo-clusterb-2 2/2 Running; demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 03:30:08
+            - time: 04:27:25
+            - code: demo-clusterb
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 04:27:25
+            - code: demo-clusterb
+            - text: API server reachable
+          - listitem:
+            - time: 04:27:25
+            - code: demo-clusterb
+            - text: Redis cluster Running
+          - listitem:
+            - time: 04:27:25
             - code: demo-clustera
-            - text: shop routed via testdb
+            - text: demo-clustera-0 2/2 Running; demo-clustera-1 2/2 Running; demo-clustera-2 2/2 Running; demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running; demoapp-4x8p8wm2h7-bpzz7 1/1 Running; redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running
           - listitem:
-            - time: 03:30:08
-            - code
-            - text: Resetting demo-clustera and demo-clusterb (presenter (story))
-          - listitem:
-            - time: 03:30:07
+            - time: 04:27:25
             - code: demo-clustera
-            - text: Repaired demo-clustera (presenter (story))
+            - text: API server reachable
+          - listitem:
+            - time: 04:27:24
+            - code: demo-clustera
+            - text: Redis cluster Running
+          - listitem:
+            - time: 04:27:24
+            - code: demo-clustera
+            - text: endpoints 10.244.0.3:11069
+          - listitem:
+            - time: 04:27:24
+            - code: demo-clusterb
+            - text: testdb Serving
+          - listitem:
+            - time: 04:27:24
+            - code: demo-clustera
+            - text: testdb Serving
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

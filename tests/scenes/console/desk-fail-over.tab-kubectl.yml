@@ -58,32 +58,32 @@
             - rowgroup:
               - row "NAME NODES VERSION STATE SPEC STATUS AGE":
             - rowgroup:
-              - row "demo-clustera 3 7.22.0-28 Running Valid 4m46s":
+              - row "demo-clustera 3 7.22.0-28 Running Valid 74s":
         - paragraph: $ kubectl get pods
         - region "The pods of demo-clustera":
           - table:
             - rowgroup:
               - row "NAME READY STATUS RESTARTS AGE":
             - rowgroup:
-              - row "demo-clustera-0 2/2 Running 0 49s":
-              - row "demo-clustera-1 2/2 Running 0 28s":
-              - row "demo-clustera-2 2/2 Running 0 27s":
-              - row "demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 4m46s":
-              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 4m46s":
-              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 4m46s":
+              - row "demo-clustera-0 2/2 Running 0 56s":
+              - row "demo-clustera-1 2/2 Running 0 46s":
+              - row "demo-clustera-2 2/2 Running 0 45s":
+              - row "demo-clustera-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 74s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 74s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 74s":
         - heading "testdb endpoints" [level=3]
-        - paragraph: 10.244.0.18:11069
+        - paragraph: 10.244.0.8:11069
         - paragraph: "Last probe: accepts connections but does not answer within 4000 ms"
         - heading "testdb-federated endpoints" [level=3]
         - list:
           - listitem:
             - text: local
-            - code: 10.244.0.18
+            - code: 10.244.0.8
             - text: "Silent demo-clustera-0: accepts connections but does not answer within 4000 ms"
           - listitem:
             - text: remote
             - code: 10.244.1.2
-            - text: "Serving demo-clusterb/demo-clusterb-0: 25 ms"
+            - text: "Serving demo-clusterb/demo-clusterb-0: 13 ms"
         - heading "route" [level=3]
         - paragraph:
           - text: The shop connects via
@@ -96,31 +96,31 @@
             - rowgroup:
               - row "NAME NODES VERSION STATE SPEC STATUS AGE":
             - rowgroup:
-              - row "demo-clusterb 3 7.22.0-28 Running Valid 4m46s":
+              - row "demo-clusterb 3 7.22.0-28 Running Valid 74s":
         - paragraph: $ kubectl get pods
         - region "The pods of demo-clusterb":
           - table:
             - rowgroup:
               - row "NAME READY STATUS RESTARTS AGE":
             - rowgroup:
-              - row "demo-clusterb-0 2/2 Running 0 4m46s":
-              - row "demo-clusterb-1 2/2 Running 0 4m46s":
-              - row "demo-clusterb-2 2/2 Running 0 4m46s":
-              - row "demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 4m46s":
-              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 4m46s":
-              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 4m46s":
+              - row "demo-clusterb-0 2/2 Running 0 74s":
+              - row "demo-clusterb-1 2/2 Running 0 74s":
+              - row "demo-clusterb-2 2/2 Running 0 74s":
+              - row "demo-clusterb-services-rigger-dh5tlswn26-c2p48 1/1 Running 0 74s":
+              - row "demoapp-4x8p8wm2h7-bpzz7 1/1 Running 0 74s":
+              - row "redis-enterprise-operator-rp65mz28xg-p4ldp 2/2 Running 0 74s":
         - heading "testdb endpoints" [level=3]
         - paragraph: 10.244.1.2:11069
         - heading "testdb-federated endpoints" [level=3]
         - list:
           - listitem:
             - text: remote
-            - code: 10.244.0.18
+            - code: 10.244.0.8
             - text: "Silent demo-clustera/demo-clustera-0: accepts connections but does not answer within 4000 ms"
           - listitem:
             - text: local
             - code: 10.244.1.2
-            - text: "Serving demo-clusterb-0: 25 ms"
+            - text: "Serving demo-clusterb-0: 13 ms"
         - heading "route" [level=3]
         - paragraph:
           - text: The shop connects via
@@ -131,13 +131,13 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

@@ -54,12 +54,12 @@
         - heading "Test clients, while the database in demo-clustera was down" [level=2]
         - table:
           - rowgroup:
-            - row "test client, from 03:32:58 mostly got median wait served":
+            - row "test client, from 04:27:41 mostly got median wait served":
           - rowgroup:
-            - row "the library's defaults an error 5.1 s 0 of 341":
-            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 361":
-            - row "the same, and failover in the client a reply 5.6 ms 362 of 362":
-        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s. A client with failover got a reply in 5.6 ms."
+            - row "the library's defaults an error 5.1 s 0 of 279":
+            - row "a short timeout and a circuit breaker an error 0.2 ms 0 of 304":
+            - row "the same, and failover in the client a reply 7.3 ms 304 of 304":
+        - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s. A client with failover got a reply in 7.3 ms."
         - group: ▸ All test requests, by route
   - region "The shop's page":
     - combobox "The shop of":
@@ -67,13 +67,13 @@
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

@@ -75,44 +75,44 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 4m45s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 73s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 48s":
-            - row "demo-clustera-1 2/2 Running 0 27s":
-            - row "demo-clustera-2 2/2 Running 0 26s":
+            - row "demo-clustera-0 2/2 Running 0 55s":
+            - row "demo-clustera-1 2/2 Running 0 45s":
+            - row "demo-clustera-2 2/2 Running 0 44s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
           - text: local
-          - code: 10.244.0.18
+          - code: 10.244.0.8
           - text: Silent
         - listitem:
           - text: remote
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 27 s, then 504 for 19 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera, over 2 min: down for 15 s, then serving for 58 s, then down for 26 s, then silent for 23 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for at least 16 s, then 500 for 16 s, then 504 for 36 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for at least 16 s, then down for 16 s, then silent for 39 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 500 · 27 s | 504 · 19 s | Database | down | serving | down · 26 s | silent · 23 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Start fault | End fault | Reset | Break | Fail over
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: demo-clustera | Shop | 200 | 500 · 16 s | 504 · 36 s | Database | serving | down · 16 s | silent · 39 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over

@@ -29,7 +29,7 @@
           - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
           - group:
             - button "Waiting for the pods …" [disabled]
-          - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+          - status: "Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
           - group:
             - button "Undo"
           - group: The same with kubectl
@@ -51,11 +51,11 @@
     - group:
       - button "Start over"
     - paragraph: No pod, no quorum, no database.
-    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
+    - paragraph: "Break demo-clustera: Failed: timed out after 8 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 15 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 10 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -79,24 +79,24 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 4m10s":
+            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 19s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 13s":
+            - row "demo-clustera-0 0/2 Pending 0 10s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 14 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 15 s, then serving for 58 s, then down for 14 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 8 s, then 500 for 9 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 8 s, then down for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -106,5 +106,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 15 s | Service | testdb | no endpoint | Database | down for 15 s | 0 of 3 pods | no quorum | Redis cluster | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 · 14 s | Database | serving | down · 15 s | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break
+# drawn: A | demo-clustera | Shop | 500 Error | for 10 s | Service | testdb | no endpoint | Database | down for 10 s | 0 of 3 pods | no quorum | Redis cluster | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 · 9 s | Database | serving | down · 9 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

@@ -24,9 +24,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-033257-demo-clustera
+          - /url: /replay/20270104-042740-demo-clustera
         - link "Report":
-          - /url: /report/20270104-033257-demo-clustera
+          - /url: /report/20270104-042740-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ Back to the ending"
@@ -34,8 +34,8 @@
       - list "Lessons":
         - listitem:
           - button "✓ Lose one pod" [expanded]
-          - heading "One lost pod cost 2 seconds." [level=2]
-          - paragraph: Another pod took over, and the lost one returned without a person.
+          - heading "One lost pod cost 1 second." [level=2]
+          - paragraph: "Another pod took over, and the lost one returned without a person. Failed requests: 26 of 40 before, 0 of 5 now."
           - group:
             - 'button "Next: Break it again, prepared"'
             - button "Play it again"
@@ -47,33 +47,33 @@
     - button "Other failures…"
     - group:
       - button "Start over"
-    - paragraph: One lost pod cost 2 seconds.
+    - paragraph: One lost pod cost 1 second.
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 46 s shop downtime, all pods lost
-        - listitem: 2 s shop downtime, one pod lost
+        - listitem: 53 s shop downtime, all pods lost
+        - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min 3 s: 200 for at least 6 s, then 500 for 27 s, then 504 for 19 s, then 200 for 1 min 11 s."
-        - listitem: "Database in demo-clustera, over 2 min 3 s: serving for at least 6 s, then down for 26 s, then silent for 1 min 26 s, then down for 0.4 s, then serving for 3 s."
+        - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
+        - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min 3 s: 200 for at least 5 s, then 500 for 1 s, then 200 for 9 s."
-        - listitem: "Database in demo-clustera, over 2 min 3 s: serving for at least 5 s, then down for 1 s, then serving for 9 s."
+        - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 5 s, then 500 for 0.7 s, then 200 for 8 s."
+        - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 5 s, then down for 0.8 s, then serving for 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: All pods lost: demo-clustera | Shop | 500 · 27 s | 504 · 19 s | 200 | Database | down · 26 s | silent · 1 min 26 s | 0:00 | 0:30 | 1:00 | 1:30
-# drawn: One pod lost: demo-clustera | Shop | 200 | Database | 0:00 | 0:30 | 1:00 | 1:30
+# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 16 s | 504 · 36 s | 200 | Database | down · 16 s | silent · 1 min 3 s | 0:00 | 0:15 | 0:30 | 0:45 | 1:00 | 1:15
+# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | 0:00 | 0:15 | 0:30 | 0:45 | 1:00 | 1:15

@@ -36,28 +36,24 @@
       - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
       - group:
         - button "Fail over to demo-clusterb"
-      - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
-      - group:
-        - button "Undo"
       - group: The same with kubectl
     - button "Lessons and more"
     - group:
       - button "Start over"
     - paragraph: The pods are back. The database is not.
-    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - tabpanel "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees 504
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"

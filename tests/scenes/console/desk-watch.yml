@@ -31,9 +31,6 @@
           - paragraph: It may stay down until somebody repairs it. The shop can use another cluster's copy of the data.
           - group:
             - button "Fail over to demo-clusterb"
-          - status: "Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
-          - group:
-            - button "Undo"
           - group: The same with kubectl
         - listitem:
           - paragraph: Fail over
@@ -51,7 +48,6 @@
     - group:
       - button "Start over"
     - paragraph: The pods are back. The database is not.
-    - paragraph: "Break demo-clustera: Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0"
   - region "Live state":
     - tabpanel "Overview":
       - list:
@@ -79,34 +75,34 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 4m24s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 36s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 27s":
-            - row "demo-clustera-1 2/2 Running 0 6s":
-            - row "demo-clustera-2 2/2 Running 0 5s":
+            - row "demo-clustera-0 2/2 Running 0 18s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 27 s, then 504 for 1 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 25 s, then down for 15 s, then serving for 58 s, then down for 26 s, then silent for 2 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 16 s, then 500 for 16 s, then 504 for 2 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 16 s, then down for 16 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees 504
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
-# drawn: demo-clustera | Shop | 200 | 500 · 27 s | Database | serving | down · 15 s | serving | down · 26 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Reset | Start fault | End fault | Reset | Break
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clustera | Shop | 200 | 500 · 16 s | Database | serving | down · 16 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

@@ -78,19 +78,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clusterb 3 7.22.0-28 Running Valid 50s":
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 31s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clusterb-0 2/2 Running 0 10s":
-            - row "demo-clusterb-1 2/2 Running 0 7s":
-            - row "demo-clusterb-2 2/2 Running 0 6s":
+            - row "demo-clusterb-0 2/2 Running 0 9s":
+            - row "demo-clusterb-1 2/2 Running 0 8s":
+            - row "demo-clusterb-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 36 s, then 500 for 8 s, then 504 for 2 s."
-        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 36 s, then down for 8 s, then silent for 2 s."
+        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 20 s, then down for 6 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera"
@@ -107,5 +107,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
-# drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 3 s | Service | testdb | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: demo-clusterb | Shop | 200 | 500 · 6 s | 504 | Database | serving | down | silent | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

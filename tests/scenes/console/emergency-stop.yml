@@ -20,7 +20,7 @@
   - region "Emergency stop":
     - alert:
       - strong: Emergency stop
-      - text: By presenter at 03:42:02. Only repair and reset work until you lift the stop.
+      - text: By presenter at 04:26:16. Only repair and reset work until you lift the stop.
     - group:
       - text: Reason (shown to everyone)
       - textbox "Reason (shown to everyone)"
@@ -34,7 +34,7 @@
           - paragraph: Break
           - heading "The shop depends on its database." [level=2]
           - paragraph: Every page view reads and writes the Redis database in the shop's own cluster.
-          - paragraph: Stopped at 03:42:02 UTC by presenter. Only repair, reset and endFault can start. Lift the stop on the console, or with DELETE /api/v1/operations/stop.
+          - paragraph: Stopped at 04:26:16 UTC by presenter. Only repair, reset and endFault can start. Lift the stop on the console, or with DELETE /api/v1/operations/stop.
         - listitem:
           - paragraph: Watch
         - listitem:
@@ -54,8 +54,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 20 ms."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 35 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -78,19 +78,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 29s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 12s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 29s":
-            - row "demo-clustera-1 2/2 Running 0 29s":
-            - row "demo-clustera-2 2/2 Running 0 29s":
+            - row "demo-clustera-0 2/2 Running 0 12s":
+            - row "demo-clustera-1 2/2 Running 0 12s":
+            - row "demo-clustera-2 2/2 Running 0 12s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 25 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 25 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 11 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 11 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -107,5 +107,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 20 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 2 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now

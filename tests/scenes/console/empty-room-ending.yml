@@ -24,14 +24,14 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-034012-demo-clustera
+          - /url: /replay/20270104-043313-demo-clustera
         - link "Report":
-          - /url: /report/20270104-034012-demo-clustera
+          - /url: /report/20270104-043313-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
-          - paragraph: "A short timeout and a circuit breaker made the error fast: 0.1 ms instead of 5.1 s."
+          - paragraph: A short timeout and a circuit breaker gave an error in 0.2 ms. The library's defaults gave no reply for 3.2 s.
           - group:
             - 'button "Next: Lose one pod"'
       - paragraph: Lessons
@@ -71,13 +71,13 @@
       - region "Takeaways":
         - list:
           - listitem: Ready pods are not a working database.
-          - listitem: Every call needs a timeout.
+          - listitem: Every call needs error handling.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 9 s shop downtime
+          - listitem: 4 s shop downtime
       - list:
-        - listitem: "Shop in demo-clustera, over 19 s: 200 for at least 5 s, then 500 for 6 s, then 504 for 2 s, then 200 for 5 s."
-        - listitem: "Database in demo-clustera, over 19 s: serving for at least 5 s, then down for 6 s, then silent for 4 s, then down for 0.3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera, over 12 s: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera, over 12 s: serving for at least 5 s, then down for 4 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -94,5 +94,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 · 6 s | 504 · 2 s | 200 | Database | serving | down · 6 s | silent · 4 s | serving | −0:05 | 0:00 | 0:05 | 0:10 | Break | Fail over | Repair
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 · 3 s | 200 | Database | serving | down · 4 s | serving | −0:05 | 0:00 | 0:05 | Break | Fail over | Repair

@@ -24,9 +24,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-034012-demo-clustera
+          - /url: /replay/20270104-043313-demo-clustera
         - link "Report":
-          - /url: /report/20270104-034012-demo-clustera
+          - /url: /report/20270104-043313-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ Back to the ending"
@@ -51,14 +51,14 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 9 s shop downtime, all pods lost
+        - listitem: 4 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera, over 19 s: 200 for at least 5 s, then 500 for 6 s, then 504 for 2 s, then 200 for 5 s."
-        - listitem: "Database in demo-clustera, over 19 s: serving for at least 5 s, then down for 6 s, then silent for 4 s, then down for 0.3 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera, over 12 s: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera, over 12 s: serving for at least 5 s, then down for 4 s, then serving for 1 s."
       - list:
-        - listitem: "Shop in demo-clustera, over 19 s: 200 for 14 s, then 500 for 0.5 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera, over 19 s: serving for 11 s, then down for 0.6 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera, over 12 s: 200 for 8 s, then 500 for 0.3 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera, over 12 s: serving for 7 s, then down for 0.3 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -75,5 +75,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 6 s | 504 | 200 | Database | serving | down · 6 s | silent · 4 s | serving | −0:05 | 0:00 | 0:05 | 0:10
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | −0:05 | 0:00 | 0:05 | 0:10
+# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 3 s | 200 | Database | serving | down · 4 s | serving | −0:05 | 0:00 | 0:05
+# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | −0:05 | 0:00 | 0:05

@@ -94,19 +94,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 51s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 32s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 11s":
-            - row "demo-clustera-1 2/2 Running 0 10s":
-            - row "demo-clustera-2 2/2 Running 0 10s":
+            - row "demo-clustera-0 2/2 Running 0 13s":
+            - row "demo-clustera-1 2/2 Running 0 12s":
+            - row "demo-clustera-2 2/2 Running 0 11s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 30 s, then 500 for 6 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 31 s, then down for 5 s, then silent for 6 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 15 s, then down for 6 s, then silent for 6 s."
   - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones
@@ -118,4 +118,4 @@
       - option "every 10 s"
       - option "every 30 s"
 # drawn: Cluster | Shop | Service (endpoints) | Database | Redis pods | Replication | demo-clustera | 504 | testdb (1) | needs repair | quorum | demo-clusterb | 200 OK | testdb (1) | serving | quorum | demo-clusterc | 200 OK | testdb (1) | serving | quorum | demo-clusterd | 200 OK | testdb (1) | serving | quorum | paused | active | active | active | no reply
-# drawn: demo-clustera | Shop | 200 | 500 · 6 s | 504 · 6 s | Database | serving | down · 5 s | silent · 6 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break
+# drawn: demo-clustera | Shop | 200 | 500 · 6 s | 504 · 6 s | Database | serving | down · 6 s | silent · 6 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

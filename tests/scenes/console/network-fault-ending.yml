@@ -24,16 +24,18 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-033556-demo-clustera
+          - /url: /replay/20270104-042940-demo-clustera
         - link "Report":
-          - /url: /report/20270104-033556-demo-clustera
+          - /url: /report/20270104-042940-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
           - heading "The outage is over." [level=2]
           - paragraph: The network fault in demo-clustera has ended. Nothing had to be repaired.
           - list:
-            - listitem: 33 s shop downtime
+            - listitem: 7 s shop downtime
+            - listitem: 3 of 4 requests failed
+            - listitem: 0 writes lost
           - group:
             - 'button "Next: Lose one pod"'
       - paragraph: Lessons
@@ -52,8 +54,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 6 ms."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 0 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -76,34 +78,34 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 7m38s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m31s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 72s":
-            - row "demo-clustera-1 2/2 Running 0 3m20s":
-            - row "demo-clustera-2 2/2 Running 0 3m19s":
+            - row "demo-clustera-0 2/2 Running 0 30s":
+            - row "demo-clustera-1 2/2 Running 0 2m3s":
+            - row "demo-clustera-2 2/2 Running 0 2m2s":
       - list:
-        - listitem: "Shop in demo-clustera, over 45 s: 200 for at least 9 s, then 504 for at least 8 s, then 504 for at least 22 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera, over 45 s: serving for at least 9 s, then silent for at least 8 s, then silent for at least 21 s, then serving for 3 s."
+        - listitem: "Shop in demo-clustera, over 17 s: 200 for 18 s, then 504 for 7 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera, over 17 s: serving for 19 s, then silent for 5 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees the shop
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 6 ms
-# drawn: demo-clustera | Shop | 200 | 504 | 504 | 200 | Database | serving | silent | silent | 0:00 | 0:15 | 0:30 | Start fault | End fault
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active
+# drawn: demo-clustera | Shop | 200 | 504 · 7 s | 200 | Database | serving | silent · 5 s | serving | −0:05 | 0:00 | 0:05 | 0:10 | Start fault | End fault

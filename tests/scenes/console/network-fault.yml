@@ -51,7 +51,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 4 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent for 2 s. Network fault: partition. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -75,34 +75,34 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 7m2s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m23s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 36s":
-            - row "demo-clustera-1 2/2 Running 0 2m44s":
-            - row "demo-clustera-2 2/2 Running 0 2m43s":
+            - row "demo-clustera-0 2/2 Running 0 22s":
+            - row "demo-clustera-1 2/2 Running 0 115s":
+            - row "demo-clustera-2 2/2 Running 0 114s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 1 min 44 s, then 500 for 1 s, then 200 for 30 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera, over 2 min: silent for 1 min 26 s, then down for 0.4 s, then serving for 36 s, then down for 1 s, then serving for 30 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 18 s, then 504 for 3 s."
+        - listitem: "Database in demo-clustera, over 2 min: down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 19 s, then silent for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 has not refreshed
+  - paragraph: 1 attendee sees 504
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
-      - option "off" [selected]
+      - option "off"
       - option "every second"
-      - option "every 2 s"
+      - option "every 2 s" [selected]
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 4 s | Service | testdb | 1 endpoint | Database | silent for 4 s | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | active | network partition
-# drawn: demo-clustera | Shop | 200 | 200 | Database | silent · 1 min 26 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Reset | Start fault
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent for 2 s | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active | network partition
+# drawn: demo-clustera | Shop | 500 | 504 · 36 s | 200 | 200 | Database | down | silent · 1 min 3 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Reset | Start fault

@@ -58,8 +58,8 @@
           - text: Shop
         - group
       - list:
-        - listitem: "Shop in my-redis, over 1 min: 200 for at least 10 s, then 504 for 9 s, then 500 for 2 s."
-        - listitem: "Database in my-redis, over 1 min: serving for at least 10 s, then silent for 9 s, then down for 2 s."
+        - listitem: "Shop in my-redis, over 1 min: 200 for at least 13 s, then 504 for 13 s, then 500 for 1 s."
+        - listitem: "Database in my-redis, over 1 min: serving for at least 13 s, then silent for 13 s, then down for 0.0 s, then silent for 0.0 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "my-redis" [selected]
@@ -76,4 +76,4 @@
       - option "every 10 s"
       - option "every 30 s"
 # drawn: my-redis | Shop | 500 Error | for 2 s | Redis client | Database | down for 2 s | Your Redis server | refused
-# drawn: my-redis | Shop | 200 | 504 · 9 s | Database | serving | silent · 9 s | −1:00 | −0:45 | −0:30 | −0:15 | now
+# drawn: my-redis | Shop | 200 | 504 · 13 s | Database | serving | silent · 13 s | −1:00 | −0:45 | −0:30 | −0:15 | now

@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break, act 2 of 6" [level=2]
-      - timer "Length of the talk": 0:04
+      - timer "Length of the talk": 0:02
       - paragraph: Now I delete the database's pods.
       - paragraph:
         - strong: No pod, no quorum, no database.
@@ -34,7 +34,7 @@
       - paragraph: Waiting for the pods in demo-clustera to come back.
       - paragraph: "Next: The pods return. In the lab, 500 turns into 504."
       - list:
-        - listitem: "demo-clustera: rec RecoveringFirstPod · the operator is at work"
+        - listitem: "demo-clustera: rec RecoveryReset · the operator is at work"
       - group: The same with kubectl
       - group: Pause, stop, clock and notes
       - group: Questions that audiences ask
@@ -45,7 +45,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 4 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -69,24 +69,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveringFirstPod Valid 57s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 32s":
       - paragraph: "$ kubectl get pods # only the database's pods"
-      - region "The pods of the outage's cluster":
-        - table:
-          - rowgroup:
-            - row "NAME READY STATUS RESTARTS AGE":
-          - rowgroup:
-            - row "demo-clustera-0 0/2 Pending 0 4s":
+      - paragraph: No pods.
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 52 s, then 500 for 4 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 51 s, then down for 4 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 28 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 28 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-  - paragraph: 1 attendee sees 500
+  - paragraph: 1 has not refreshed
   - group:
     - text: Auto-refresh phones
     - combobox "Auto-refresh phones":
@@ -96,5 +91,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 4 s | Service | testdb | no endpoint | Database | down for 4 s | 0 of 3 pods | no quorum | Redis cluster | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | down | −1:00 | −0:45 | −0:30 | −0:15 | now | Break
+# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

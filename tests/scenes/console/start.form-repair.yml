@@ -44,7 +44,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 4 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 5 ms."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
@@ -68,19 +68,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 24s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 8s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 24s":
-            - row "demo-clustera-1 2/2 Running 0 24s":
-            - row "demo-clustera-2 2/2 Running 0 24s":
+            - row "demo-clustera-0 2/2 Running 0 8s":
+            - row "demo-clustera-1 2/2 Running 0 8s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 23 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 23 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 7 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for at least 7 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -97,5 +97,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 4 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 5 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now

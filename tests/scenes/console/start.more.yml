@@ -43,7 +43,7 @@
     - paragraph:
       - text: The talk takes five minutes, and tells you what to say.
       - link "Open the stage":
-        - /url: http://127.0.0.1:…/stage
+        - /url: /stage
       - text: on the projector. It shows the QR code for the phones.
     - group:
       - button "Start the talk"
@@ -55,7 +55,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 4 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 5 ms."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
@@ -83,4 +83,4 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 4 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 5 ms

@@ -22,13 +22,13 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break, act 2 of 6" [level=2]
-      - timer "Length of the talk": 0:03
+      - timer "Length of the talk": 0:02
       - paragraph: Now I delete the database's pods.
       - paragraph:
         - strong: No pod, no quorum, no database.
       - paragraph: "Its Service has no endpoint: 500."
       - heading "No pod, no quorum, no database." [level=2]
-      - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
+      - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
       - group:
         - button "Next act" [disabled]
       - paragraph: Press nothing. Waiting for the pods in demo-clustera to come back.
@@ -45,7 +45,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -69,18 +69,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 85s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 56s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-1 0/2 Terminating 0 26s":
-            - row "demo-clustera-2 0/2 Terminating 0 26s":
+            - row "demo-clustera-0 2/2 Terminating 0 26s":
+            - row "demo-clustera-1 2/2 Terminating 0 23s":
+            - row "demo-clustera-2 2/2 Terminating 0 22s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 3 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera, over 1 min: 200 for 18 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera, over 1 min: serving for 16 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -97,5 +98,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | Database | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break
+# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now | Break

@@ -70,7 +70,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 112s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 83s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -79,7 +79,7 @@
           - rowgroup:
             - row "demo-clustera-0 2/2 Running 0 29s":
             - row "demo-clustera-1 2/2 Running 0 22s":
-            - row "demo-clustera-2 2/2 Running 0 21s":
+            - row "demo-clustera-2 2/2 Running 0 22s":
       - heading "testdb-federated endpoints" [level=3]
       - list:
         - listitem:
@@ -91,8 +91,8 @@
           - code: 10.244.1.2
           - text: Serving
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 6 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 17 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 6 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 17 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -109,5 +109,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
 # drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 17 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over

@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Lose one pod" [level=2]
-      - timer "Length of the talk": 0:55
+      - timer "Length of the talk": 0:54
       - paragraph:
         - text: This time I delete only one pod.
         - strong: The others are still a majority
@@ -45,7 +45,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -69,19 +69,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m18s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 108s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 55s":
-            - row "demo-clustera-1 2/2 Running 0 48s":
+            - row "demo-clustera-0 2/2 Terminating 0 54s":
+            - row "demo-clustera-1 2/2 Running 0 47s":
             - row "demo-clustera-2 2/2 Running 0 47s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 32 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -98,5 +98,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 2 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 20 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill

@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Break it again, prepared" [level=2]
-      - timer "Length of the talk": 1:21
+      - timer "Length of the talk": 1:09
       - paragraph:
         - text: Now I set up the failover first, and then I delete all pods again.
         - strong: Keep refreshing.
@@ -44,7 +44,7 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clusterb. The Service has 2 endpoints. Database: down for 2 s. 1 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
         - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
       - group "demo-clustera":
         - link "Open shop":
@@ -68,19 +68,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 2m44s":
+            - row "demo-clustera 3 7.22.0-28 RecoveryReset Valid 2m3s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Terminating 0 28s":
-            - row "demo-clustera-1 2/2 Terminating 0 74s":
-            - row "demo-clustera-2 2/2 Terminating 0 73s":
+            - row "demo-clustera-0 2/2 Terminating 0 16s":
+            - row "demo-clustera-1 2/2 Terminating 0 62s":
+            - row "demo-clustera-2 2/2 Running 0 62s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 58 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 16 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -97,5 +97,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Fail over | Break
+# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 1 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | 200 | Database | serving | down | silent · 20 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Fail over | Break

@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Cut the link" [level=2]
-      - timer "Length of the talk": 2:20
+      - timer "Length of the talk": 1:41
       - paragraph:
         - strong: The counts drifted apart, and met again.
       - paragraph:
@@ -30,7 +30,7 @@
         - strong: the databases have merged their counts
         - text: . Active-Active lost no visit.
       - heading "The counts drifted apart, and met again." [level=2]
-      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 80. During it: 36 in demo-clustera and 17 in demo-clusterb."
+      - paragraph: "Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 63. During it: 37 in demo-clustera and 16 in demo-clusterb. After it: 2."
       - group:
         - button "Back to the takeaways"
         - button "Play it again"
@@ -44,10 +44,10 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: 135 visits in each database
+        - listitem: 118 visits in each database
         - listitem: 0 visits lost
       - list:
-        - listitem: While the link was cut, the counts reached 116 in demo-clustera and 96 in demo-clusterb. At the end, there were 135 in both.
+        - listitem: While the link was cut, the counts reached 100 in demo-clustera and 78 in demo-clusterb. At the end, there were 118 in both.
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -64,4 +64,4 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: link cut | demo-clustera: 116 | demo-clusterb: 96 | 135 in both | 0:00 | 0:11
+# drawn: link cut | demo-clustera: 100 | demo-clusterb: 78 | 118 in both | 0:00 | 0:09

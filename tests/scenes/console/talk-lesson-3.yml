@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Cut the link" [level=2]
-      - timer "Length of the talk": 2:01
+      - timer "Length of the talk": 1:32
       - paragraph:
         - text: Now the databases cannot reach each other.
         - strong: Each keeps taking writes
@@ -32,8 +32,6 @@
       - group:
         - button "Cut the link …" [disabled]
       - paragraph: Press nothing. The lesson ends by itself.
-      - list:
-        - listitem: "demo-clustera: fault injected · waiting for Chaos Mesh"
       - group:
         - button "Cancel"
       - group: Questions that audiences ask
@@ -45,8 +43,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 79 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 79 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -69,19 +67,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 3m23s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 2m26s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 40s":
-            - row "demo-clustera-1 2/2 Running 0 30s":
-            - row "demo-clustera-2 2/2 Running 0 29s":
+            - row "demo-clustera-0 2/2 Running 0 25s":
+            - row "demo-clustera-1 2/2 Running 0 18s":
+            - row "demo-clustera-2 2/2 Running 0 17s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 500 for 12 s, then 504 for 11 s, then 200 for 1 min 37 s."
-        - listitem: "Database in demo-clustera, over 2 min: down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 15 s, then serving for 26 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 39 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 10 s, then serving for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -98,5 +96,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 79 visits | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | link cut
-# drawn: demo-clustera | Shop | 500 | 504 | 200 | Database | down | silent · 21 s | serving | serving | down · 15 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Fail over | Break | Repair | Reset | Start fault
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 62 visits | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | 62 visits | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | link cut
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | 200 | Database | serving | down | silent · 20 s | serving | serving | down | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Fail over | Break | Repair | Reset | Start fault

@@ -22,7 +22,7 @@
   - region "Guide":
     - group "The guide's text":
       - heading "Repair, act 5 of 6" [level=2]
-      - timer "Length of the talk": 0:39
+      - timer "Length of the talk": 0:38
       - paragraph:
         - text: The operator restores the cluster, but
         - strong: the database needs its own recovery
@@ -44,7 +44,7 @@
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 0 ms."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -67,19 +67,19 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 2m2s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 92s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clustera-0 2/2 Running 0 39s":
-            - row "demo-clustera-1 2/2 Running 0 32s":
+            - row "demo-clustera-0 2/2 Running 0 38s":
+            - row "demo-clustera-1 2/2 Running 0 31s":
             - row "demo-clustera-2 2/2 Running 0 31s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 16 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 5 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 15 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 6 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -96,5 +96,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 21 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | Database | serving | down | silent · 20 s | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair

@@ -81,8 +81,8 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 0 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -105,12 +105,12 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 24 s shop downtime
-          - listitem: 11 of 23 requests failed
+          - listitem: 23 s shop downtime
+          - listitem: 12 of 22 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera, over 51 s: 200 for at least 5 s, then 500 for 12 s, then 504 for 11 s, then 200 for 22 s."
-        - listitem: "Database in demo-clustera, over 51 s: serving for at least 5 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 11 s."
+        - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -127,5 +127,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 2 ms
-# drawn: demo-clustera | Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45 | Break | Fail over | Repair | Reset
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 1 ms
+# drawn: demo-clustera | Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30 | Break | Fail over | Repair | Reset

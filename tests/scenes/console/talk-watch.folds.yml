@@ -43,16 +43,16 @@
         - code: kubectl --context demo-clustera -n redis label svc testdb federation=yes
         - button "Copy the command": Copy
         - status
-        - code: "printf %s '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clustera -n redis apply -f -"
+        - code: "echo '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clustera -n redis apply -f -"
         - button "Copy the command": Copy
         - status
-        - code: "kubectl --context demo-clustera -n redis patch configmap demoapp-route --type merge --patch '{\"data\":{\"service\":\"testdb-federated\"}}'"
+        - code: "kubectl --context demo-clustera -n redis patch configmap demoapp-route --type merge --patch 'data: {service: testdb-federated}'"
         - button "Copy the command": Copy
         - status
         - code: kubectl --context demo-clusterb -n redis label svc testdb federation=yes
         - button "Copy the command": Copy
         - status
-        - code: "printf %s '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clusterb -n redis apply -f -"
+        - code: "echo '{\"apiVersion\":\"v1\",\"kind\":\"Service\",\"metadata\":{\"annotations\":{\"federation.tigera.io/serviceSelector\":\"federation == \\\"yes\\\"\"},\"labels\":{\"app.kubernetes.io/managed-by\":\"demoapp\"},\"name\":\"testdb-federated\",\"namespace\":\"redis\"},\"spec\":{\"ports\":[{\"name\":\"redis\",\"port\":11069,\"protocol\":\"TCP\"}],\"type\":\"ClusterIP\"}}' | kubectl --context demo-clusterb -n redis apply -f -"
         - button "Copy the command": Copy
         - status
       - group:
@@ -143,7 +143,7 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clustera 3 7.22.0-28 Running Valid 98s":
+            - row "demo-clustera 3 7.22.0-28 Running Valid 69s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
@@ -152,10 +152,10 @@
           - rowgroup:
             - row "demo-clustera-0 2/2 Running 0 15s":
             - row "demo-clustera-1 2/2 Running 0 8s":
-            - row "demo-clustera-2 2/2 Running 0 7s":
+            - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 3 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 4 s."
+        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -172,5 +172,5 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | paused | no response
+# drawn: A | demo-clustera | Shop | 504 Timeout | for 3 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
 # drawn: demo-clustera | Shop | 200 | 500 | Database | serving | down | −2:00 | −1:30 | −1:00 | −0:30 | now | Break

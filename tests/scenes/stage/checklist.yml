@@ -10,8 +10,8 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 8 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 6 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for 8 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for 6 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -19,4 +19,4 @@
     - strong: Open the shop
     - code: shop.example.com
 # drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 1 ms
-# drawn: demo-clustera | Shop | Database | −2:00 | −1:30 | −1:00 | −0:30 | now
+# drawn: demo-clustera | Shop | 200 | Database | −1:00 | −0:45 | −0:30 | −0:15 | now

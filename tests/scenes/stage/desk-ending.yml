@@ -1,7 +1,6 @@
 - banner:
   - heading "It takes a person to repair the database." [level=1]
   - paragraph: The database in demo-clustera is serving again. Its data was resynced from demo-clusterb.
-  - status: Refresh your phone
   - paragraph: LAB Repair
   - img "Act 5 of 6"
   - status
@@ -16,13 +15,13 @@
     - listitem: this shop via testdb-federated
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 3 min: 200 for 2 min 10 s, then 500 for 27 s, then 504 for 19 s, then 200 for 1 min 14 s."
-    - listitem: "Database in demo-clustera, over 3 min: down for 15 s, then serving for 58 s, then down for 26 s, then silent for 1 min 26 s, then down for 0.4 s, then serving for 6 s."
-  - paragraph: 1 has not refreshed
+    - listitem: "Shop in demo-clustera, over 2 min: 200 for at least 16 s, then 500 for 16 s, then 504 for 36 s, then 200 for 33 s."
+    - listitem: "Database in demo-clustera, over 2 min: serving for at least 16 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 5 s."
+  - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
 # drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 | 200 | Database | serving | down | silent · 1 min 26 s | −3:00 | −2:00 | −1:00 | now
+# drawn: demo-clustera | Shop | 200 | 500 | 504 · 36 s | 200 | Database | silent · 1 min 3 s | −2:00 | −1:00 | now

@@ -1,28 +1,22 @@
 - banner:
   - heading "No pod, no quorum, no database." [level=1]
   - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
-  - status: Refresh your phone
   - paragraph: LAB Break
   - img "Act 2 of 6"
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 15 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 10 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-- region "Apps connected to the database":
-  - paragraph: Applications demo-clustera
-  - list:
-    - listitem: orders-service no database
-    - listitem: this shop no database
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 14 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 15 s, then serving for 58 s, then down for 14 s."
-  - paragraph: 1 has not refreshed
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 8 s, then 500 for 9 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 8 s, then down for 9 s."
+  - paragraph: No attendees yet
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 500 Error | for 15 s | Service | testdb | no endpoint | Database | down for 15 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis Enterprise cluster (rec) | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | serving | −2:00 | −1:00 | now
+# drawn: A | demo-clustera | Shop | 500 Error | for 10 s | Service | testdb | no endpoint | Database | down for 10 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveringFirstPod | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | 500 | Database | down | −1:00 | −0:30 | now

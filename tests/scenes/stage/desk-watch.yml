@@ -1,7 +1,6 @@
 - banner:
   - heading "The pods are back. The database is not." [level=1]
   - paragraph: "The database in demo-clustera waits for a repair. The Service has an endpoint, but nothing replies: 504."
-  - status: Refresh your phone
   - paragraph: LAB Watch
   - img "Act 3 of 6"
   - status
@@ -16,13 +15,13 @@
     - listitem: this shop no database
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 2 min 10 s, then 500 for 27 s, then 504 for 1 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 25 s, then down for 15 s, then serving for 58 s, then down for 26 s, then silent for 2 s."
-  - paragraph: 1 has not refreshed
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 16 s, then 500 for 16 s, then 504 for 2 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 16 s, then down for 16 s, then silent for 2 s."
+  - paragraph: 1 attendee sees 504
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
 # drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
-# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | down | −2:00 | −1:00 | now
+# drawn: demo-clustera | Shop | 200 | 500 · 16 s | Database | serving | down · 16 s | −1:00 | −0:30 | now

@@ -1,5 +1,5 @@
 - banner:
-  - heading "Drill 0:06" [level=1]
+  - heading "Drill 0:07" [level=1]
   - paragraph: "First alert: The shop in demo-clusterb times out with 504. No team has answered yet. Key A reveals the answer."
   - paragraph: LAB
   - status
@@ -9,13 +9,13 @@
     - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 36 s, then 500 for 8 s, then 504 for 2 s."
-    - listitem: "Database in demo-clusterb, over 1 min: serving for at least 36 s, then down for 8 s, then silent for 2 s."
+    - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
+    - listitem: "Database in demo-clusterb, over 1 min: serving for at least 20 s, then down for 6 s, then silent for 3 s."
   - paragraph: No attendees yet
   - figure "Your finding shop.example.com /drill":
     - button "QR code of the form's address":
       - img "QR code of the form's address"
     - strong: Your finding
     - code: shop.example.com /drill
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
-# drawn: demo-clusterb | Shop | 200 | 500 | Database | serving | −1:00 | −0:30 | now
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 3 s | Service | testdb | Database | silent | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
+# drawn: demo-clusterb | Shop | 200 | Database | serving | −1:00 | −0:30 | now

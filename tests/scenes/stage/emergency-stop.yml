@@ -8,17 +8,17 @@
   - strong: Stopped by the presenter.
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 20 ms."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 35 ms."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 25 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 25 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 11 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 11 s."
   - paragraph: No attendees yet
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 20 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 2 ms
 # drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now

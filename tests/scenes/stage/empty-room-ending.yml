@@ -10,16 +10,16 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 15 s, then 500 for 6 s, then 504 for 2 s, then 200 for 7 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 15 s, then down for 6 s, then silent for 4 s, then down for 0.3 s, then serving for 4 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 11 s, then 500 for 3 s, then 200 for 5 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 11 s, then down for 4 s, then serving for 4 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :33793 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :33083 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :33793
+      - code: 127.0.0.1 :33083
     - paragraph: Restart with
     - list:
       - listitem:
         - code: "--room"
 # drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 200 | Database | serving | −1:00 | −0:30 | now
+# drawn: demo-clustera | Shop | 200 | Database | −1:00 | −0:30 | now

@@ -6,20 +6,20 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 8 ms."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 0 ms."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 10 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 10 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 7 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 7 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :33793 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :33083 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :33793
+      - code: 127.0.0.1 :33083
     - paragraph: Restart with
     - list:
       - listitem:
         - code: "--room"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 8 ms
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 0 ms
 # drawn: demo-clustera | Shop | 200 | Database | −1:00 | −0:30 | now

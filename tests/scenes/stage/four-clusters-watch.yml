@@ -12,16 +12,16 @@
     - listitem: "demo-clusterd: the shop returns 200 OK via testdb, served by the database in demo-clusterd. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 30 s, then 500 for 6 s, then 504 for 6 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 31 s, then down for 5 s, then silent for 6 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for at least 15 s, then down for 6 s, then silent for 6 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :34363 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :37795 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :34363
+      - code: 127.0.0.1 :37795
     - paragraph: Restart with
     - list:
       - listitem:
         - code: "--room"
 # drawn: Cluster | Shop | Service (endpoints) | Database | Redis pods | Replication | demo-clustera | 504 | testdb (1) | needs repair | quorum | demo-clusterb | 200 OK | testdb (1) | serving | quorum | demo-clusterc | 200 OK | testdb (1) | serving | quorum | demo-clusterd | 200 OK | testdb (1) | serving | quorum | paused | active | active | active | no reply
-# drawn: demo-clustera | Shop | 200 | 504 | Database | serving | −1:00 | −0:30 | now
+# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:30 | now

@@ -8,16 +8,16 @@
     - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 2 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis, over 1 min: 200 for at least 10 s, then 504 for 2 s."
-    - listitem: "Database in my-redis, over 1 min: serving for at least 10 s, then silent for 2 s."
+    - listitem: "Shop in my-redis, over 1 min: 200 for at least 13 s, then 504 for 2 s."
+    - listitem: "Database in my-redis, over 1 min: serving for at least 13 s, then silent for 2 s."
   - paragraph: No attendees yet
-  - 'figure "Phones cannot reach this address: 127.0.0.1 :33701 Restart with --room"':
+  - 'figure "Phones cannot reach this address: 127.0.0.1 :36951 Restart with --room"':
     - strong:
       - text: "Phones cannot reach this address:"
-      - code: 127.0.0.1 :33701
+      - code: 127.0.0.1 :36951
     - paragraph: Restart with
     - list:
       - listitem:
         - code: "--room"
 # drawn: my-redis | Shop | 504 Timeout | for 2 s | Redis client | Database | silent for 2 s | Your Redis server | no response
-# drawn: my-redis | Shop | 200 | Database | −1:00 | −0:30 | now
+# drawn: my-redis | Shop | 200 | Database | serving | −1:00 | −0:30 | now

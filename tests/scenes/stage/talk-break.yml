@@ -1,22 +1,22 @@
 - banner:
   - heading "No pod, no quorum, no database." [level=1]
-  - paragraph: demo-clustera lost all 3 Redis pods. The Service has no endpoint, so the shop fails with 500.
+  - paragraph: demo-clustera lost all 3 Redis pods. The shop fails with 500.
   - paragraph: LAB Break
   - img "Act 2 of 6"
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
+    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 3 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 3 s."
+    - listitem: "Shop in demo-clustera, over 1 min: 200 for 18 s, then 500 for 2 s."
+    - listitem: "Database in demo-clustera, over 1 min: serving for 16 s, then down for 2 s."
   - paragraph: 1 attendee sees 500
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | Database | −2:00 | −1:00 | now
+# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:30 | now

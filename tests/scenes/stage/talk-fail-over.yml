@@ -10,8 +10,8 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 6 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 17 s."
+    - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 6 s."
+    - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 17 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":

@@ -5,17 +5,17 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 32 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 1 s."
+    - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 2 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 2 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active
 # drawn: demo-clustera | Shop | 200 | 200 | Database | silent | −2:00 | −1:00 | now

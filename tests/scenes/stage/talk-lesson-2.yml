@@ -9,8 +9,8 @@
     - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for 19 s, then 500 for 12 s, then 504 for 11 s, then 200 for 58 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for 17 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 19 s, then down for 0.5 s, then serving for 25 s, then down for 2 s."
+    - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 16 s."
+    - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 1 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":
@@ -18,4 +18,4 @@
     - strong: Open the shop
     - code: shop.example.com
 # drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 200 | Database | silent | serving | −2:00 | −1:00 | now
+# drawn: demo-clustera | Shop | 200 | 200 | 200 | Database | silent | −2:00 | −1:00 | now

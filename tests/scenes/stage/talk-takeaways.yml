@@ -8,12 +8,12 @@
     - listitem: Every call needs a timeout.
     - listitem: The replica has to exist before the outage.
   - list:
-    - listitem: 24 s shop downtime in demo-clustera
-    - listitem: 11 of 23 requests failed
+    - listitem: 23 s shop downtime in demo-clustera
+    - listitem: 12 of 22 requests failed
     - listitem: 0 writes lost
   - list:
-    - listitem: "Shop in demo-clustera, over 51 s: 200 for at least 5 s, then 500 for 12 s, then 504 for 11 s, then 200 for 22 s."
-    - listitem: "Database in demo-clustera, over 51 s: serving for at least 5 s, then down for 12 s, then silent for 21 s, then down for 0.2 s, then serving for 11 s."
+    - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+    - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
 - contentinfo:
   - strong: "Next: Lose one pod →"
-# drawn: Shop | 200 | 500 · 12 s | 504 · 11 s | 200 | Database | serving | down · 12 s | silent · 21 s | serving | 0:00 | 0:15 | 0:30 | 0:45 | Break | Fail over | Repair | Reset
+# drawn: Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30 | Break | Fail over | Repair | Reset

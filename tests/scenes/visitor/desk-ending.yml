@@ -24,9 +24,9 @@
       - paragraph:
         - text: The outage
         - link "Replay":
-          - /url: /replay/20270104-033257-demo-clustera
+          - /url: /replay/20270104-042740-demo-clustera
         - link "Report":
-          - /url: /report/20270104-033257-demo-clustera
+          - /url: /report/20270104-042740-demo-clustera
       - list "Steps":
         - listitem:
           - button "✓ The ending" [expanded]
@@ -48,103 +48,18 @@
           - listitem:
             - group:
               - text: ▸
-              - time: 03:34:46
-              - text: Repair demo-clustera Repaired in 6.3 s. by presenter
+              - time: 04:28:59
+              - text: Repair demo-clustera Repaired in 2.9 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 03:33:42
-              - text: Fail over Failover set up in 2.3 s. by presenter
+              - time: 04:28:30
+              - text: Fail over Failover set up in 3 s. by presenter
           - listitem:
             - group:
               - text: ▸
-              - time: 03:32:57
-              - text: "Break demo-clustera Failed: timed out after 12 s, waiting for the pod demo-clustera-0, which is Pending. Fix what its events report: kubectl --context demo-clustera -n redis describe pod demo-clustera-0 by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:52
-              - text: "Reset everything Nothing to reset: no cluster had to change. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:30
-              - text: End the fault in demo-clustera and demo-clusterb Fault ended in 0.6 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:23
-              - text: Inject a fault into demo-clustera and demo-clusterb Fault started in 1.4 s. testdb in demo-clustera reports its replication as down. testdb in demo-clusterb reports its replication as down. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:21
-              - text: "Play a lesson in demo-clustera The counts drifted apart, and met again. Replication was cut for 5 s, and no shop had downtime. Visits before the cut: 80. During it: 36 in demo-clustera and 17 in demo-clusterb. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:32:00
-              - text: Reset everything Reset in 5.4 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:59
-              - text: Repair demo-clustera Repaired in 0.9 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:44
-              - text: Break demo-clustera The cluster is back after 14 s. Repair its database if that has not returned with it. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:38
-              - text: Fail over Failover set up in 5.5 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:37
-              - text: "Play a lesson in demo-clustera Prepared, losing all pods cost no downtime. The failover was in place, so another cluster served the shop. Failed requests: 11 of 23 before, 0 of 11 now. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:18
-              - text: Kill pods in demo-clustera The pod was back after 10 s. by presenter (lesson)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:18
-              - text: "Play a lesson in demo-clustera One lost pod cost 1 second. Another pod took over, and the lost one returned without a person. Failed requests: 11 of 23 before, 0 of 5 now. by presenter"
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:31:07
-              - text: Reset everything Reset in 0.7 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:58
-              - text: Repair demo-clustera Repaired in 1.3 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:47
-              - text: Fail over Failover set up in 1.1 s. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:24
-              - text: Break demo-clustera The cluster is back after 11 s. Repair its database if that has not returned with it. by presenter (story)
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:19
-              - text: Story (demo-clustera) Finished in 49 s. by presenter
-          - listitem:
-            - group:
-              - text: ▸
-              - time: 03:30:08
-              - text: Reset everything Reset in 1.1 s. by presenter (story)
+              - time: 04:27:40
+              - text: Break demo-clustera The cluster is back after 16 s. Repair its database if that has not returned with it. by presenter
     - paragraph: The outage is over.
   - region "Live state":
     - tabpanel "Overview":
@@ -167,15 +82,17 @@
           - listitem: Every call needs a timeout.
           - listitem: The replica has to exist before the outage.
         - list:
-          - listitem: 46 s shop downtime
+          - listitem: 53 s shop downtime
+          - listitem: 26 of 40 requests failed
+          - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min 3 s: 200 for at least 6 s, then 500 for 27 s, then 504 for 19 s, then 200 for 1 min 11 s."
-        - listitem: "Database in demo-clustera, over 2 min 3 s: serving for at least 6 s, then down for 26 s, then silent for 1 min 26 s, then down for 0.4 s, then serving for 3 s."
+        - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
+        - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
       - option "demo-clusterb"
     - button "Refresh"
     - iframe
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 · 27 s | 504 · 19 s | 200 | Database | down · 26 s | silent · 1 min 26 s | 0:00 | 0:30 | 1:00 | 1:30 | Break | Fail over | Repair
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
+# drawn: demo-clustera | Shop | 200 | 500 · 16 s | 504 · 36 s | 200 | Database | down · 16 s | silent · 1 min 3 s | 0:00 | 0:15 | 0:30 | 0:45 | 1:00 | 1:15 | Break | Fail over | Repair

@@ -63,7 +63,7 @@
     - tabpanel "Overview":
       - list:
         - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 2 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 3 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -80,24 +80,24 @@
           - rowgroup:
             - row "NAME NODES VERSION STATE SPEC STATUS AGE":
           - rowgroup:
-            - row "demo-clusterb 3 7.22.0-28 Running Valid 50s":
+            - row "demo-clusterb 3 7.22.0-28 Running Valid 31s":
       - paragraph: "$ kubectl get pods # only the database's pods"
       - region "The pods of the outage's cluster":
         - table:
           - rowgroup:
             - row "NAME READY STATUS RESTARTS AGE":
           - rowgroup:
-            - row "demo-clusterb-0 2/2 Running 0 10s":
-            - row "demo-clusterb-1 2/2 Running 0 7s":
-            - row "demo-clusterb-2 2/2 Running 0 6s":
+            - row "demo-clusterb-0 2/2 Running 0 9s":
+            - row "demo-clusterb-1 2/2 Running 0 8s":
+            - row "demo-clusterb-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 36 s, then 500 for 8 s, then 504 for 2 s."
-        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 36 s, then down for 8 s, then silent for 2 s."
+        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 20 s, then down for 6 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera"
       - option "demo-clusterb" [selected]
     - button "Refresh"
     - iframe
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 2 s | Service | testdb | Database | silent for 2 s | 3 of 3 pods ready | quorum | Redis cluster (rec) | Running | Active- | Active | replication | unknown | no response
-# drawn: demo-clusterb | Shop | 200 | 500 · 8 s | Database | serving | down · 8 s | −1:00 | −0:45 | −0:30 | −0:15 | now
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 3 s | Service | testdb | Database | silent for 3 s | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
+# drawn: demo-clusterb | Shop | 200 | 500 · 6 s | 504 | Database | serving | down | silent | −1:00 | −0:45 | −0:30 | −0:15 | now

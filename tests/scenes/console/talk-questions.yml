@@ -1,0 +1,93 @@
+- link "Skip to the content":
+  - /url: "#main"
+- banner:
+  - heading "DemoApp" [level=1]
+  - text: LAB
+  - group:
+    - button "Emergency stop"
+  - tablist "Views":
+    - tab "Overview" [selected]
+    - tab "kubectl"
+    - tab "Charts"
+    - tab "Routes"
+    - tab "Apps"
+    - tab "Events"
+    - tab "Setup"
+  - text: live via SignalR · 0.0 s
+  - status: Live
+  - link "Stage":
+    - /url: /stage
+  - button "More"
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - heading "Takeaways" [level=2]
+      - timer "Length of the talk": 1:47
+      - paragraph: Here are three things to take home.
+      - paragraph:
+        - strong: Ready pods are not a working database.
+      - paragraph:
+        - strong: Every call needs a timeout.
+      - paragraph:
+        - strong: The replica has to exist before the outage.
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+      - heading "The outage is over." [level=2]
+      - paragraph: "A short timeout and a circuit breaker made the error fast: 0.2 ms instead of 5.1 s."
+      - paragraph: Take the audience's questions.
+      - group: Questions that audiences ask
+      - group: Lessons, replay and report
+    - button "Other failures…"
+    - group:
+      - button "Start over"
+    - paragraph: Takeaways. The outage is over.
+  - region "Live state":
+    - tabpanel "Overview":
+      - list:
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+      - group "demo-clustera":
+        - link "Open shop":
+          - /url: /sites/demo-clustera
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - group "demo-clusterb":
+        - link "Open shop":
+          - /url: /sites/demo-clusterb
+          - text: Shop
+        - group:
+          - button "Fail over" [disabled]
+          - button "Repair" [disabled]
+          - button "Break"
+      - region "Takeaways":
+        - list:
+          - listitem: Ready pods are not a working database.
+          - listitem: Every call needs a timeout.
+          - listitem: The replica has to exist before the outage.
+        - list:
+          - listitem: 23 s shop downtime
+          - listitem: 12 of 22 requests failed
+          - listitem: 0 writes lost
+      - list:
+        - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: 1 attendee sees the shop
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"
+# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 2 ms
+# drawn: demo-clustera | Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30 | Break | Fail over | Repair | Reset
