@@ -30,7 +30,7 @@ public sealed class ReportTests(RecordedStory story) : RecordedStoryTests(story)
         Assert.Null(report["sites"]![1]!["seconds"]!["toFirstFailure"]);
         var operations = report["events"]!.AsArray().Where(e => Text(e!, "kind") == "Operation").Select(e => Text(e!, "text")).ToArray();
         Assert.Contains("Breaking demo-clustera", operations);
-        Assert.Contains(operations, text => text!.StartsWith("Reset", StringComparison.Ordinal));
+        Assert.Contains("Repaired demo-clustera", operations);
         Assert.Contains(report["seconds"]!["sites"]![1]!["visitor"]!.AsArray(), status => (int?)status == 200);
         // The visitor's requests do not count. The fixture's one request may, because it can fall into the second of the break.
         Assert.InRange(report["sites"]![1]!["requests"]!["total"]!.GetValue<int>(), 0, 1);
