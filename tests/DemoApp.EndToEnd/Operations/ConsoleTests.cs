@@ -115,7 +115,7 @@ public sealed class ConsoleTests(SharedLab shared) : SharedLabTests(shared)
 
         (await Lab.KubectlAsync("apply", "-f", Path.Combine(Repository.Root, "k8s", "chaos", "testdb-dead-connections.yaml"))).Succeeded();
 
-        await Expect(presenter.Locator("#act .guide-next")).ToContainTextAsync("until their clients replace them");
+        await Expect(presenter.Locator(".guide-advice")).ToContainTextAsync("until their clients replace them");
         await Expect(presenter.Locator(".entries [aria-current]")).ToHaveTextAsync("Break");
     }
 }

@@ -40,8 +40,11 @@ public sealed class GuardTests(SharedLab shared) : SharedLabTests(shared)
             await using var cordon = await Cordon.CreateAsync(Lab);
             var before = await Lab.OperationIdsAsync();
             var begun = Lab.BeginAsync(Requests.Break);
-            var id = (await Until.SeenAsync(
-                "the break", async () => (await Lab.OperationIdsAsync()).Except(before).FirstOrDefault(), found => found is not null))!;
+            var listed = await Until.SeenAsync(
+                "the break", async () => (await Lab.OperationIdsAsync()).Except(before).FirstOrDefault(),
+                found => found is not null || begun.IsFaulted);
+            // A refused break is never listed, and its error has the reason.
+            var id = listed ?? await begun;
 
             Assert.Equal(HttpStatusCode.OK, (await Lab.AskAsync("", stop.Replace("{id}", id, StringComparison.Ordinal))).Status);
 

@@ -60,6 +60,7 @@ public sealed class TalkTests
         await console.GetByRole(AriaRole.Button, new() { Name = "Next act" }).ClickAsync();
         await ShowsAsync("Repair", "needs its own recovery", "for the takeaways. That also resets everything.");
         await Expect(breakCommand).ToHaveCountAsync(0);
+        var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
         await Expect(console.GetByRole(AriaRole.Button, new() { Name = "Next act" })).Not.ToBeFocusedAsync();
         await console.Keyboard.PressAsync("PageDown");
         await Expect(console.Locator("#ending")).ToBeVisibleAsync();
@@ -72,7 +73,6 @@ public sealed class TalkTests
         // Forward would now start a lesson. A stage that is not signed in says so again, and sends nothing that would get a 401.
         await Until.SeenAsync("the notice", PressOnStageAsync, text => text.Contains("Sign in at /admin", StringComparison.Ordinal));
         Assert.DoesNotContain(await program.OperationsAsync(), operation => $"{operation!["kind"]}" == "lesson");
-        var notes = await console.Locator(".talk-preview p:last-child strong").AllTextContentsAsync();
         await Expect(stage.Locator(".takeaways li")).ToHaveTextAsync(notes.Skip(1));
         await Expect(console.Locator(".talk-say strong")).ToHaveTextAsync(notes.Skip(1));
         await Expect(console.Locator(".talk-say")).ToContainTextAsync("A short timeout and a circuit breaker");
