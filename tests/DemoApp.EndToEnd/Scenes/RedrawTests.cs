@@ -73,6 +73,29 @@ public sealed class RedrawTests(SceneFixture scenes)
         Assert.True(await second.EvaluateAsync<bool>("box => box === document.activeElement"));
     }
 
+    [Fact]
+    public async Task Rehearsal_KeepsTheChosenCluster()
+    {
+        await using var console = await scenes.OpenAsync("console/start.rehearsal");
+        var cluster = console.Page.Locator(".guide-panel select:visible").First;
+        await cluster.SelectOptionAsync("demo-clusterb");
+
+        await console.AdvanceAsync(seconds: 3);
+
+        Assert.Equal("demo-clusterb", await cluster.InputValueAsync());
+    }
+
+    [Theory]
+    [InlineData("talk-healthy", false)]
+    [InlineData("talk-break", true)]
+    [InlineData("talk-watch", true)]
+    public async Task OpenShop_SaysThatItIsOutdated_WhileItsDatabaseRefusesOrIsSilent(string scene, bool isOutdated)
+    {
+        await using var phone = await scenes.OpenAsync(new Screen(PageKind.Phone, scene));
+
+        Assert.Equal(isOutdated, await phone.Page.Locator("#outdated").IsVisibleAsync());
+    }
+
     [Theory]
     [InlineData("console/emergency-stop", "Reason (shown to everyone)")]
     [InlineData("visitor/drill", "Team")]

@@ -9,6 +9,7 @@ public sealed class UnknownSettingsTests
     [Theory]
     [InlineData("Testdb:Deadlin", "Did you mean Testdb:Deadline?")]
     [InlineData("Tesdb:Deadline", "Did you mean Testdb:Deadline?")]
+    [InlineData("Tsdb:Deadline", "Did you mean Testdb:Deadline?")]
     [InlineData("Clusters:1:Kubeconfg", "Did you mean Clusters:0:Kubeconfig?")]
     [InlineData("Presenter:Oidc:ClientID2", "Did you mean Presenter:Oidc:ClientId?")]
     [InlineData("Lab:Weather", "See demoapp help settings.")]

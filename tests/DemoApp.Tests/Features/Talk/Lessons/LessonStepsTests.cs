@@ -44,6 +44,21 @@ public sealed class LessonStepsTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Lesson_AfterAnOutage_PlaysInItsCluster_UnlessAnotherIsNamed()
+    {
+        lab = await TestLab.StartAsync();
+        await lab.RunAsync(new BreakRequest([B]));
+        await lab.RunAsync(new RepairRequest(Cluster: B));
+        await lab.UntilAsync("the outage's ending", () => World.FindOutage().Ending is not null);
+
+        Assert.Equal((B, A), (await PlanAsync(null), await PlanAsync(A)));
+
+        async Task<string> PlanAsync(string? cluster) => Assert.Single(
+            (await lab.WaitAsync(lab.Replica.Engine.PlanAsync(new LessonRequest(LoseOnePod, cluster), TestLab.Presenter, Ct))).Writes,
+            write => write.Resource == "pods").Cluster;
+    }
+
+    [Fact]
     public async Task PreparedBreak_FailsOverFirst_AndHealsEverything()
     {
         lab = await TestLab.StartAsync();
