@@ -1,7 +1,6 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { createServerClock } from "../../wwwroot/js/shared/server-clock.js";
-import { retryDelay } from "../../wwwroot/js/shared/live.js";
+import { createServerClock, retryDelay } from "../../wwwroot/js/shared/live.js";
 
 test("Clock_BeforeTheFirstWord_KnowsNothing", () => {
   const clock = createServerClock(() => 0);

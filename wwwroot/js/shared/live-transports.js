@@ -1,6 +1,9 @@
 // The two transports of the feed. Each opens one stream, calls onMessage(object) for each message and then onEnd() once, and never retries.
-import { joinShared } from "./live-shared.js";
-import { rooted } from "./root.js";
+import { asset, rooted } from "./root.js";
+
+const WORKER_FILE = asset("/js/shared/live-worker.js");
+const WORKER_WAIT_MS = 5000;
+let policy = null, isAbsent = typeof SharedWorker !== "function";
 
 /**
  * Prefers SignalR where its script is loaded, because a WebSocket takes none of the six HTTP connections that all tabs share.
@@ -23,6 +26,47 @@ function openEvents(after, handlers) {
   const openOwn = () => openOwnEvents(after, handlers);
   let stream = joinShared({ ...handlers, onAbsent: () => { stream = openOwn(); } }) ?? openOwn();
   return { close: () => stream.close(), get isShared() { return stream.isShared; } };
+}
+
+/**
+ * Connects the tab to live-worker.js, and calls onAbsent() if no worker starts.
+ * Returns null if that is already known, as in old browsers and with blocked storage.
+ */
+function joinShared({ onMessage, onEnd, onAbsent }) {
+  const worker = isAbsent ? null : startWorker();
+  if (worker === null) return null;
+  const { port } = worker;
+  const close = () => {
+    clearTimeout(timer);
+    worker.onerror = port.onmessage = null;
+    port.postMessage("leave");
+    port.close();
+  };
+  const give = (up) => { close(); up(); };
+  const timer = setTimeout(() => { isAbsent = true; give(onAbsent); }, WORKER_WAIT_MS);
+  worker.onerror = () => give(onAbsent);          // The script failed to load, which may work next time.
+  const stream = { close, isShared: undefined };  // That is unknown until the worker's first message.
+  port.onmessage = ({ data }) => {
+    if (data === "end") return give(onEnd);
+    if (data !== "here") return onMessage(data.message);
+    clearTimeout(timer);
+    stream.isShared = true;
+  };
+  port.postMessage("join");
+  return stream;
+}
+
+/** Each stream connects again, which restarts a worker that has crashed. */
+function startWorker() {
+  try {
+    // Where Trusted Types are enforced, this policy allows only the worker's URL.
+    const rules = { createScriptURL: () => WORKER_FILE };
+    policy ??= globalThis.trustedTypes?.createPolicy("live-worker", rules) ?? rules;
+    return new SharedWorker(policy.createScriptURL(""), { type: "module" });
+  } catch {
+    isAbsent = true;
+    return null;
+  }
 }
 
 function openOwnEvents(after, { onMessage, onEnd }) {

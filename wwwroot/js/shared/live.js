@@ -1,9 +1,9 @@
 // The feed for a page: subscribe({ onSnapshot, onChange, onStatus }). Reconnects for ever, resumes where it was, says how old its last word is.
 import { emptyFeed, reduce, resumePoint, STALE_AFTER_MS } from "./feed-state.js";
-import { createServerClock } from "./server-clock.js";
 import { chooseTransport, openTransport } from "./live-transports.js";
 import { reloadIfUpgraded } from "./root.js";
 
+const CLOCK_SAMPLES = 10;
 const GIVE_UP_ON_SILENCE_MS = 8000;  // connected but mute: knock anew
 const ASK_THE_SHARED_MS = 3000;      // costs nothing, and the worker may have crashed with the tab that started it
 const FIRST_RETRY_MS = 200, MAX_RETRY_MS = 2000;
@@ -124,5 +124,29 @@ export function subscribe({ onSnapshot, onChange, onStatus }) {
     get feed() { return feed; },
     now: () => clock.now(),
     since: (at) => clock.since(at),
+  };
+}
+
+/**
+ * The application's clock, from its heartbeats. The browser's date is never used, because laptops on a stage are wrong by minutes.
+ * elapsed: milliseconds of a steady counter, such as performance.now.
+ */
+export function createServerClock(elapsed) {
+  let offsets = [];
+  return {
+    /** A message arrived which the server says it sent at this time. The least delayed of the last few is the nearest to the truth. */
+    heard(at) {
+      const sent = Date.parse(at);
+      if (!Number.isNaN(sent)) offsets = [...offsets.slice(1 - CLOCK_SAMPLES), sent - elapsed()];
+    },
+    /** Milliseconds since 1970 by the server's clock; null before its first word. */
+    now() {
+      return offsets.length === 0 ? null : elapsed() + Math.max(...offsets);
+    },
+    /** How long ago an instant of the server was, never negative; null when it cannot be said. */
+    since(at) {
+      const then = Date.parse(at ?? "");
+      return offsets.length === 0 || Number.isNaN(then) ? null : Math.max(0, this.now() - then);
+    },
   };
 }

@@ -17,7 +17,7 @@ internal static class SecurityHeaders
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self'; "
         + "manifest-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    /// <summary>Each policy names one worker's file, and nothing else (js/shop/away.js, js/shared/live-shared.js).</summary>
+    /// <summary>Each policy names one worker's file, and nothing else (js/shop/away.js, js/shared/live-transports.js).</summary>
     private static readonly string FilePolicy = $"{Own}; require-trusted-types-for 'script'; trusted-types service-worker live-worker";
 
     private static readonly StringValues Policy =
