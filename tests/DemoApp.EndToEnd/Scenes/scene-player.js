@@ -1,6 +1,6 @@
 // ScenePlayer.cs runs this script before those of a page. It replaces the page's clock, its feed and its API calls, so that the same
 // scene always gives the same screen. Playwright's own clock and routes would need an empty cache for each page.
-/* global answerCall, scheduler */
+/* global answerCall */
 (() => {
   if (window !== window.top) return;
   const RECORDED = /^\/(api\/|stage\/invitation)/, RECORD_SEPARATOR = "\x1e";
