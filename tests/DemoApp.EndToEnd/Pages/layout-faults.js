@@ -75,7 +75,7 @@ async ({ mayScroll, opensFolds }) => {
     for (const { name, element, boxes } of [...textsOf(root), ...controlsOf(root)]) {
       const clipped = boxes.map((box) => clip(box, element)), seen = clipped.map((part) => part.seen).filter(hasArea);
       // A hit test would miss the round corner of a button that is partly scrolled away.
-      const whole = boxes.filter((box, i) => hasArea(box) && isWithinY(box, clipped[i].seen));
+      const whole = clipped.map((part) => part.seen).filter((box, i) => hasArea(box) && isWithinY(boxes[i], box));
       const isAnother = (other) => !other.element.contains(element) && !element.contains(other.element);
       const under = drawn.find((other) => isAnother(other) && other.seen.some((a) => seen.some((b) => hasArea(intersect(a, b)))));
       if (clipped.some(({ isCut }) => isCut)) faults.push(`cut off: ${name}`);
