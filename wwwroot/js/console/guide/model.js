@@ -135,7 +135,9 @@ function cueOf(feed, { story, now }, mode) {
 /** @param {Guide | null} guide @param {Mode} mode @param {boolean} hasSteps During a lesson, nobody can go back to the ending. */
 function entriesOf(guide, mode, hasSteps) {
   if (!guide || mode === "talk") return { steps: [], lessons: [] };
-  return { steps: hasSteps ? guide.steps : [], lessons: mode === "visitor" ? [] : guide.lessons };
+  const steps = hasSteps ? guide.steps : [];
+  const lessons = mode === "visitor" ? [] : guide.lessons;
+  return { steps, lessons };
 }
 
 /** @param {Feed} feed */
