@@ -8,6 +8,9 @@ internal sealed record PageKind(string Name, string Path, Viewer Viewer, string 
 {
     public static PageKind Console { get; } = new("console", "/admin", Viewer.Presenter, "#timeline-title", Windows.Console);
 
+    /// <summary>A wider window would close what only a narrow console has, such as the shop's tab, before its layout is checked.</summary>
+    public static PageKind NarrowConsole { get; } = Console with { Windows = Windows.NarrowConsole };
+
     public static PageKind VisitorsConsole { get; } = Console with { Name = "visitor", Viewer = Viewer.Visitor };
 
     public static PageKind Stage { get; } = new("stage", "/stage", Viewer.Visitor, "#diagram > svg", Windows.Stage);
@@ -26,7 +29,8 @@ internal sealed record Screen(PageKind Page, string Scene, string? Part = null, 
 /// <summary>Lists every screen that the tests read and measure. <c>ScreenWalk</c> records their scenes.</summary>
 internal static class Screens
 {
-    private static readonly PageKind Console = PageKind.Console, Stage = PageKind.Stage, Visitor = PageKind.VisitorsConsole;
+    private static readonly PageKind Console = PageKind.Console, Narrow = PageKind.NarrowConsole;
+    private static readonly PageKind Stage = PageKind.Stage, Visitor = PageKind.VisitorsConsole;
 
     private static readonly string[] OnConsoleAndStage =
     [
@@ -53,10 +57,10 @@ internal static class Screens
         new(Console, "desk-ending", "lesson-selected", page => page.Button("Cut the link").ClickAsync()),
         .. from tab in (string[])["kubectl", "Charts", "Routes", "Apps", "Events", "Setup"]
            select new Screen(Console, "desk-fail-over", $"tab-{ToFileName(tab)}", page => OpenTabAsync(page, tab)),
-        new(Console, "start", "strip", page => page.ResizeAsync(Windows.HalfALaptop)),
-        new(Console, "start", "more", page => OpenInHalfALaptopAsync(page, page.Button("Lessons and more"))),
-        new(Console, "talk-watch", "more", page => OpenInHalfALaptopAsync(page, page.Button("Notes and more"))),
-        new(Console, "desk-watch", "tab-shop", page => OpenInHalfALaptopAsync(page, page.Page.Locator("#tab-shop"))),
+        new(Narrow, "start", "strip"),
+        new(Narrow, "start", "more", page => page.Button("Lessons and more").ClickAsync()),
+        new(Narrow, "talk-watch", "more", page => page.Button("Notes and more").ClickAsync()),
+        new(Narrow, "desk-watch", "tab-shop", page => page.Page.Locator("#tab-shop").ClickAsync()),
         new(Visitor, "start"), new(Visitor, "desk-watch"), new(Visitor, "desk-ending"), new(Visitor, "drill"),
         new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
     ];
@@ -67,12 +71,6 @@ internal static class Screens
 
     private static Task OpenFoldsAsync(ScenePage page) => page.Page.EvaluateAsync(
         "() => document.querySelectorAll('#guide details:not([name])').forEach(fold => fold.open = true)");
-
-    private static async Task OpenInHalfALaptopAsync(ScenePage page, ILocator button)
-    {
-        await page.ResizeAsync(Windows.HalfALaptop);
-        await button.ClickAsync();
-    }
 
     private static async Task OpenTabAsync(ScenePage page, string tab)
     {

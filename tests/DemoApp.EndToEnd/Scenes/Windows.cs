@@ -22,6 +22,8 @@ internal sealed record Windows(Window[] Ci, Window[] Full)
             new(1536, 730), new(2560, 1300), .. ChooseSizes(count: 5, new Random(1)), UprightPhone, new(320, 568, MayScroll: true),
         ]);
 
+    public static Windows NarrowConsole { get; } = new([HalfALaptop], [.. Console.Full.Where(window => window.Width <= 720)]);
+
     public static Windows Stage { get; } = new([new(1280, 720)], [new(1920, 1080)]);
 
     public static Windows Phone { get; } = new([UprightPhone], [new(320, 568, MayScroll: true), new(844, 390, MayScroll: true)]);
