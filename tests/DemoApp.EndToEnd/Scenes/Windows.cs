@@ -11,6 +11,9 @@ internal sealed record Window(int Width, int Height, bool MayScroll = false)
 /// <param name="Full">The further sizes of the full tier.</param>
 internal sealed record Windows(Window[] Ci, Window[] Full)
 {
+    /// <summary>From a width of 56rem, layout.css gives the shop a column instead of a tab.</summary>
+    private const int ShopColumnWidth = 56 * 16;
+
     public static Window HalfALaptop { get; } = new(683, 640);
 
     public static Window UprightPhone { get; } = new(390, 664, MayScroll: true);
@@ -22,7 +25,7 @@ internal sealed record Windows(Window[] Ci, Window[] Full)
             new(1536, 730), new(2560, 1300), .. ChooseSizes(count: 5, new Random(1)), UprightPhone, new(320, 568, MayScroll: true),
         ]);
 
-    public static Windows NarrowConsole { get; } = new([HalfALaptop], [.. Console.Full.Where(window => window.Width <= 720)]);
+    public static Windows NarrowConsole { get; } = new([HalfALaptop], [.. Console.Full.Where(window => window.Width < ShopColumnWidth)]);
 
     public static Windows Stage { get; } = new([new(1280, 720)], [new(1920, 1080)]);
 
