@@ -68,6 +68,8 @@ internal sealed class RunningNodes(string path)
     {
         if (serving is { } first)
         {
+            // Somebody may have deleted the folder, and a pod stays unready until this write succeeds.
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             var beside = path + ".new";
             File.WriteAllLines(beside, [first, .. running.Where(pod => pod != first)]);
             File.Move(beside, path, overwrite: true);

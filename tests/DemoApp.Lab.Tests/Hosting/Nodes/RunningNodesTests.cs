@@ -47,6 +47,18 @@ public sealed class RunningNodesTests : IDisposable
         Assert.Empty(new RunningNodes(Path).Read());
     }
 
+    [Fact]
+    public void Record_WhoseFolderWasDeleted_IsWrittenAgain()
+    {
+        var nodes = new RunningNodes(Path);
+        nodes.Serves("a-1");
+        folder.Delete(recursive: true);
+
+        nodes.Started("a-0");
+
+        Assert.Equal(["a-1", "a-0"], File.ReadAllLines(Path));
+    }
+
     [Theory]
     [InlineData("a-0\na-\u00011\n")]
     [InlineData("\n")]
