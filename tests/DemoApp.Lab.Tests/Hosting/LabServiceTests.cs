@@ -60,12 +60,14 @@ public sealed class LabServiceTests : IDisposable
         await host.StartAsync(Ct);
         using var client = new Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(lab.Kubeconfig));
 
-        // Not even root can write a file where a folder is.
-        var obstacle = directory.CreateSubdirectory("clusters/demo-clustera/running.new");
-        await client.CoreV1.DeleteNamespacedPodAsync(Pod, "redis", cancellationToken: Ct);
+        // Not even root can write a file where a folder is. A starting node may use that name for a moment.
+        var obstacle = new DirectoryInfo(Path.Combine(directory.FullName, "clusters", "demo-clustera", "running.new"));
+        await Until.SeenAsync("the obstacle", () => Record.Exception(obstacle.Create), error => error is null);
+        var old = await client.CoreV1.DeleteNamespacedPodAsync(Pod, "redis", cancellationToken: Ct);
         await Until.SeenAsync(
-            "the event", () => client.CoreV1.ListNamespacedEventAsync("redis", cancellationToken: Ct),
-            events => events.Items.Any(seen => seen.Message.Contains("cannot write to its folder", StringComparison.Ordinal)));
+            "the new pod's event", () => client.CoreV1.ListNamespacedEventAsync("redis", cancellationToken: Ct),
+            events => events.Items.Any(seen => seen.InvolvedObject.Name == Pod && seen.InvolvedObject.Uid != old.Metadata.Uid
+                && seen.Message.Contains("cannot write to its folder", StringComparison.Ordinal)));
         obstacle.Delete();
 
         await Until.SeenAsync(
@@ -87,7 +89,8 @@ public sealed class LabServiceTests : IDisposable
         var node = host.Services.GetRequiredService<LabClusters>().Nodes[0].Host;
         var serving = node.Endpoint!;
 
-        Directory.Delete(Path.Combine(directory.FullName, "clusters", "demo-clustera"), recursive: true);
+        // A rename removes the folder atomically. A recursive delete fails if a starting node writes a file meanwhile.
+        Directory.Move(Path.Combine(directory.FullName, "clusters", "demo-clustera"), Path.Combine(directory.FullName, "deleted"));
         await client.CoreV1.DeleteNamespacedPodAsync(serving, "redis", cancellationToken: Ct);
 
         await Until.TrueAsync("testdb on another pod", () => node.Endpoint is { } pod && pod != serving && node.Report.Running);
