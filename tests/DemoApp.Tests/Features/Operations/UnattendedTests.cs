@@ -24,7 +24,7 @@ public sealed class UnattendedTests
     {
         await using var lab = await TestLab.StartAsync(Enum.Parse<TargetKind>(target));
         var first = lab.Replica;
-        var id = (await lab.WaitAsync(first.Engine.StartAsync(new StoryRequest(Pause: "PT20S"), TestLab.Presenter, null, Ct))).Id;
+        var id = await lab.StartStoryAsync(new StoryRequest(Pause: "PT20S"));
         await lab.AdvanceAsync(TimeSpan.FromSeconds(2));
 
         if (interruption == "sleep")

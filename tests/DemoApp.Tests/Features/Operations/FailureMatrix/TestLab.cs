@@ -4,6 +4,7 @@ using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Operations.Storage;
+using DemoApp.Features.Talk.Stories;
 using DemoApp.Lab.Controllers;
 using DemoApp.Lab.Hosting;
 using DemoApp.Platform.Targets;
@@ -127,6 +128,14 @@ internal sealed class TestLab : IAsyncDisposable
         var ended = Replica.Log.Find(id)!;
         Assert.True(ended.Status == OperationStatus.Succeeded, $"The {request.Kind} did not succeed. {ended.Result}");
         return ended;
+    }
+
+    /// <summary>Starts a story and returns its id. It waits for the first act to end, because that act resets whatever is broken.</summary>
+    public async Task<string> StartStoryAsync(StoryRequest request)
+    {
+        var id = (await WaitAsync(Replica.Engine.StartAsync(request, Presenter, null, Ct))).Id;
+        await UntilAsync("the first act's end", () => Replica.Log.Find(id)!.Story!.Next == Act.Break);
+        return id;
     }
 
     /// <summary>Moves the clock until the task has ended.</summary>

@@ -19,18 +19,18 @@ public sealed class StoppedStoryTests
         var (engine, log) = (lab.Replica.Engine, lab.Replica.Log);
         var updates = new ConcurrentQueue<OperationView>();
         log.Changed += updates.Enqueue;
-        var story = await lab.WaitAsync(engine.StartAsync(new StoryRequest(A, Pause: "next"), Presenter, null, ct));
+        var id = await lab.StartStoryAsync(new StoryRequest(A, Pause: "next"));
         await lab.RunAsync(new BreakRequest([A]));
 
-        await lab.WaitAsync(engine.CancelAsync(story.Id, Presenter.Name, ct));
+        await lab.WaitAsync(engine.CancelAsync(id, Presenter.Name, ct));
         await lab.UntilAsync("the offer of a reset", () => updates.Any(OffersReset));
 
         Assert.All(
             updates.Where(OffersReset), view => Assert.Contains($"The database in {A} is down.", view.Result, StringComparison.Ordinal));
 
         await lab.RunAsync(ResetKind.Request);
-        await lab.UntilAsync("a story without damage", () => log.Find(story.Id) is { Undo: null, Story.Left: [] });
+        await lab.UntilAsync("a story without damage", () => log.Find(id) is { Undo: null, Story.Left: [] });
 
-        bool OffersReset(OperationView view) => view.Id == story.Id && view.Undo is ResetKind;
+        bool OffersReset(OperationView view) => view.Id == id && view.Undo is ResetKind;
     }
 }

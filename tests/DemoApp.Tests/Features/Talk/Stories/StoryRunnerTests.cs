@@ -1,4 +1,3 @@
-using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Kinds;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Stories;
@@ -17,8 +16,7 @@ public sealed class StoryRunnerTests
     {
         await using var lab = await StartAsync();
         var owner = lab.Replica;
-        var id = (await lab.WaitAsync(owner.Engine.StartAsync(new StoryRequest(A, Pause: "next"), Presenter, null, Ct))).Id;
-        await lab.UntilAsync("the first act's end", () => owner.Log.Find(id)!.Story!.Next == Act.Break);
+        var id = await lab.StartStoryAsync(new StoryRequest(A, Pause: "next"));
         var (mailbox, other) = (owner.Get<StoryMailbox>(), await lab.AddReplicaAsync());
 
         Assert.Equal(OperationStatus.Paused, (await mailbox.SendAsync(id, StoryCommand.Pause, Ct)).Status);
