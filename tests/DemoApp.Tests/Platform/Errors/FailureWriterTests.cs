@@ -9,7 +9,7 @@ using Xunit;
 
 namespace DemoApp.Tests.Platform.Errors;
 
-public sealed class FailureAnswerTests
+public sealed class FailureWriterTests
 {
     public static TheoryData<int, string, Exception> Errors => new()
     {
@@ -53,15 +53,14 @@ public sealed class FailureAnswerTests
         var context = new DefaultHttpContext();
         context.Request.Path = path;
         context.Request.Headers.Accept = accept;
-        Assert.Equal(html, FailureAnswer.WantsHtml(context.Request));
+        Assert.Equal(html, FailureWriter.WantsHtml(context.Request));
     }
 
     private static Task ThrowAsync(HttpContext context, Exception error)
     {
         context.Request.Headers.Accept = "application/json";
-        var middleware = new FailuresMiddleware(
-            _ => throw error, new(TargetKind.Lab, []), new RoomNotice(), RoomStatus.Unknown, TimeProvider.System,
-            NullLogger<FailuresMiddleware>.Instance);
+        var writer = new FailureWriter(new(TargetKind.Lab, []), new RoomNotice(), RoomStatus.Unknown, TimeProvider.System);
+        var middleware = new FailuresMiddleware(_ => throw error, writer, NullLogger<FailuresMiddleware>.Instance);
         return middleware.InvokeAsync(context);
     }
 }
