@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using DemoApp.Platform.Edge;
 
 namespace DemoApp.Composition;
@@ -10,33 +9,28 @@ namespace DemoApp.Composition;
 /// </summary>
 internal sealed class DryRunMiddleware(RequestDelegate next)
 {
-    private const int MaxBodyBytes = 64 * 1024;
-
-    public Task InvokeAsync(HttpContext http) =>
-        HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method) ? next(http) : CheckAsync(http);
-
-    private async Task CheckAsync(HttpContext http)
+    public Task InvokeAsync(HttpContext http)
     {
         var request = http.Request;
+        if (request.IsGetOrHead())
+        {
+            return next(http);
+        }
 
-        // These bodies belong to other protocols. McpToolFilter checks the arguments of a tool call.
-        var hasOwnProtocol = request.Path.StartsWithSegments("/mcp") || request.Path.StartsWithSegments("/hubs");
-        var name = DryRun.Find(request) ?? (hasOwnProtocol ? null : await FindInBodyAsync(request, http.RequestAborted));
+        var name = DryRun.Find(request) ?? FindInBody(request);
         if (name is null)
         {
-            await next(http);
+            return next(http);
         }
-        else if (HasPlan(request))
+        if (HasPlan(request))
         {
             request.QueryString = new("?validateOnly=true");
-            await next(http);
+            return next(http);
         }
-        else
-        {
-            var detail = $"Nothing was done: '{name}' asks for a dry run, and this request has none. "
-                + "To get an operation's plan, use POST /api/v1/operations/plan or the tool plan_operation.";
-            await TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest, title: "No dry run").ExecuteAsync(http);
-        }
+
+        var detail = $"Nothing was done: '{name}' asks for a dry run, and this request has none. "
+            + "To get an operation's plan, use POST /api/v1/operations/plan or the tool plan_operation.";
+        return TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest, title: "No dry run").ExecuteAsync(http);
     }
 
     public static bool HasPlan(HttpRequest request) =>
@@ -45,41 +39,20 @@ internal sealed class DryRunMiddleware(RequestDelegate next)
             is ["OPERATIONS"] or ["OPERATIONS", "PLAN"] or ["OPERATIONS", _, "UNDO"] or ["OPERATIONS", _, "UNDO", "PLAN"] or ["LESSONS", _];
 
     /// <summary>Looks at the top-level fields, because several endpoints ignore unknown fields or their whole body.</summary>
-    private static async Task<string?> FindInBodyAsync(HttpRequest request, CancellationToken ct)
+    private static string? FindInBody(HttpRequest request)
     {
-        if (request.HasFormContentType)
-        {
-            // curl -d labels JSON as a form, so the whole document arrives as a field's name.
-            var form = await request.ReadFormAsync(ct);
-            var documents = form.Keys.Where(key => key.Contains('{', StringComparison.Ordinal));
-            return DryRun.Find(form) ?? documents.Select(key => FindInJson(Encoding.UTF8.GetBytes(key))).OfType<string>().FirstOrDefault();
-        }
-
-        // The endpoint refuses an oversized body itself, with its own status.
-        if (request.ContentLength is 0 or > MaxBodyBytes)
+        if (RequestBodyMiddleware.HasOwnProtocol(request))
         {
             return null;
         }
-        request.EnableBuffering(MaxBodyBytes);
-        var buffer = new byte[request.ContentLength ?? MaxBodyBytes];
-        var length = await request.Body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct);
-        request.Body.Position = 0;
-        return FindInJson(buffer.AsMemory(0, length));
-    }
+        if (!request.HasFormContentType)
+        {
+            return DryRun.Find(RequestBody.From(request.HttpContext));
+        }
 
-    private static string? FindInJson(ReadOnlyMemory<byte> body)
-    {
-        try
-        {
-            using var json = JsonDocument.Parse(body.Span.StartsWith("\uFEFF"u8) ? body[3..] : body);
-            return json.RootElement.ValueKind != JsonValueKind.Object ? null : json.RootElement.EnumerateObject()
-                .Where(field => DryRun.IsAskedBy(field.Name, field.Value))
-                .Select(field => field.Name).FirstOrDefault();
-        }
-        catch (Exception e) when (e is JsonException or InvalidOperationException)
-        {
-            // The endpoint reports a malformed body itself. InvalidOperationException means invalid UTF-8.
-            return null;
-        }
+        // curl -d labels JSON as a form, so the whole document arrives as a field's name.
+        var documents = request.Form.Keys.Where(key => key.Contains('{', StringComparison.Ordinal))
+            .Select(key => RequestBody.Parse(Encoding.UTF8.GetBytes(key)));
+        return DryRun.Find(request.Form) ?? documents.Select(DryRun.Find).OfType<string>().FirstOrDefault();
     }
 }

@@ -23,11 +23,11 @@ internal static class RequestPipeline
         // The shop's endpoints short-circuit in routing, so whatever must apply to them comes before it.
         app.UseRateLimiter();
         app.UseMiddleware<LoadSheddingMiddleware>();
-        app.IgnoreContentTypeOfEmptyBodies();
-        app.UseBodyValidation();
+        app.UseMiddleware<RequestBodyMiddleware>();
         app.UseMiddleware<DryRunMiddleware>();
         app.UseHeadRequests();
         app.UseRouting();
+        // OpenID Connect reads a form here, which RequestBodyMiddleware has validated.
         app.UseAuthentication();
         app.UseAuthorization();
         app.UseMiddleware<QueryValidationMiddleware>();

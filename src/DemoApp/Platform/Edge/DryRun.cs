@@ -27,6 +27,9 @@ internal static class DryRun
     public static string? Find(IEnumerable<KeyValuePair<string, StringValues>> fields) =>
         fields.FirstOrDefault(field => field.Value.Any(value => IsAskedBy(field.Key, value))).Key;
 
+    public static string? Find(RequestBody body) =>
+        body.Fields.FirstOrDefault(field => field.Value is not null && IsAskedBy(field.Name, field.Value))?.Name;
+
     /// <summary>Returns whether a page view must write nothing: it is a HEAD request, or asks for a dry run.</summary>
     public static bool IsReadOnly(this HttpContext http) => http.IsHeadRequest() || Find(http.Request) is not null;
 

@@ -10,7 +10,7 @@ internal static class EdgeServices
     {
         builder.Services.AddTrustedProxies(builder.Configuration);
         builder.Services.AddClientRateLimiter(builder.Configuration);
-        builder.Services.Configure<FormOptions>(RequestBodies.ApplyFormLimits);
+        builder.Services.Configure<FormOptions>(RequestBodyMiddleware.ApplyFormLimits);
         builder.WebHost.ConfigureKestrel(options => ServerLimits.Apply(options, builder.Configuration.HasTrustedProxies()));
         builder.WebHost.ConfigureKestrel(
             options => options.ConfigureEndpointDefaults(endpoint => endpoint.Use(LoadSheddingMiddleware.MarkExcessConnections)));

@@ -15,6 +15,8 @@ internal static class HeadRequests
     /// <summary>Lets a streaming endpoint end after its headers. Otherwise a HEAD request to it would never complete.</summary>
     public static bool IsHeadRequest(this HttpContext http) => http.Items.ContainsKey(ItemKey);
 
+    public static bool IsGetOrHead(this HttpRequest request) => HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
+
     private static async Task RunAsGetAsync(HttpContext http, RequestDelegate next)
     {
         http.Items[ItemKey] = true;

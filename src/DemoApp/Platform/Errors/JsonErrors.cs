@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Microsoft.AspNetCore.Http.Metadata;
+using DemoApp.Platform.Edge;
 
 namespace DemoApp.Platform.Errors;
 
@@ -39,45 +39,26 @@ internal static class JsonErrors
     public static string DescribeBody(Type body) =>
         $"The body must be a JSON object. Its fields are: {string.Join(", ", GetFields(body).Select(field => field.Name))}.";
 
-    /// <summary>Reads a buffered body again, because a misspelt field is the likely cause of a refusal.</summary>
-    /// <returns>A sentence that names the first field that the endpoint does not have, or null.</returns>
-    public static async Task<string?> DescribeUnknownFieldAsync(HttpContext http)
+    /// <summary>A misspelt field is the likely cause of a refusal.</summary>
+    /// <returns>A sentence that names the first field that the endpoint's type does not have, or null.</returns>
+    public static string? DescribeUnknownField(RequestBody body, Type bodyType)
     {
-        var body = http.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
-        // A type with a converter of its own has no fields here, and reports unknown ones itself.
-        var known = body is null ? [] : GetFields(body).Select(field => field.Name).ToArray();
-        if (known.Length == 0 || !http.Request.Body.CanSeek)
+        var known = GetFields(bodyType).Select(field => field.Name).ToArray();
+        if (known.Length == 0)
         {
+            // A type with a converter of its own has no fields here, and reports unknown ones itself.
             return null;
         }
 
-        try
-        {
-            http.Request.Body.Position = 0;
-            using var json = await JsonDocument.ParseAsync(http.Request.Body, default, http.RequestAborted);
-            var unknown = json.RootElement.EnumerateObject().Select(field => field.Name).Except(known, StringComparer.OrdinalIgnoreCase);
-            return unknown.FirstOrDefault() is { } name ? $"There is no field '{name}'." : null;
-        }
-        catch (Exception e) when (e is JsonException or InvalidOperationException or IOException)
-        {
-            // The body is no JSON object, which the refusal says already.
-            return null;
-        }
+        var unknown = body.Fields.Select(field => field.Name).Except(known, StringComparer.OrdinalIgnoreCase);
+        return unknown.FirstOrDefault() is { } name ? $"There is no field '{name}'." : null;
     }
 
-    /// <summary>Reads a buffered body again, because the caller typed valid JSON and cannot see what the shell has made of it.</summary>
+    /// <summary>The caller may have typed valid JSON, and cannot see what the shell has made of it.</summary>
     /// <returns>Advice if the body has fields but no quotes, or null.</returns>
-    public static async Task<string?> DescribeLostQuotesAsync(HttpRequest request)
+    public static string? DescribeLostQuotes(RequestBody body)
     {
-        if (!request.HasJsonContentType() || !request.Body.CanSeek)
-        {
-            return null;
-        }
-
-        request.Body.Position = 0;
-        using var reader = new StreamReader(request.Body, leaveOpen: true);
-        var body = await reader.ReadToEndAsync(request.HttpContext.RequestAborted);
-        if (!body.Contains(':', StringComparison.Ordinal) || body.Contains('"', StringComparison.Ordinal))
+        if (!body.Text.Contains(':', StringComparison.Ordinal) || body.Text.Contains('"', StringComparison.Ordinal))
         {
             return null;
         }

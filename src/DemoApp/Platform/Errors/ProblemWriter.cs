@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using DemoApp.Platform.Edge;
+using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Platform.Errors;
 
@@ -18,15 +21,7 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
     {
         var (http, problem) = (context.HttpContext, context.ProblemDetails);
         var traceId = GetTraceId(http);
-        if (problem.Status is 400 or 409 or 422 && await JsonErrors.DescribeUnknownFieldAsync(http) is { } unknown)
-        {
-            problem.Detail = $"{unknown} {problem.Detail}";
-        }
-        if (problem.Status == 400 && await JsonErrors.DescribeLostQuotesAsync(http.Request) is { } advice)
-        {
-            problem.Detail = $"{problem.Detail} {advice}";
-        }
-
+        AddAdviceAboutBody(http, problem);
         problem.Type ??= "about:blank";
         problem.Instance ??= http.Request.Path.Value;
         problem.Extensions.TryAdd("kind", nameof(FailureKind.Rejected));
@@ -34,5 +29,20 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
         http.Response.Headers[TraceHeader] = traceId;
         http.Response.Headers.CacheControl = "no-store";
         await http.Response.WriteAsJsonAsync(problem, options: null, "application/problem+json");
+    }
+
+    private static void AddAdviceAboutBody(HttpContext http, ProblemDetails problem)
+    {
+        var body = RequestBody.From(http);
+        var bodyType = http.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
+        var mayBeMisspelt = problem.Status is 400 or 409 or 422;
+        if (mayBeMisspelt && bodyType is not null && JsonErrors.DescribeUnknownField(body, bodyType) is { } unknown)
+        {
+            problem.Detail = $"{unknown} {problem.Detail}";
+        }
+        if (problem.Status == 400 && http.Request.HasJsonContentType() && JsonErrors.DescribeLostQuotes(body) is { } advice)
+        {
+            problem.Detail = $"{problem.Detail} {advice}";
+        }
     }
 }

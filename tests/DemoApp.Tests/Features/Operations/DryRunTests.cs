@@ -1,5 +1,6 @@
 using System.Text;
 using DemoApp.Composition;
+using DemoApp.Platform.Edge;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -62,11 +63,12 @@ public sealed class DryRunTests
         var http = new DefaultHttpContext { RequestServices = services, Request = { Method = method, Path = path } };
         prepare(http.Request);
         string? reached = null;
-        await new DryRunMiddleware(passed =>
+        var dryRun = new DryRunMiddleware(passed =>
         {
             reached = $"{passed.Request.QueryString}";
             return Task.CompletedTask;
-        }).InvokeAsync(http);
+        });
+        await new RequestBodyMiddleware(dryRun.InvokeAsync).InvokeAsync(http);
         return reached ?? $"{http.Response.StatusCode}";
     }
 }
