@@ -161,7 +161,9 @@ internal sealed record ClusterSnapshot(
 /// <param name="State">status.state, verbatim; null before the operator wrote one.</param>
 /// <param name="SpecStatus">Whether the operator accepts the spec: Valid or Invalid.</param>
 /// <param name="ClusterRecovery">The flag that a break sets. It is absent while the cause is hidden.</param>
-internal sealed record RecSnapshot(string Name, string? State, string? SpecStatus, bool ClusterRecovery)
+internal sealed record RecSnapshot(
+    string Name, string? State, string? SpecStatus,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? ClusterRecovery)
 {
     /// <summary>The state of a cluster whose operator replaces its pods one by one.</summary>
     public const string RollingUpdate = "RunningRollingUpdate";
@@ -171,7 +173,7 @@ internal sealed record RecSnapshot(string Name, string? State, string? SpecStatu
 
     /// <summary>Whether a recovery was requested or is under way.</summary>
     [JsonIgnore]
-    public bool IsRecovering => ClusterRecovery || State is "RecoveryReset" or "RecoveringFirstPod";
+    public bool IsRecovering => ClusterRecovery == true || State is "RecoveryReset" or "RecoveringFirstPod";
 
     /// <summary>
     /// Whether the operator is at work. A new cluster passes through Initializing too, so that state alone is no recovery.

@@ -15,10 +15,12 @@ internal sealed record ClusterChange(ClusterView Before, ClusterView After)
         _ => null,
     };
 
-    /// <summary>Returns whether a client that gets this JSON would see a difference, apart from what changes every second.</summary>
-    public bool IsVisibleIn(JsonSerializerOptions json) => !Serialize(Before, json).SequenceEqual(Serialize(After, json));
+    /// <summary>Returns whether a client would see a difference, apart from what changes every second.</summary>
+    public bool IsVisible() => !Serialize(Before).SequenceEqual(Serialize(After));
 
-    private static byte[] Serialize(ClusterView view, JsonSerializerOptions json)
+    public ClusterChange WithoutCause() => new(Before.WithoutCause(), After.WithoutCause());
+
+    private static byte[] Serialize(ClusterView view)
     {
         var withoutAges = view with
         {
@@ -28,7 +30,7 @@ internal sealed record ClusterChange(ClusterView Before, ClusterView After)
             RecTable = WithoutAge(view.RecTable),
             Pods = [.. view.Pods.Select(pod => pod with { Age = "" })],
         };
-        return JsonSerializer.SerializeToUtf8Bytes(withoutAges, json);
+        return JsonSerializer.SerializeToUtf8Bytes(withoutAges, LiveMessage.Options);
     }
 
     private static TableSnapshot WithoutAge(TableSnapshot table)

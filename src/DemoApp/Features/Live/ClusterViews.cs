@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Security.Claims;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Kinds.Faults;
@@ -42,7 +43,9 @@ internal sealed class ClusterViews(
             || (diagnosis.Phase, diagnosis.Incident?.BeganAt) != (view.Diagnosis.Phase, view.Diagnosis.Incident?.BeganAt);
     }
 
-    public ClusterView? Find(string name) => Current.FirstOrDefault(c => c.Name == name);
+    /// <summary>Returns the clusters as this caller may see them.</summary>
+    public ImmutableArray<ClusterView> For(ClaimsPrincipal? caller) =>
+        story.IsFrom(caller) ? [.. Current.Select(cluster => cluster.WithoutCause())] : Current;
 
     private static ClusterState StateOf(ClusterDiagnosis cluster) => cluster.Facts.Database switch
     {

@@ -23,8 +23,8 @@ internal sealed class LiveDocumentFilter : IDocumentFilter
         // Swagger UI shows a response only once it has ended, so "Try it out" needs a limit.
         stream.Parameters!.OfType<OpenApiParameter>().Single(parameter => parameter.Name == "limit").Example = 3;
 
-        // HiddenStory omits this field for callers from whom the cause is hidden.
-        swaggerDoc.Components!.Schemas![nameof(RecSnapshot)].Required!.Remove("clusterRecovery");
+        // The serializer omits this field if it is null, so a client never gets a null.
+        ((OpenApiSchema)swaggerDoc.Components!.Schemas![nameof(RecSnapshot)].Properties!["clusterRecovery"]).Type = JsonSchemaType.Boolean;
     }
 
     private static OpenApiSchema DescribeMessages(DocumentFilterContext context)

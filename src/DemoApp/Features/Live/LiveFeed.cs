@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
 using System.Threading.Channels;
 
 namespace DemoApp.Features.Live;
@@ -10,7 +9,7 @@ namespace DemoApp.Features.Live;
 /// slow one delays nobody. A subscriber whose channel is full is disconnected, and can resume with the id of its last message.
 /// </summary>
 /// <param name="createSnapshot">Returns the whole state for an epoch and a sequence number.</param>
-internal sealed class LiveFeed(Func<string, long, object> createSnapshot, JsonSerializerOptions json)
+internal sealed class LiveFeed(Func<string, long, object> createSnapshot)
 {
     private const int HistoryLength = 1024;
 
@@ -35,7 +34,7 @@ internal sealed class LiveFeed(Func<string, long, object> createSnapshot, JsonSe
     {
         lock (gate)
         {
-            return cachedSnapshot ??= new(Epoch, Sequence, createSnapshot(Epoch, Sequence), json);
+            return cachedSnapshot ??= new(Epoch, Sequence, createSnapshot(Epoch, Sequence));
         }
     }
 
@@ -45,7 +44,7 @@ internal sealed class LiveFeed(Func<string, long, object> createSnapshot, JsonSe
         lock (gate)
         {
             Sequence++;
-            var message = new LiveMessage(Epoch, Sequence, createChange(Sequence), json);
+            var message = new LiveMessage(Epoch, Sequence, createChange(Sequence));
             history.Enqueue(message);
             if (history.Count > HistoryLength)
             {
@@ -61,7 +60,7 @@ internal sealed class LiveFeed(Func<string, long, object> createSnapshot, JsonSe
     {
         lock (gate)
         {
-            BroadcastLocked(new(Epoch, Sequence, createHeartbeat(Sequence), json));
+            BroadcastLocked(new(Epoch, Sequence, createHeartbeat(Sequence)));
         }
     }
 

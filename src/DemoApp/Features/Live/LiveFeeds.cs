@@ -15,8 +15,8 @@ internal sealed class LiveFeeds
     public LiveFeeds(HiddenStory story, ClusterViews views, OperationLog operations, TimeProvider time, Target target, WebAssets assets)
     {
         this.story = story;
-        Full = new(Snapshot, LiveMessage.Options);
-        WithoutCause = new((epoch, sequence) => HideCause(Snapshot(epoch, sequence)), HiddenStory.JsonWithoutCause);
+        Full = new(Snapshot);
+        WithoutCause = new((epoch, sequence) => Snapshot(epoch, sequence).WithoutCause());
 
         SnapshotMessage Snapshot(string epoch, long sequence)
         {
@@ -29,9 +29,6 @@ internal sealed class LiveFeeds
                 AssetVersion = assets.Version,
             };
         }
-
-        static SnapshotMessage HideCause(SnapshotMessage snapshot) =>
-            snapshot with { Operations = [], Outage = HiddenStory.OutageWithoutCause(snapshot.Clusters), CauseHidden = true };
     }
 
     public LiveFeed Full { get; }

@@ -6,7 +6,7 @@ namespace DemoApp.Features.Live;
 
 /// <summary>One message of the feed. It is serialized when it is first read, and all subscribers get the same bytes.</summary>
 /// <param name="content">It must be immutable.</param>
-internal sealed class LiveMessage(string epoch, long sequence, object content, JsonSerializerOptions options)
+internal sealed class LiveMessage(string epoch, long sequence, object content)
 {
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -15,7 +15,7 @@ internal sealed class LiveMessage(string epoch, long sequence, object content, J
         TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
     };
 
-    private readonly Lazy<byte[]> json = new(() => JsonSerializer.SerializeToUtf8Bytes(content, options));
+    private readonly Lazy<byte[]> json = new(() => JsonSerializer.SerializeToUtf8Bytes(content, Options));
 
     /// <summary>The id with which a client resumes after this message.</summary>
     public string Id { get; } = $"{epoch}-{sequence}";

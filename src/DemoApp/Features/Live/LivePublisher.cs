@@ -76,16 +76,21 @@ internal sealed class LivePublisher(
     {
         foreach (var change in changed.Changes)
         {
-            feeds.Full.Publish(Message);
-
-            // A message in which nothing has changed would give away where the hidden cause is.
-            if (wasHidden && change.IsVisibleIn(HiddenStory.JsonWithoutCause))
+            feeds.Full.Publish(sequence => new ClusterMessage("cluster", sequence, changed.At, change.After, changed.Outage));
+            if (wasHidden)
             {
-                feeds.WithoutCause.Publish(
-                    sequence => Message(sequence) with { Outage = HiddenStory.OutageWithoutCause(changed.Clusters) });
+                PublishWithoutCause(change.WithoutCause(), changed);
             }
+        }
+    }
 
-            ClusterMessage Message(long sequence) => new("cluster", sequence, changed.At, change.After, changed.Outage);
+    private void PublishWithoutCause(ClusterChange change, ClustersChanged changed)
+    {
+        // A message in which nothing has changed would give away where the hidden cause is.
+        if (change.IsVisible())
+        {
+            var outage = SnapshotMessage.OutageWithoutCause(changed.Clusters);
+            feeds.WithoutCause.Publish(sequence => new ClusterMessage("cluster", sequence, changed.At, change.After, outage));
         }
     }
 }

@@ -62,6 +62,21 @@ internal sealed record ClusterView(
 
     /// <summary>The faults that can be started here; empty without Chaos Mesh or the right to use it.</summary>
     public ImmutableArray<FaultKindView> FaultKinds { get; init; } = [];
+
+    /// <summary>Omits the faults, clusterRecovery and what follows from them. The rec's state still shows a recovery.</summary>
+    public ClusterView WithoutCause()
+    {
+        var symptoms = Diagnosis.WithoutCause();
+        return this with
+        {
+            Rec = Rec is null ? null : Rec with { ClusterRecovery = null },
+            Diagnosis = symptoms,
+            Lesson = Projections.LessonOf(symptoms),
+            NeedsRepair = false,
+            Next = NextStep.None,
+            Faults = [],
+        };
+    }
 }
 
 /// <param name="Name">The pod's name.</param>
@@ -125,6 +140,16 @@ internal sealed record SnapshotMessage(
 
     /// <summary>The version of the scripts and style sheets. A page that was loaded with another one reloads itself.</summary>
     public string AssetVersion { get; init; } = "";
+
+    public SnapshotMessage WithoutCause()
+    {
+        ImmutableArray<ClusterView> clusters = [.. Clusters.Select(cluster => cluster.WithoutCause())];
+        return this with { Clusters = clusters, Operations = [], Outage = OutageWithoutCause(Clusters), CauseHidden = true };
+    }
+
+    /// <summary>Returns the outage as the clusters' symptoms show it, without any operation.</summary>
+    public static OutageStatus OutageWithoutCause(IEnumerable<ClusterView> clusters) =>
+        OutageStatus.From(OutageState.Find([.. clusters.Select(cluster => cluster.Diagnosis.WithoutCause())], [], default));
 }
 
 /// <param name="Kind">It is always cluster.</param>

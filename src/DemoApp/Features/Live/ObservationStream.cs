@@ -129,7 +129,7 @@ internal sealed class ObservationStream(
     private void PublishClustersLocked((ImmutableArray<ClusterView> Clusters, OutageStatus Outage) next)
     {
         var changes = current.Clusters.Zip(next.Clusters, (before, after) => new ClusterChange(before, after))
-            .Where(change => change.IsVisibleIn(LiveMessage.Options)).ToImmutableArray();
+            .Where(change => change.IsVisible()).ToImmutableArray();
         // Only the messages about a cluster or an operation carry the outage.
         if (changes.IsEmpty && next.Clusters is [var first, ..] && Serialize(current.Outage) != Serialize(next.Outage))
         {

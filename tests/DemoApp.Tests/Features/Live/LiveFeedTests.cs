@@ -6,7 +6,7 @@ namespace DemoApp.Tests.Features.Live;
 
 public sealed class LiveFeedTests
 {
-    private readonly LiveFeed feed = new((epoch, sequence) => new { kind = "snapshot", sequence }, LiveMessage.Options);
+    private readonly LiveFeed feed = new((epoch, sequence) => new { kind = "snapshot", sequence });
 
     [Fact]
     public async Task Subscriber_New_GetsTheSnapshotAndThenEveryChange()
@@ -86,7 +86,7 @@ public sealed class LiveFeedTests
     public void Snapshot_AskedForByMany_IsWrittenOnceUntilTheNextChangeOrBeat()
     {
         var written = 0;
-        var counted = new LiveFeed((epoch, sequence) => new { kind = "snapshot", sequence, written = ++written }, LiveMessage.Options);
+        var counted = new LiveFeed((epoch, sequence) => new { kind = "snapshot", sequence, written = ++written });
 
         Assert.Same(counted.Snapshot(), counted.Snapshot());
         counted.Publish(sequence => new { kind = "cluster", sequence });

@@ -24,7 +24,7 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
         var before = program.Services.GetRequiredService<ClusterViews>().Current[0] with { RecTable = new(["STATE", "AGE"], [["Running", "5s"]]) };
         var after = before with { RecTable = before.RecTable with { Rows = [[state, "7s"]] } };
 
-        Assert.Equal(hasChanged, new ClusterChange(before, after).IsVisibleIn(LiveMessage.Options));
+        Assert.Equal(hasChanged, new ClusterChange(before, after).IsVisible());
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
         Assert.False(IsVisible(endpoint with { LatencyMs = 2 }));
         Assert.True(IsVisible(endpoint with { Status = TestdbStatus.Silent }));
 
-        bool IsVisible(EndpointView next) => new ClusterChange(before, before with { Federated = [next] }).IsVisibleIn(LiveMessage.Options);
+        bool IsVisible(EndpointView next) => new ClusterChange(before, before with { Federated = [next] }).IsVisible();
     }
 
     [Fact]
@@ -62,6 +62,6 @@ public sealed class ObservationStreamTests(RunningApplication program) : IClassF
         var changes = await Until.SeenAsync(
             "the incident", () => Task.FromResult(observations.OfType<ClustersChanged>().SelectMany(item => item.Changes).ToArray()),
             seen => seen.Any(change => change.After.Health == Health.Broken || !change.After.Faults.IsEmpty));
-        Assert.All(changes, change => Assert.True(change.IsVisibleIn(LiveMessage.Options)));
+        Assert.All(changes, change => Assert.True(change.IsVisible()));
     }
 }

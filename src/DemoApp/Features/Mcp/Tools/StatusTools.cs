@@ -19,8 +19,7 @@ internal sealed class StatusTools(
     [Description(
         "Returns each cluster's current state: whether its database testdb responds, whether its shop works and via which service, "
         + "its Redis Enterprise cluster, its pods, and any network faults.")]
-    public ImmutableArray<ClusterResponse> Clusters(ClaimsPrincipal? user = null) =>
-        [.. clusters.Current.Select(view => ClusterResponse.From(story.IsFrom(user) ? view with { Faults = [] } : view))];
+    public ImmutableArray<ClusterResponse> Clusters(ClaimsPrincipal? user = null) => [.. clusters.For(user).Select(ClusterResponse.From)];
 
     [McpServerTool(Name = "get_timeline", Title = "Timeline", ReadOnly = true, OpenWorld = false)]
     [Description(

@@ -28,7 +28,7 @@ internal sealed record RecordedFacts(
     bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken, int? Endpoints = null)
 {
     public static RecordedFacts From(ClusterFacts facts) => new(
-        facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery) : null, facts.Quorum.Desired,
+        facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) : null, facts.Quorum.Desired,
         [.. facts.Quorum.Pods.Select(pod => new RecordedPod(pod.Name, pod.Ready, pod.Status, pod.Revision))],
         facts.Database, facts.Route, facts.Shop, facts.HasKubernetes, facts.IsCurrent, facts.IsListed, facts.ArePodsVisible,
         facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints);
