@@ -302,4 +302,16 @@ public abstract class StoredDataTests(
 
         public sealed class Data() : StoredData("release-ea5db309");
     }
+
+    public sealed class Release98f18e44(Release98f18e44.Data stored)
+        : StoredDataTests(stored, "98f18e44", "20270104-163007-demo-clustera", "Breaking demo-clustera"),
+            IClassFixture<Release98f18e44.Data>
+    {
+        [Fact]
+        public Task Cart_HasItsItemsOrderAndWrites_AndIgnoresAResend() => AssertCartAsync(
+            "cart=54b513c770cd69255c1c1e84d96ea016; writes=54b513c7.2.demo-clustera:25.demo-clustera!1-1799080183611.demo-clusterb:1",
+            order: "08560A76");
+
+        public sealed class Data() : StoredData("release-98f18e44");
+    }
 }
