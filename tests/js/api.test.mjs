@@ -2,7 +2,7 @@ import test from "node:test";
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 
-const { planOperation } = await import("../../wwwroot/js/shared/api.js");
+const { onUnauthorized, planOperation } = await import("../../wwwroot/js/shared/api.js");
 
 /** Asks a real server that answers so; onHead(response of the server) runs when the first line of the answer has come. */
 async function plan(answer, onHead = () => {}, signal) {
@@ -41,4 +41,11 @@ test("an answer that is cut, or is not the application's, is no plan", async () 
   const foreign = await plan((response) => response.end("<html>sign in</html>"));
   assert.deepEqual([cut.ok, foreign.ok], [false, false]);
   assert.match(foreign.sentence, /returned status 200/);
+});
+
+test("only a 401 tells the page that the session has ended, and does so before the caller gets the response", async () => {
+  const seen = [];
+  onUnauthorized(() => seen.push("ended"));
+  for (const status of [200, 403, 401, 409, 503]) seen.push((await plan((response) => response.writeHead(status).end("{}"))).status);
+  assert.deepEqual(seen, [200, 403, "ended", 401, 409, 503]);
 });

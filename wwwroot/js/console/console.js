@@ -1,7 +1,7 @@
 // @ts-check
 // The entry point of /admin. It subscribes to the feed and passes it on to the parts of the page.
 import { subscribe } from "../shared/live.js";
-import { whoAmI } from "../shared/api.js";
+import { onUnauthorized, whoAmI } from "../shared/api.js";
 import { waitSentence } from "../shared/ending.js";
 import { followCaption } from "../shared/room-caption.js";
 import { createConnection } from "./common/connection.js";
@@ -23,10 +23,9 @@ import { createViews } from "./views/views.js";
 const RETRY_MS = 2000;
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const onSignedOut = () => void setSignedIn(false);
 
 const header = createHeader(byId("head")), connection = createConnection();
-const stop = createStop({ onSignedOut }), notices = createNotices(byId("notices")), operations = createOperations({ onSignedOut });
+const stop = createStop(), notices = createNotices(byId("notices")), operations = createOperations();
 const views = createViews(byId("tabs"));
 const shop = createShopPanel({ panel: byId("shop"), toggle: byId("shop-toggle"), panes: byId("panes") }, views);
 const guide = createGuide(
@@ -113,7 +112,7 @@ async function setSignedIn(value) {
       guide: byId("guide"), talk: byId("talk"), panels: byId("guide-panels"), entry: guide.controls, foot: byId("guide-foot"),
       room: byId("room"), setup: byId("view-setup"),
     };
-    if (signedIn) presenter ??= createPresenter(hosts, { onSignedOut, onChoice: guide.choose });
+    if (signedIn) presenter ??= createPresenter(hosts, { onChoice: guide.choose });
   }
   if (!signedIn) {
     presenter?.remove();
@@ -127,5 +126,6 @@ async function setSignedIn(value) {
 }
 
 document.addEventListener("visibilitychange", () => { if (document.visibilityState === "visible") void checkSession(); });
+onUnauthorized(() => { if (signedIn) void setSignedIn(false); });
 addEventListener("resize", tick);
 void setSignedIn(!byId("sign-out").hidden);

@@ -12,11 +12,11 @@ import { createSetupCheck } from "./views/setup-check.js";
  * @param {import("./guide/controls.js").Handlers} handlers
  */
 export function createPresenter(hosts, handlers) {
-  const rate = createRefreshRate(handlers), signInHint = Array.from(hosts.setup.children);
+  const rate = createRefreshRate(), signInHint = Array.from(hosts.setup.children);
   // A plain Redis has no operations, and the server renders its guide.
   const controls = document.body.dataset.plain ? null : createGuideControls(hosts, handlers);
   hosts.room.replaceChildren(createAudienceLine(), rate.element);
-  hosts.setup.replaceChildren(createSetupCheck(handlers));
+  hosts.setup.replaceChildren(createSetupCheck());
   return {
     controls,
     /** @param {Feed} feed @param {import("./guide/model.js").Room} room @param {import("./guide/model.js").GuideModel} model */

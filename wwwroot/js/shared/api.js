@@ -4,6 +4,16 @@ import { rooted } from "./root.js";
 /** @import { Call, Drill, Finding, FindingReceipt, GetJson, Lessons, Me, Operation } from "../../../tests/checks/types/api.js" */
 /** @import { OperationRequest, Plan, Refresh, Report, Round, SetupReport, StopAnswer } from "../../../tests/checks/types/api.js" */
 
+let notifyUnauthorized = () => {};
+
+/**
+ * Sets the page's one handler for an ended session. It runs on every 401, before the caller gets that response.
+ * @param {() => void} handler
+ */
+export function onUnauthorized(handler) {
+  notifyUnauthorized = handler;
+}
+
 /** Returns the body, or null if the request failed. The page's header already reports a lost connection. @type {GetJson} */
 export async function getJson(path, signal) {
   const answer = await call(path, { signal });
@@ -133,6 +143,7 @@ async function call(url, options) {
   } catch {
     return { ok: false, status: 0, sentence: "DemoApp did not respond." };
   }
+  if (response.status === 401) notifyUnauthorized();
   const body = read(text);
   if (response.ok && (body !== null || text === "")) return { ok: true, status: response.status, body };
   return { ok: false, status: response.status, body, sentence: sentenceOf(response.status, body) };

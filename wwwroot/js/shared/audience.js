@@ -1,6 +1,7 @@
 // The room in one line: how many there are, and what their last refresh got.
 import { getJson } from "./api.js";
 import { el, setText } from "./dom.js";
+import { pollWhileVisible } from "./visible-poll.js";
 
 const EVERY_MS = 1000, TIMEOUT_MS = 4000, PROMPT_MS = 15_000;
 
@@ -55,11 +56,9 @@ export function askAudience(tiles = 0) {
   return getJson(`/api/v1/audience?tiles=${tiles}`, AbortSignal.timeout(TIMEOUT_MS));  // a dead network says nothing
 }
 
-/** Asks only while it is looked at. */
 export function createAudienceLine() {
   const element = el("p.audience-line");
-  setInterval(async () => {
-    if (!element.isConnected || document.visibilityState !== "visible") return;
+  pollWhileVisible(element, async () => {
     const audience = await askAudience();
     element.classList.toggle("stale", audience === null);
     if (audience) setText(element, audienceWords(audience));

@@ -3,6 +3,7 @@ import { el, keyed, setText } from "../shared/dom.js";
 import { duration } from "../shared/format.js";
 import { askApplications, figure } from "../shared/application-words.js";
 import { STALE_AFTER_MS } from "../shared/feed-state.js";
+import { pollWhileVisible } from "../shared/visible-poll.js";
 import { OWN } from "../shared/words.js";
 
 const EVERY_MS = 2000;
@@ -66,8 +67,8 @@ export function createStageApplications(element, clusters) {
     setText(title, total > most ? `${most} of ${total} apps` : "Applications");
     // The strip runs below all clusters: without a name, "no database" would seem to be about the one above it.
     setText(site, new Set(shown.map((one) => one.site)).size === 1 ? shown[0].site : "");
-    setTimeout(ask, EVERY_MS);
   }
 
-  void ask();
+  // The strip itself is hidden until a poll finds an application.
+  pollWhileVisible(document.body, ask, EVERY_MS);
 }

@@ -8,6 +8,7 @@ import { duration } from "../shared/format.js";
 import { liveHistory } from "../shared/live-history.js";
 import { subscribe } from "../shared/live.js";
 import { withRepairHeld } from "../shared/room-caption.js";
+import { pollWhileVisible } from "../shared/visible-poll.js";
 import { linkWords, pageState } from "../shared/words.js";
 import { createStageActs } from "./stage-acts.js";
 import { createStageApplications } from "./stage-applications.js";
@@ -79,8 +80,7 @@ async function pollAudience() {
     wall.show(audience, isOld ? `${audienceWords(audience)} (${duration(age)} ago)` : audienceWords(audience), isOld);
     part("prompt").hidden = isOld || !asksForRefresh(audience, live.feed.clusters.map(pageState).join(), performance.now());
   }
-  setTimeout(pollAudience, AUDIENCE_POLL_MS);
 }
 
 createStageApplications(part("applications"), () => live.feed.clusters);
-void pollAudience();
+pollWhileVisible(document.body, pollAudience, AUDIENCE_POLL_MS);

@@ -11,7 +11,7 @@ export function stopSentence(stop, presenter) {
 }
 
 /** { button, element }: the button belongs in the head, always in sight; element tells of a stop that holds. */
-export function createStop({ onSignedOut }) {
+export function createStop() {
   const press = el("button.button-quiet.stop-button", { type: "button", onclick: pressStop }, "Emergency stop");
   const lift = el("button.button-quiet", { type: "button", onclick: () => ask(liftStop) }, "Lift the stop");
   const reason = el("input", { type: "text", id: "stop-reason", maxlength: "200", autocomplete: "off", required: true });
@@ -37,7 +37,6 @@ export function createStop({ onSignedOut }) {
     press.disabled = lift.disabled = tell.disabled = true;
     const answer = await what();
     press.disabled = lift.disabled = tell.disabled = false;
-    if (answer.status === 401) onSignedOut();
     setNotice(error, answer.ok ? "" : answer.sentence);
     refresh();
     return answer.ok;

@@ -11,16 +11,16 @@ import { isAbout, isInClusters, latestOf } from "./results.js";
 
 /** @import { Feed, Operation } from "../../../../tests/checks/types/api.js" */
 
-/** @param {string} act @param {{ onSignedOut: () => void }} options */
-export function createActPanel(act, { onSignedOut }) {
+/** @param {string} act */
+export function createActPanel(act) {
   const choices = FORMS[act](onChoice);
   const planner = createPlanner(act, {
-    request: choices.request, render, onSignedOut, onPlan: (plan) => showCopyLines(lines, plan.kubectl ?? [], "the kubectl equivalent"),
+    request: choices.request, render, onPlan: (plan) => showCopyLines(lines, plan.kubectl ?? [], "the kubectl equivalent"),
   });
   const { reasons, effects } = planner;
   const label = el("span");
   const button = el("button.button", { type: "submit", disabled: true }, label);
-  const result = createResultLine({ onSignedOut });
+  const result = createResultLine();
   const hint = el("p.plan-hint", { hidden: true }), title = el("h3"), steps = el("ol.steps"), lines = el("div.copy-lines");
   const planBlock = el("div.act-plan", { hidden: true }, title, reasons, effects, steps);
   const kubectlBlock = el("div.act-kubectl", { hidden: true }, el("h3", {}, "kubectl equivalent"), lines);

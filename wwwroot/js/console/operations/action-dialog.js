@@ -8,12 +8,12 @@ import { createPlanner } from "./planner.js";
 
 /** @import { Action, Feed, OperationRequest } from "../../../../tests/checks/types/api.js" */
 
-/** @param {{ onSignedOut: () => void, onToggle: (isOpen: boolean) => void }} options */
-export function createActionDialog({ onSignedOut, onToggle }) {
+/** @param {{ onToggle: (isOpen: boolean) => void }} options */
+export function createActionDialog({ onToggle }) {
   /** @type {OperationRequest | null} */
   let request = null;
-  let isLab = false, isUnderWay = false, isBusy = false;
-  const planner = createPlanner("action", { request: () => request, onPlan() {}, render, onSignedOut });
+  let isLab = false, isUnderWay = false, isBusy = false, isAbandoned = false;
+  const planner = createPlanner("action", { request: () => request, onPlan() {}, render });
   const title = el("h2", { id: "action-title" }), confirm = el("button.button", { type: "submit" });
   const cancel = el("button.button-quiet", { type: "button", autofocus: true, onclick: () => dialog.close() }, "Cancel");
   const form = el("form.act-body", { onsubmit }, title, planner.reasons, planner.effects, planner.guard, planner.error,
@@ -44,7 +44,7 @@ export function createActionDialog({ onSignedOut, onToggle }) {
     const isReset = action.request.kind === "reset";
     const isRoutine = isLab && !(isReset && isUnderWay) && chosen.plan !== null && !chosen.plan.warnings?.length;
     const response = isRoutine ? await startOperation(chosen.request) : null;
-    if (response?.ok) return;
+    if (response?.ok || isAbandoned) return;
     ({ request } = chosen);
     setText(title, action.label);
     setText(confirm, isReset ? action.label : action.name);
@@ -59,7 +59,7 @@ export function createActionDialog({ onSignedOut, onToggle }) {
     /** @param {Action} action */
     start(action) {
       if (isBusy) return;
-      isBusy = true;
+      [isBusy, isAbandoned] = [true, false];
       void run(action).finally(() => { isBusy = false; });
     },
     /** @param {Feed} feed */
@@ -68,7 +68,11 @@ export function createActionDialog({ onSignedOut, onToggle }) {
       isUnderWay = Boolean(feed.outage.guide?.isUnderWay);
       if (dialog.open) planner.observe(feed);
     },
-    close: () => dialog.close(),
+    /** An action that still waits for its plan opens no dialog after this, as when that request finds the session ended. */
+    close() {
+      isAbandoned = true;
+      dialog.close();
+    },
   };
 }
 

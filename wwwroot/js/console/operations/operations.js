@@ -49,7 +49,7 @@ export function limitNote(operation, operations) {
   return limit?.status === "started" ? "time limit reached" : null;
 }
 
-export function createOperations({ onSignedOut }) {
+export function createOperations() {
   const list = el("ol.operations");
   const element = el("section.record", { "aria-labelledby": "operations-title", hidden: true },
     el("h2", { id: "operations-title" }, "Operations"), list);
@@ -57,7 +57,7 @@ export function createOperations({ onSignedOut }) {
   let presenter = false;
 
   function make() {
-    const undo = createUndo({ onSignedOut });
+    const undo = createUndo();
     const row = el("li", {}, el("details", {}, el("summary", {}, el("time"), el("span.operation-title"), el("span"), el("span.soft")), el("ol.steps")), undo.element);
     undos.set(row, undo);
     return row;

@@ -10,8 +10,8 @@ import { explain, observedFailure, requestedFailure } from "./explanations.js";
 
 const TABS = { break: TITLES.break, federate: TITLES.federate, repair: TITLES.repair, reset: TITLES.reset, healthy: "Scale" };
 
-/** @param {{ onSignedOut: () => void, explanations: import("./explanations.js").Explanation[] }} options */
-export function createOtherActions({ onSignedOut, explanations }) {
+/** @param {{ explanations: import("./explanations.js").Explanation[] }} options */
+export function createOtherActions({ explanations }) {
   const tabs = el("div.tabs", { role: "tablist", "aria-label": "Operations" }, ...Object.entries(TABS).map(([act, title]) =>
     el("button", { type: "button", role: "tab", id: `act-${act}`, name: act }, title)));
   const select = createTabs(tabs, onSelect), body = el("div"), explanation = el("p.small");
@@ -27,7 +27,7 @@ export function createOtherActions({ onSignedOut, explanations }) {
   /** @param {string} act */
   function onSelect(act) {
     selected = act;
-    form = createActPanel(act, { onSignedOut });
+    form = createActPanel(act);
     body.replaceChildren(form.element);
     panel.setAttribute("aria-labelledby", `act-${act}`);
     render();

@@ -10,10 +10,9 @@ const DEBOUNCE_MS = 150;
 
 /**
  * @param {string} name Tells the panel's fields from those of other panels.
- * @param {{ request: () => OperationRequest | null, onPlan: (plan: Partial<Plan>) => void, render: () => void,
- *   onSignedOut: () => void }} panel
+ * @param {{ request: () => OperationRequest | null, onPlan: (plan: Partial<Plan>) => void, render: () => void }} panel
  */
-export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
+export function createPlanner(name, { request, onPlan, render }) {
   const guard = createGuard(name, replan), error = el("p.act-error", { role: "alert", hidden: true });
   const reasons = el("ul.plan-reasons"), effects = el("ol.plan-list");
   /** @type {Partial<Plan> | null} */
@@ -57,7 +56,6 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     const { signal } = (planning = new AbortController());
     const response = await planOperation(body, signal);
     if (signal.aborted) return;
-    if (response.status === 401) return onSignedOut();
     plannedRequest = JSON.stringify(body);
     showPlan(response.ok ? response.body : { allowed: false, reasons: [response.sentence] });
   }
@@ -85,7 +83,6 @@ export function createPlanner(name, { request, onPlan, render, onSignedOut }) {
     const response = await startOperation(confirmed(body));
     starting = false;
     if (response.ok) guard.clear();
-    else if (response.status === 401) onSignedOut();
     else if (response.status === 0) setNotice(error, `${response.sentence} If the operation did start, its result will appear here.`);
     else setNotice(error, `Not started. ${response.sentence}`);
     plannedRequest = "";

@@ -4,11 +4,11 @@ import { controls } from "../common/connection.js";
 import { el, setNotice, setSentence, setText } from "../../shared/dom.js";
 import { resultSentence } from "./results.js";
 
-export function createResultLine({ onSignedOut }) {
+export function createResultLine() {
   const title = el("p.result-title"), words = el("p.result-words", { role: "status" });
   const cancel = el("button.button-quiet", { type: "button", onclick: press }, "Cancel");
   const error = el("p.act-error", { role: "alert", hidden: true });
-  const undo = createUndo({ onSignedOut });
+  const undo = createUndo();
   const cancelling = controls("span", cancel);
   const element = el("div.result", { hidden: true }, title, words, cancelling, undo.element, error);
   let shown = null;
@@ -17,7 +17,6 @@ export function createResultLine({ onSignedOut }) {
     cancel.disabled = true;
     const answer = await cancelOperation(shown.id);
     cancel.disabled = false;
-    if (answer.status === 401) return onSignedOut();
     setNotice(error, answer.ok ? null : answer.sentence);
   }
 
@@ -41,7 +40,7 @@ export function createResultLine({ onSignedOut }) {
 }
 
 /** Undo shows its plan first, and then a button to confirm it. */
-export function createUndo({ onSignedOut }) {
+export function createUndo() {
   const said = el("p.undo-plan", { role: "status", hidden: true });
   const button = el("button.button-quiet", { type: "button", onclick: press }, "Undo");
   const element = controls("div.undo", said, button);
@@ -52,7 +51,6 @@ export function createUndo({ onSignedOut }) {
     button.disabled = true;
     const answer = await (planned ? undoOperation(asked) : planUndo(asked));
     button.disabled = false;
-    if (answer.status === 401) return onSignedOut();
     if (asked !== id) return;
     const may = answer.ok && !planned && answer.body.allowed;
     say(!answer.ok ? answer.sentence : planned ? null : (may ? answer.body.willHappen : answer.body.reasons).join(" "), may);

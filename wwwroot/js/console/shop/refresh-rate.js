@@ -21,8 +21,7 @@ export function ratesWith(seconds) {
   return [...new Set([...RATES, seconds])].sort((one, other) => one - other);
 }
 
-/** @param {{ onSignedOut: () => void }} options */
-export function createRefreshRate({ onSignedOut }) {
+export function createRefreshRate() {
   const list = el("select", { onchange: save });
   const error = el("span.act-error", { role: "alert", hidden: true });
   const element = controls("div.rate", error, el("label", {}, "Auto-refresh phones ", list));
@@ -40,7 +39,6 @@ export function createRefreshRate({ onSignedOut }) {
     changedAt = performance.now();
     const response = await setRefreshRate(Number(list.value));
     changedAt = performance.now();
-    if (response.status === 401) return onSignedOut();
     select(response.ok ? response.body.seconds : current);
     setText(error, response.ok ? "" : response.sentence);
     error.hidden = response.ok;

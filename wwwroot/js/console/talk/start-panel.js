@@ -18,19 +18,18 @@ const MODES = { once: "Once", repeat: "On a loop" };
 /** @type {Record<string, string>} */
 const PAUSES = { PT5S: "5 s", PT10S: "10 s", PT20S: "20 s", PT30S: "30 s", PT1M: "1 min" };
 
-/** @param {{ onSignedOut: () => void }} options */
-export function createStartPanel({ onSignedOut }) {
+export function createStartPanel() {
   const cluster = createSelect("Break", () => planner.onChoice());
   const pause = createSelect("Pause"), mode = createChoices("Play", "radio", () => {});
   /** @param {Partial<OperationRequest>} fields @returns {OperationRequest} */
   const story = (fields) => ({ kind: "story", cluster: cluster.value(), ...fields });
-  const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render, onSignedOut });
+  const planner = createPlanner("story", { request: () => story({ pause: "next" }), onPlan, render });
   const talk = createButton("Start the talk", () => planner.start(story({ pause: "next" })));
   const play = createButton("Play by itself", () =>
     planner.start(story({ pause: pause.value(), repeat: mode.selected()[0] === "repeat" })));
   const rehearse = createButton("Rehearse", () => planner.start(story({ rehearsal: true })));
   const real = el("p.plan-warning.small"), warnings = el("ul.plan-warning.small");
-  const result = createResultLine({ onSignedOut }), verdict = createVerdict();
+  const result = createResultLine(), verdict = createVerdict();
 
   const stage = el("a", { target: "_blank" }, "Open the stage"), phones = el("span");
   const panel = el("div.guide-panel", {}, el("h2", {}, "Rehearsal and choices"), result.element, verdict.element,

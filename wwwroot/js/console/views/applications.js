@@ -2,6 +2,7 @@
 import { el, keyed, loadStyle, setSentence, setText } from "../../shared/dom.js";
 import { ageWords, askApplications, clustersOf, failoverWords, figuresOf, outageWords, silenceWords } from "../../shared/application-words.js";
 import { asset } from "../../shared/root.js";
+import { pollWhileVisible } from "../../shared/visible-poll.js";
 
 const EVERY_MS = 2000;
 const COLUMNS = [
@@ -16,18 +17,16 @@ export function createApplications(address) {
   void loadStyle(asset("/css/applications.css"));
   const head = el("thead", {}, el("tr", {}, ...COLUMNS.map(([part, title]) => el("th", { scope: "col", data: { part } }, title))));
   const table = el("table.applications-table", {}, head);
-  const about = el("p.soft.small", {}, alone);
+  const about = el("p.soft.small");
   const scroll = el("div.table-scroll", { tabindex: "0", role: "region", "aria-label": "Apps connected to testdb, by cluster", hidden: true }, table);
   const element = el("section.record.applications", { "aria-labelledby": "applications-title" },
     el("h2", { id: "applications-title" }, "Apps connected to testdb"), about, scroll);
-  let timer = 0, known = { all: [], at: 0 }, heardAt = 0;
+  let known = { all: [], at: 0 }, heardAt = 0;
 
   async function ask() {
-    clearTimeout(timer);
-    const answer = document.visibilityState === "visible" ? await askApplications() : null;
+    const answer = await askApplications();
     if (answer) [known, heardAt] = [answer, performance.now()];
     show(known.all, known.at + performance.now() - heardAt);
-    timer = setTimeout(ask, EVERY_MS);
   }
 
   function show(all, now) {
@@ -40,8 +39,7 @@ export function createApplications(address) {
     clusters.forEach((cluster, i) => showCluster(bodies[i + 1].node, cluster, now));
   }
 
-  document.addEventListener("visibilitychange", ask);
-  void ask();
+  pollWhileVisible(element, ask, EVERY_MS);
   return element;
 }
 

@@ -8,8 +8,7 @@ import { controls } from "../common/connection.js";
 
 const MARKS = { Pass: ["✓", "passed"], Warn: ["!", "warning"], Fail: ["✗", "failed"] };
 
-/** @param {{ onSignedOut: () => void }} options */
-export function createSetupCheck({ onSignedOut }) {
+export function createSetupCheck() {
   const button = el("button.button-quiet", { type: "button", onclick: run }, "Check the setup");
   const status = el("p", { role: "status" }, "It breaks nothing, and writes one key that expires.");
   const groups = el("div.setup-groups");
@@ -23,7 +22,6 @@ export function createSetupCheck({ onSignedOut }) {
     const answer = await checkSetup();
     isRunning = false;
     if (answer.ok) show(answer.body.checks);
-    else if (answer.status === 401) onSignedOut();
     else setText(status, answer.sentence);
   }
 

@@ -1,0 +1,62 @@
+using DemoApp.EndToEnd.Pages;
+using DemoApp.EndToEnd.Running;
+using Xunit;
+
+namespace DemoApp.EndToEnd.Scenes;
+
+/// <summary>The console polls only for what is in view, and any call can tell it that the session has ended.</summary>
+[Collection(typeof(SceneDefinition))]
+public sealed class ConsoleCallsTests(SceneFixture scenes)
+{
+    [Fact]
+    public async Task TabApps_PollsEveryTwoSeconds_OnlyWhileItIsInView()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-fail-over");
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window;
+              window.polls = [];
+              window.fetch = (url, options) => {
+                if (url.includes("/api/v1/applications")) polls.push(url);
+                return fetch(url, options);
+              };
+            }
+            """);
+
+        var beforeOpening = await CountPollsAsync(() => console.AdvanceAsync(seconds: 5));
+        await console.Page.OpenViewAsync("Apps");
+        var whileOpen = await CountPollsAsync(() => console.AdvanceAsync(seconds: 5));
+        await console.Page.OpenViewAsync("Overview");
+        var afterClosing = await CountPollsAsync(() => console.AdvanceAsync(seconds: 5));
+
+        Assert.Equal((0, 3, 0), (beforeOpening, whileOpen, afterClosing));
+
+        async Task<int> CountPollsAsync(Func<Task> wait)
+        {
+            await wait();
+            return await console.Page.EvaluateAsync<int>("() => polls.splice(0).length");
+        }
+    }
+
+    [Theory]
+    [InlineData("console/start", ".guide-button")]
+    [InlineData("console/start", ".stop-button")]
+    [InlineData("console/start.form-break", ".act-choose .button")]
+    [InlineData("console/desk-fail-over.tab-setup", ".setup-head button")]
+    public async Task Button_AfterTheSessionHasEnded_LeadsToTheSignIn_AndOpensNoDialog(string screen, string button)
+    {
+        await using var console = await scenes.OpenAsync(screen);
+        await console.Page.EvaluateAsync("""
+            () => {
+              const { fetch } = window, refusal = { ok: false, status: 401, text: async () => "" };
+              window.fetch = async (url, options) => (options.method === "POST" ? refusal : fetch(url, options));
+            }
+            """);
+
+        await console.Page.Locator($"{button}:visible").ClickAsync();
+        await console.AdvanceAsync(seconds: 1);
+
+        Assert.True(await console.Page.GetByLabel("Passcode").IsVisibleAsync());
+        Assert.Equal(0, await console.Page.Locator("dialog[open], .guide-button:visible, .stop-button:visible").CountAsync());
+    }
+}
