@@ -7,6 +7,10 @@
 /** @typedef {{ id: string, playing: string, result: string }} LessonCue */
 /** @typedef {{ cues: Cue[], lessons: LessonCue[], questions: { question: string, answer: string }[] }} Notes */
 
+/** The conditions that only a later act decides. @type {Record<string, string>} */
+const WHILE = { WhileItRefuses: "While it refuses", WhileItIsSilent: "While it is silent" };
+const MECHANISMS = { WithCalico: "With Calico", WithAnotherFederation: "With another federation", OnTheRouteGroup: "On the route group" };
+
 /**
  * Returns what to say in an act. Until the story has observed its outcome, that is only its first cue, or its only cue's first line.
  * @param {Cue[]} cues
@@ -32,7 +36,22 @@ export function linesOf(cue, { hasPhones, clusters, refuses, mechanism }) {
     refuses ? "WhileItRefuses" : "WhileItIsSilent", mechanism?.when,
   ];
   return cue.say.filter(({ when }) => fitting.includes(when))
-    .map(({ text }) => text.replace("{clusters}", String(clusters)).replace("{federation}", mechanism?.name ?? ""));
+    .map(({ text }) => text.replace("{clusters}", String(clusters)).replace("{federation}", mechanism?.name ?? "a federated Service"));
+}
+
+/**
+ * Returns a cue's lines for reading ahead. A line that depends on what is still to happen stands in brackets, with its condition.
+ * @param {Cue} cue
+ * @param {Parameters<typeof linesOf>[1]} setup
+ */
+export function previewOf(cue, setup) {
+  const mayFailOver = !setup.mechanism && setup.clusters > 1;
+  const undecided = mayFailOver ? { ...WHILE, ...MECHANISMS } : WHILE;
+  const say = cue.say.map((line) => {
+    if (!(line.when in undecided)) return line;
+    return { when: "Any", text: `[${undecided[line.when]}: ${line.text}]` };
+  });
+  return linesOf({ ...cue, say }, setup);
 }
 
 /**

@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { scriptOf } from "../../wwwroot/js/console/talk/script.js";
+import { loadScene } from "./scenes.mjs";
+
+const cue = (act, lines) => ({ act, sees: "", say: Object.entries(lines).map(([when, text]) => ({ when, text })) });
+const cues = [
+  cue("healthy", { WithPhones: "Scan.", WithoutPhones: "Look." }),
+  cue("watch", { WhileItRefuses: "500.", WhileItIsSilent: "504." }),
+  cue("federate", { Any: "Back.", WithCalico: "Calico.", WithAnotherFederation: "Via {federation}.", OnTheRouteGroup: "Client." }),
+];
+
+function allLines(scene, clusters = 2) {
+  const { feed } = loadScene(scene), room = { story: feed.operations.find(({ story }) => story), ending: null };
+  return scriptOf({ ...feed, clusters: feed.clusters.slice(0, clusters) }, room, { notes: { cues }, hasPhones: true }).all;
+}
+
+test("LinesOfAllActs_BeforeTheFailover_HaveEachLineThatMayComeWithItsCondition", () => {
+  assert.deepEqual(allLines("talk-healthy"), [
+    "**Healthy:** Scan.",
+    "**Watch:** [While it refuses: 500.] [While it is silent: 504.]",
+    "**Fail over:** Back. [With Calico: Calico.] [With another federation: Via a federated Service.] [On the route group: Client.]",
+  ]);
+});
+
+test("LinesOfAllActs_NameOnlyTheMechanismInUse_AndNoneForOneCluster", () => {
+  assert.equal(allLines("talk-fail-over")[2], "**Fail over:** Back. Calico.");
+  assert.equal(allLines("talk-healthy", 1)[2], "**Fail over:** Back.");
+});
