@@ -12,8 +12,8 @@ import { createCanvas, label, shape, textWidth } from "./svg.js";
 export function drawCounts(host, { counts, figures, asAnnounced }) {
   const paint = createCanvas(host, "counts", draw);
   const first = counts[0], last = counts[counts.length - 1], cut = counts.filter(({ isCut }) => isCut);
-  // The lines are farthest apart just before the link returns.
-  const apart = counts.reduce((widest, sample) => (spread(sample) >= spread(widest) && sample.isCut ? sample : widest), cut[0] ?? last);
+  // The lesson's text describes this sample too.
+  const apart = cut.at(-1) ?? last;
   const names = Object.keys(apart.visits).sort((a, b) => apart.visits[b] - apart.visits[a]);
   const values = counts.flatMap(({ visits }) => Object.values(visits)), low = Math.min(...values), high = Math.max(low + 1, ...values);
   const total = `${figures.find(({ id }) => id === "commonTotal")?.text} in ${names.length === 2 ? "both" : "all"}`;
@@ -31,7 +31,7 @@ export function drawCounts(host, { counts, figures, asAnnounced }) {
       points: counts.map(({ seconds, visits }) => `${xOf(seconds).toFixed(1)},${yOf(visits[name]).toFixed(1)}`).join(" "),
     }));
 
-    const [cutFrom, cutTo] = [xOf((cut[0] ?? last).seconds), xOf((cut.at(-1) ?? last).seconds)];
+    const [cutFrom, cutTo] = [xOf((cut[0] ?? last).seconds), xOf(apart.seconds)];
     const labels = [
       label("link cut", { x: cutFrom + size / 2, y: 0.9 * size, size, style: "bold" }),
       nameLine(names[0], "bold", false),
@@ -59,9 +59,4 @@ export function drawCounts(host, { counts, figures, asAnnounced }) {
       return label(text, { x, y: prefersBelow && below < bottom - size / 2 ? below : above, size, anchor: "end", style });
     }
   }
-}
-
-/** @param {Lesson["counts"][number]} sample */
-function spread({ visits }) {
-  return Math.max(...Object.values(visits)) - Math.min(...Object.values(visits));
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Settings;
@@ -55,6 +56,7 @@ internal static class LessonVerdict
             Text = $"Replication was cut for {cutFor}, and {shops}. "
                 + $"Visits before the cut: {Number(atCut.Clusters.Sum(atCut.Own))}. During it: {counted}.{afterwards}",
             AsAnnounced = problem is null,
+            Counts = EndCutAt(apart, view.Counts),
             Figures =
             [
                 .. writes.Select(shop => Count($"writes.{shop.Name}", shop.Count, $"writes in {shop.Name}")),
@@ -64,6 +66,21 @@ internal static class LessonVerdict
             ],
             Timelines = [new(view.Title, measured.Run.Report, view.Cluster)],
         };
+    }
+
+    /// <summary>
+    /// Ends the cut at the sample that the text describes. DemoApp sees a fault end a moment after the databases do, so a later sample
+    /// may be marked as cut although a database already has the visits of another.
+    /// </summary>
+    private static ImmutableArray<CountSample> EndCutAt(VisitCounts apart, ImmutableArray<CountSample> samples)
+    {
+        var totals = apart.Totals;
+        if (samples.LastOrDefault(sample => sample.IsCut && !totals.Except(sample.Visits).Any()) is not { } last)
+        {
+            return samples;
+        }
+
+        return [.. samples.Select(sample => sample with { IsCut = sample.IsCut && sample.Seconds <= last.Seconds })];
     }
 
     private static string? FindProblem(string cluster, VisitCounts apart, long missing, long downtime)
