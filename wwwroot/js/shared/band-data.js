@@ -1,6 +1,6 @@
 // @ts-check
 // Chooses the part of the server's bands that a screen shows. Pure.
-import { clockOf } from "./format.js";
+import { clockOf, duration } from "./format.js";
 import { historyOf } from "./history.js";
 
 /** @import { Cluster, Feed, Operation, Report } from "../../../tests/checks/types/api.js" */
@@ -39,7 +39,11 @@ export function bandsOf({ clusters, operations, outage }, now, history, knownUnt
   const oldest = Math.min(history.frames[0]?.at ?? now, history.samples[0]?.at ?? now);
   const needed = Math.max(isShown ? now - Date.parse(incident.beganAt) + LEAD_MS : 0, Math.min(DEFAULT_WINDOW, now - oldest));
   const from = now - (WINDOWS.find((length) => length >= needed) ?? WINDOWS[WINDOWS.length - 1]);
-  return { ...spansOf(name, history, from, knownUntil, storyStart(operations)), to: now };
+  const bands = spansOf(name, history, from, knownUntil, storyStart(operations));
+  // A lesson follows an outage closely, whose steps would push the lesson's labels aside.
+  const lesson = operations.find((operation) => operation.lesson && operation.status === "running");
+  const steps = lesson ? bands.steps.filter(({ at }) => at >= Date.parse(lesson.startedAt)) : bands.steps;
+  return { ...bands, steps, to: now };
 }
 
 /**
@@ -92,6 +96,17 @@ export function ticksOf({ from, to, beganAt }, maxTicks) {
     ticks.push({ at, text: at === to && beganAt === undefined ? "now" : clockOf((at - origin) / 1000) });
   }
   return ticks;
+}
+
+/**
+ * The text alternative of one band. It does not name the length of the axis, which the band need not fill.
+ * @param {Band[]} spans
+ * @param {Record<string, string>} words The word for each state.
+ */
+export function describeBand(spans, words) {
+  const parts = spans.map(({ state, from, to, lastedMs }) =>
+    `${words[state] ?? state} for ${lastedMs === null ? "at least " : ""}${duration(lastedMs ?? to - from)}`);
+  return parts.join(", then ") || "not observed yet";
 }
 
 /** @param {Span[]} spans @param {number} from @param {number} to @returns {Band[]} */

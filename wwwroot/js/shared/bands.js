@@ -1,6 +1,6 @@
 // @ts-check
 // The last minutes as two bands of state on one time axis: what the shop returned, and how its database did.
-import { bandsOf, bandsOfRun, ticksOf } from "./band-data.js";
+import { bandsOf, bandsOfRun, describeBand, ticksOf } from "./band-data.js";
 import { placed } from "./chart-marks.js";
 import { duration } from "./format.js";
 import { liveHistory } from "./live-history.js";
@@ -58,11 +58,7 @@ export function createBands(host, { marksSteps = false, hasHeading = true, title
 
     const steps = marksSteps ? bands.steps.slice(-Math.min(MAX_STEPS, Math.floor(width / (6 * size)))) : [];
     const marks = drawMarks(steps.map(({ name, at }) => ({ name, x: xOf(at) })), { top, size, width });
-    const sentences = ROWS.map(({ key, title, words }) => {
-      const parts = spans[key].map(({ state, from: start, to: end, lastedMs }) =>
-        `${words[state] ?? state} for ${lastedMs === null ? "at least " : ""}${duration(lastedMs ?? end - start)}`);
-      return `${title} in ${cluster}, over ${duration(to - from)}: ${parts.join(", then ") || "not observed yet"}.`;
-    });
+    const sentences = ROWS.map(({ key, title, words }) => `${title} in ${cluster}: ${describeBand(spans[key], words)}.`);
     const heading = label(runTitle ? `${runTitle}: ${cluster}` : cluster, {
       x: 0, y: top - stepsHeight - 0.75 * size, size, width, style: runTitle ? "bold" : "code bold",
     });
@@ -91,16 +87,14 @@ export function createBands(host, { marksSteps = false, hasHeading = true, title
 }
 
 /**
- * Each line stands at its step's time. A label that has had to move aside gets a short line, which passes below the other labels.
+ * Each line leads from its step's time to its label. If the label has had to move aside, the line passes below the other labels.
  * @param {{ name: string, x: number }[]} steps
  * @param {{ top: number, size: number, width: number }} place `top` is the upper edge of the bands.
  */
 function drawMarks(steps, { top, size, width }) {
   const indent = size / 3, widths = steps.map(({ name }) => indent + textWidth(name, size, "bold"));
   const starts = placed(steps.map(({ x }) => x), widths, width, indent);
-  return steps.map(({ name, x }, i) => {
-    const height = Math.abs(starts[i] - x) < 1 ? 1.5 * size : 0.35 * size;
-    return shape("g.step", {},
-      label(name, { x: starts[i] + indent, y: top - size, size, style: "bold" }), shape("path", { d: `M${x} ${top} v${-height}` }));
-  });
+  return steps.map(({ name, x }, i) => shape("g.step", {},
+    label(name, { x: starts[i] + indent, y: top - 1.15 * size, size, style: "bold" }),
+    shape("path", { d: `M${x} ${top} L${starts[i]} ${top - 0.65 * size} V${top - 1.6 * size}` })));
 }

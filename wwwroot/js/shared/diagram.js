@@ -4,7 +4,7 @@ import { withoutCause, withoutDiagnosis } from "./conceal.js";
 import { drawCluster, drawHeadings, lettersOf } from "./diagram/cluster.js";
 import { deskMetrics, layoutOf, ROOM, TEXT } from "./diagram/layout.js";
 import { drawArrowheads, drawOutcome, drawReplication, drawRequests } from "./diagram/lines.js";
-import { describeSite, sitesOf, staleSite } from "./diagram/model.js";
+import { describeDiagram, sitesOf, staleSite } from "./diagram/model.js";
 import { liveHistory } from "./live-history.js";
 import { createCanvas } from "./svg.js";
 
@@ -38,12 +38,12 @@ export function createDiagram(host, onLayout) {
     paint(size, [
       drawArrowheads(arrowId),
       layout.kind === "rows" ? drawHeadings(layout.places[0], sites[0].replication !== null) : null,
-      ...sites.map((site, i) => drawCluster(site, layout.places[i], letters[i])),
+      ...sites.map((site, i) => drawCluster(site, layout.places[i], letters[i], sites)),
       drawReplication(sites, layout, arrowId),
       // Later lines cover earlier ones, and the first cluster is the one that usually fails over.
       ...sites.map((_, i) => drawRequests(sites, layout, i, arrowId)).reverse(),
       ...sites.map((site, i) => drawOutcome(site, layout, i)),
-    ], sites.map(describeSite));
+    ], describeDiagram(sites, layout.kind));
   }
 
   return {

@@ -12,8 +12,9 @@ import { describeEndpoints } from "./model.js";
  * @param {Site} site
  * @param {Place} place
  * @param {string} letter Tells this cluster from others with almost the same name; may be empty.
+ * @param {Site[]} sites All clusters. Their cards get the same titles, so the longest state decides how short those are.
  */
-export function drawCluster(site, place, letter) {
+export function drawCluster(site, place, letter, sites) {
   const { card, name, service, panel } = place, isRow = panel === null, isCompact = place.pods.height < 2 * TEXT;
   const hooks = {
     "data-cluster": site.name, "data-shop": site.shop.state, "data-database": site.database.state, "data-state": site.database.state,
@@ -26,8 +27,8 @@ export function drawCluster(site, place, letter) {
     shape(site.service.endpoints === 0 ? "rect.service.no-endpoint" : "rect.service", { ...service, rx: 22 }),
     (isRow ? drawShortService : drawService)(site.service, service),
     panel && shape("rect.panel", { ...panel, rx: 12 }),
-    drawDatabase(site.database, place.database, isRow),
-    ...(site.isPlain ? [drawServer(place.pods)] : [drawPods(site, place.pods, isRow, isCompact), panel && drawRec(site, panel)]));
+    drawDatabase(site.database, place.database, isRow, sites),
+    ...(site.isPlain ? [drawServer(place.pods)] : [drawPods(site, place.pods, isRow, isCompact), panel && drawRec(site, panel, sites)]));
 }
 
 /** @param {Site["service"]} service @param {Box} box */
@@ -125,12 +126,14 @@ function drawShortShop({ state, status }, box) {
  * @param {Site["database"]} database
  * @param {Box} box
  * @param {boolean} isRow
+ * @param {Site[]} sites
  */
-function drawDatabase({ state, status }, box, isRow) {
+function drawDatabase({ state, status }, box, isRow, sites) {
   const x = box.x + (isRow ? 56 : 64), y = middle(box), right = box.x + box.width - (isRow ? 8 : 22);
   const spaceBeside = (/** @type {string} */ text) => right - x - textWidth(text, 32, "bold") - 16;
   // The status matters more than the title, which shrinks first.
-  const title = textWidth(status[status.length - 1], 30, "bold") <= spaceBeside("Database") ? "Database" : "DB";
+  const widestStatus = Math.max(...sites.map(({ database }) => textWidth(database.status[database.status.length - 1], 30, "bold")));
+  const title = widestStatus <= spaceBeside("Database") ? "Database" : "DB";
   const place = isRow ? { x, width: right - x } : { x: right, width: spaceBeside(title), anchor: "end" };
   return shape("g.node", { "data-tone": state },
     shape("rect.surface", { ...box, rx: isRow ? 10 : 12 }),
@@ -183,10 +186,11 @@ function describeQuorum(quorum, needed, connected) {
 /**
  * @param {Site} site
  * @param {Box} panel
+ * @param {Site[]} sites
  */
-function drawRec({ rec }, panel) {
+function drawRec({ rec }, panel, sites) {
   const x = panel.x + 20, y = panel.y + panel.height - 27, width = panel.width - 40;
-  const stateWidth = rec === null ? 0 : Math.min(width - 70, textWidth(rec, TEXT, "code"));
+  const stateWidth = Math.min(width - 70, Math.max(...sites.map((site) => textWidth(site.rec ?? "", TEXT, "code"))));
   const names = ["Redis Enterprise cluster (rec)", "Redis cluster (rec)", "Redis cluster", "rec"];
   return shape("g", {},
     label(names, { x, y, size: TEXT, width: width - stateWidth - 16, style: "soft" }),

@@ -3,6 +3,7 @@
 import { label, shape, textWidth } from "../svg.js";
 import { drawState } from "./cluster.js";
 import { TEXT, wayOf } from "./layout.js";
+import { linksOf } from "./model.js";
 
 /** @typedef {import("./model.js").Replication} Replication */
 /** @typedef {import("./model.js").Site} Site */
@@ -10,7 +11,6 @@ import { TEXT, wayOf } from "./layout.js";
 /** @typedef {import("./layout.js").Point} Point */
 
 const CORNER = 24, ARROW = 22, BOLT = 23;
-const WORST_FIRST = ["paused", "unknown", "behind", "resynced", "active"];
 
 /** The arrowheads of requests that are served, by the local database or by a remote one. @param {string} id */
 export function drawArrowheads(id) {
@@ -85,8 +85,8 @@ export function drawReplication(sites, { kind, places }, arrowId) {
   const all = sites.flatMap((site) => site.replication ?? []);
   if (all.length < 2) return null;
   if (kind === "rows") return drawBus(all, places);
-  return shape("g", {}, ...places.slice(1).map((to, i) => {
-    const from = places[i], link = linkBetween(all[i], all[i + 1], sites[i + 1].name), isStack = kind === "stack";
+  return shape("g", {}, ...linksOf(sites).map((link, i) => {
+    const from = places[i], to = places[i + 1], isStack = kind === "stack";
     const level = from.database.y + from.database.height / 2, inset = from.card.x + 90;
     /** @type {Point[]} */
     const ends = isStack
@@ -118,13 +118,6 @@ function drawBus(all, places) {
       shape("path", { d: `M${left} ${y}H${x}` }),
       all[i].state === "cut" ? drawBolt(x - 9, y) : null,
       label(all[i].text, { x: x + 20, y, size: TEXT, width: pods.x - x - 30, style: all[i].state === "active" ? "soft" : "bold" }))));
-}
-
-/** @param {Replication} one @param {Replication} other @param {string} otherName */
-function linkBetween(one, other, otherName) {
-  if (one.cutFrom.includes(otherName)) return one;
-  const worst = WORST_FIRST.flatMap((state) => [one, other].filter((end) => end.state === state));
-  return worst[0] ?? { state: "active", text: "active" };
 }
 
 /** @param {string[]} wordings @param {number} left @param {number} y @param {number} maxWidth */

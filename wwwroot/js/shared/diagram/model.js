@@ -26,6 +26,7 @@ import { GROUP, OWN, activeFaults, blockingFault, clusterState, isFailing, pageS
 /** @type {Record<string, string[]>} */
 const STATUS = { Serving: ["200 OK"], Down: ["500 Error", "500"], Silent: ["504 Timeout", "504"] };
 const BEHIND_MS = 1000, SAMPLE_MAX_AGE_MS = 5000;
+const WORST_FIRST = ["paused", "unknown", "behind", "resynced", "active"];
 
 /**
  * @param {Feed} feed
@@ -87,6 +88,34 @@ export function serversOf(cluster, clusters) {
 export function describeEndpoints(count) {
   if (count === 0) return "no endpoint";
   return count === 1 ? "1 endpoint" : `${count} endpoints`;
+}
+
+/**
+ * Returns the replication between each cluster and the next, which is that of its worse end.
+ * @param {Site[]} sites
+ * @returns {Replication[]}
+ */
+export function linksOf(sites) {
+  const ends = sites.flatMap((site) => site.replication ?? []);
+  return ends.slice(1).map((to, i) => {
+    const from = ends[i];
+    if (from.cutFrom.includes(sites[i + 1].name)) return from;
+    const worst = WORST_FIRST.flatMap((state) => [from, to].filter((end) => end.state === state));
+    return worst[0] ?? { state: "active", text: "active", cutFrom: [] };
+  });
+}
+
+/**
+ * The text alternative of the diagram. It names replication where it is drawn: at each cluster in rows, and otherwise between them.
+ * @param {Site[]} sites
+ * @param {import("./layout.js").Layout["kind"]} layout
+ */
+export function describeDiagram(sites, layout) {
+  if (layout === "rows") return sites.map(describeSite);
+  return [
+    ...sites.map((site) => describeSite({ ...site, replication: null })),
+    ...linksOf(sites).map(({ text }, i) => `Replication between ${sites[i].name} and ${sites[i + 1].name}: ${text}.`),
+  ];
 }
 
 /**
