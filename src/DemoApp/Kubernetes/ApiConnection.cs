@@ -42,7 +42,7 @@ internal sealed class ApiConnection : IDisposable
 
     public HttpClient Http { get; }
 
-    /// <summary>For commands, over connections of its own.</summary>
+    /// <summary>Sends commands, over connections of its own. It buffers each response, so watches use <see cref="Http"/>.</summary>
     public k8s.Kubernetes Client { get; }
 
     private CredentialPlugin? Plugin => address.Read.TokenProvider as CredentialPlugin;
@@ -68,7 +68,8 @@ internal sealed class ApiConnection : IDisposable
     private k8s.Kubernetes MakeClient()
     {
         var read = address.Read;
-        DelegatingHandler[] handlers = [new ConnectionErrorHandler(), new RetryAfterHandler(TimeProvider.System)];
+        DelegatingHandler[] handlers =
+            [new ConnectionErrorHandler(), new BufferedResponseHandler(), new RetryAfterHandler(TimeProvider.System)];
         var made = new k8s.Kubernetes(
             new KubernetesClientConfiguration
             {

@@ -40,6 +40,7 @@ internal sealed class ClusterSocket(HttpMessageHandler connections, string? serv
                 var reason = ApiReader.MessageOf(await response.Content.ReadAsStringAsync(cancellationToken));
                 throw new ApiAnswerException(reason.Length > 0 ? reason : $"status {(int)response.StatusCode}")
                 {
+                    StatusCode = response.StatusCode,
                     NotFound = response.StatusCode == HttpStatusCode.NotFound,
                 };
             }

@@ -1,5 +1,7 @@
+using System.Net;
 using System.Net.WebSockets;
 using System.Text;
+using DemoApp.Platform;
 using k8s;
 using k8s.Models;
 
@@ -11,15 +13,16 @@ internal static class PodExec
     private const string Container = "redis-enterprise-node";
     private const int MaxLineLength = 512;
 
+    /// <summary>It limits only the handshake, because a recovery may print nothing for a long time.</summary>
+    private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(20);
+
     /// <exception cref="ApiAnswerException">The command could not be run, or it failed.</exception>
-    public static async Task RunAsync(
-        k8s.Kubernetes client, ClusterConfig config, string pod, IEnumerable<string> command, Action<string> onLine, CancellationToken ct)
+    public static async Task RunAsync(ApiCalls calls, string pod, IEnumerable<string> command, Action<string> onLine, CancellationToken ct)
     {
+        var config = calls.Config;
         try
         {
-            using var socket = await client.WebSocketNamespacedPodExecAsync(
-                pod, config.Namespace, command, Container, stdin: false, tty: false,
-                webSocketSubProtocol: WebSocketProtocol.V4BinaryWebsocketProtocol, cancellationToken: ct);
+            using var socket = await OpenAsync(calls, pod, command, ct);
             var last = "";
             var status = await ReadAsync(socket, line => onLine(last = line), ct);
             if (FindFailure($"{string.Join(' ', command)} in {pod}", status, last) is { } failure)
@@ -27,11 +30,13 @@ internal static class PodExec
                 throw new ApiAnswerException(failure);
             }
         }
-        catch (WebSocketException e) when (e.InnerException is ApiAnswerException refusal)
+        catch (WebSocketException e)
+            when (e.InnerException is ApiAnswerException { StatusCode: < HttpStatusCode.InternalServerError } refusal)
         {
             throw new ApiAnswerException($"{config.Name} refused the exec: {refusal.Message}", e);
         }
-        catch (Exception e) when (!ct.IsCancellationRequested && e is WebSocketException or IOException or HttpRequestException)
+        catch (Exception e)
+            when (!ct.IsCancellationRequested && e is WebSocketException or IOException or HttpRequestException or TimeoutException)
         {
             throw new ApiAnswerException($"the exec in {config.Name}/{pod} failed: {e.GetBaseException().Message}", e)
             {
@@ -90,6 +95,22 @@ internal static class PodExec
         output.EndLine();
         errors.EndLine();
         return status;
+    }
+
+    /// <exception cref="TimeoutException">The handshake did not end in time.</exception>
+    private static async Task<WebSocket> OpenAsync(ApiCalls calls, string pod, IEnumerable<string> command, CancellationToken ct)
+    {
+        using var timeout = new LinkedTimeout(OpenTimeout, calls.Time, ct);
+        try
+        {
+            return await calls.Client.WebSocketNamespacedPodExecAsync(
+                pod, calls.Config.Namespace, command, Container, stdin: false, tty: false,
+                webSocketSubProtocol: WebSocketProtocol.V4BinaryWebsocketProtocol, cancellationToken: timeout.Token);
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            throw new TimeoutException($"it did not open within {OpenTimeout.TotalSeconds:0} s");
+        }
     }
 
     /// <returns>Null once the server has closed the connection.</returns>

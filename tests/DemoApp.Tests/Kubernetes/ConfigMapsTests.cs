@@ -48,15 +48,27 @@ public sealed class ConfigMapsTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(HttpStatusCode.InternalServerError, 3, false)]
-    [InlineData(HttpStatusCode.Forbidden, 1, true)]
-    public async Task Call_ThatIsRefused_IsRetriedOnlyAfterATransientError(HttpStatusCode status, int attempts, bool isForbidden)
+    [InlineData("a's API server returned 504: no", true, false, 500, 503, 504)]
+    [InlineData("a refused the route group: no", false, true, 403)]
+    [InlineData("a refused the route group: no", true, true, 500, 403)]
+    public async Task Write_AfterA5xx_IsRetried_AndMayHaveTakenEffect(string message, bool isLost, bool isForbidden, params int[] statuses)
     {
-        using var api = Connect(_ => Task.FromResult<HttpStatusCode?>(status));
+        using var api = Connect(_ => Task.FromResult((HttpStatusCode?)statuses[methods.Count - 1]));
 
         var error = await Assert.ThrowsAsync<ApiAnswerException>(() => api.Commands.SetRouteAsync("group", Ct));
 
-        Assert.Equal(("a refused the route group: no", isForbidden, attempts), (error.Message, error.Forbidden, methods.Count));
+        Assert.Equal((message, isLost, isForbidden, statuses.Length), (error.Message, error.IsReplyLost, error.Forbidden, methods.Count));
+    }
+
+    [Fact]
+    public async Task Table_AfterA5xx_IsReadAgain()
+    {
+        await cluster.Client.CoreV1.CreateNamespacedConfigMapAsync(
+            new() { Metadata = new() { Name = "listed", Labels = new Dictionary<string, string> { ["kind"] = "test" } } },
+            WatchedCluster.Namespace, cancellationToken: Ct);
+        using var api = Connect(_ => Task.FromResult<HttpStatusCode?>(methods.Count < 3 ? HttpStatusCode.InternalServerError : null));
+
+        Assert.Equal("listed", Assert.Single(await api.Maps.ListVersionsAsync("tests", "kind=test", Ct)).Name);
     }
 
     private Task<V1ConfigMap> CreateByHandAsync(string name) => cluster.Client.CoreV1.CreateNamespacedConfigMapAsync(
