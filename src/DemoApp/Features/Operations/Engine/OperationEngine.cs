@@ -37,7 +37,10 @@ internal sealed class OperationEngine(
         var id = IdempotencyKeys.IdOf(key, request.Kind.IsBackground);
         await registry.FirstSync.WaitAsync(ct);
         var stopAtArrival = log.Stop;
-        var admission = new Admission(id, request, caller, await InspectAsync(request.Kind, ct), undoes, stopAtArrival);
+        var admission = new Admission(id, request, caller, await InspectAsync(request.Kind, ct), undoes, stopAtArrival)
+        {
+            HasKey = !string.IsNullOrEmpty(key),
+        };
         await admissionLock.WaitAsync(ct);
         try
         {
@@ -224,11 +227,11 @@ internal sealed class OperationEngine(
         try
         {
             var isReachable = clusters.IsHomeConnected;
-            if (isReachable && !await store.CreateAsync(view, origin))
+            if (isReachable && FindDuplicate(admission, await store.CreateAsync(view, origin)) is { } refusal)
             {
-                registry.Leave(id);
+                registry.Disown(id);
                 await registry.FindAsync(id, CancellationToken.None);
-                throw new OperationRefusedException(OperationGuards.Busy(null, id));
+                throw new OperationRefusedException(refusal);
             }
 
             view = view with { Kept = isReachable };
@@ -242,6 +245,16 @@ internal sealed class OperationEngine(
         return (view, error);
     }
 
+    /// <summary>Without a key the id is random, so a record that cannot be read is the one that this replica has just sent.</summary>
+    private static OperationRefusal? FindDuplicate(Admission admission, RecordOwner owner) => owner switch
+    {
+        RecordOwner.OtherReplica => OperationGuards.Busy(null, admission.Id),
+        RecordOwner.Unknown when admission.HasKey => OperationRefusal.Unreachable(
+            $"Operation {admission.Id} is already stored for this Idempotency-Key, but its record cannot be read. It may be running. "
+                + "Repeat the request with the same key."),
+        _ => null,
+    };
+
     /// <summary>
     /// Returns whether a failed call leaves it open if another replica is breaking the other clusters. A caller who has confirmed accepts
     /// that, and a Role without records or Leases is meant for one replica.
@@ -252,5 +265,9 @@ internal sealed class OperationEngine(
 
     /// <param name="StopAtArrival">A stop that is pressed later cancels the operation, even if it heals.</param>
     private sealed record Admission(
-        string Id, OperationRequest Request, OperationCaller Caller, Inventory Inventory, string? Undoes, OperationStop? StopAtArrival);
+        string Id, OperationRequest Request, OperationCaller Caller, Inventory Inventory, string? Undoes, OperationStop? StopAtArrival)
+    {
+        /// <summary>Whether the id comes from an Idempotency-Key, so that another replica can get the same one.</summary>
+        public bool HasKey { get; init; }
+    }
 }

@@ -56,6 +56,17 @@ internal sealed class OperationRegistry(
 
     public void Leave(string id) => owned.TryRemove(id, out _);
 
+    /// <summary>Takes back <see cref="Adopt"/>, and learns the record that the watch may have delivered in between.</summary>
+    public void Disown(string id)
+    {
+        Leave(id);
+        lock (versions)
+        {
+            versions.Remove(OperationRecord.NameOf(id));
+        }
+        OnRecords();
+    }
+
     /// <summary>Removes the origins of operations that are no longer in the log.</summary>
     public void Forget()
     {

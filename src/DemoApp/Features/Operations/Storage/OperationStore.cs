@@ -25,16 +25,26 @@ internal sealed partial class OperationStore(
     /// <summary>Keeps an older state of an operation from overtaking a newer one.</summary>
     private readonly SemaphoreSlim writeLock = new(1);
 
-    /// <returns>False if another replica has created an operation with the same id.</returns>
     /// <exception cref="ApiAnswerException">It is not known whether the record exists.</exception>
-    public async Task<bool> CreateAsync(OperationView view, OperationOrigin origin)
+    public async Task<RecordOwner> CreateAsync(OperationView view, OperationOrigin origin)
     {
         var (name, data) = (OperationRecord.NameOf(view.Id), OperationRecord.Of(view).AddRange(OperationRecord.Of(origin)));
+        if (await records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None))
+        {
+            return RecordOwner.ThisReplica;
+        }
 
-        // A retry after a lost reply collides with this very record.
-        return await records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None)
-            || (await records.ReadAsync(name, CancellationToken.None) is { } stored
-                && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt);
+        try
+        {
+            // A retry after a lost reply collides with this very record.
+            var stored = await records.ReadAsync(name, CancellationToken.None);
+            var isOwn = stored is not null && OperationRecord.Read(stored, out _)?.View.StartedAt == view.StartedAt;
+            return isOwn ? RecordOwner.ThisReplica : RecordOwner.OtherReplica;
+        }
+        catch (ApiAnswerException)
+        {
+            return RecordOwner.Unknown;
+        }
     }
 
     /// <summary>Writes the operation as it is now. If that fails, the write is repeated in the background.</summary>
@@ -163,9 +173,9 @@ internal sealed partial class OperationStore(
             return;
         }
 
-        if (!await PatchAsync(id, OperationRecord.Of(view)) && !await CreateAsync(view, origin))
+        if (!await PatchAsync(id, OperationRecord.Of(view)) && await CreateAsync(view, origin) != RecordOwner.ThisReplica)
         {
-            throw new ApiAnswerException("another replica has created its record meanwhile");
+            throw new ApiAnswerException("its record was created meanwhile, perhaps by another replica");
         }
 
         log.Note(id, known => known with { Kept = true });

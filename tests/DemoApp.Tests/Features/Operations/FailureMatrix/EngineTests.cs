@@ -195,6 +195,55 @@ public sealed class EngineTests : IAsyncLifetime
         Assert.NotEqual(true, (bool?)(await lab.RecAsync())["spec"]!["clusterRecovery"]);
     }
 
+    [Fact]
+    public async Task Key_WhoseRecordExistsButCannotBeRead_StartsNoSecondOperation()
+    {
+        var (first, request) = (lab.Replica, new RouteRequest("group", A));
+        var (isFailing, patches) = (true, 0);
+        var blind = await lab.AddReplicaAsync((_, call, _, send) =>
+        {
+            var isRoute = call.RequestUri!.AbsolutePath.EndsWith("/demoapp-route", StringComparison.Ordinal);
+            patches += isRoute && call.Method == HttpMethod.Patch ? 1 : 0;
+            var readsRecords = call.Method == HttpMethod.Get && (call.RequestUri.Query.Contains("record", StringComparison.Ordinal)
+                || (!isRoute && call.RequestUri.AbsolutePath.Contains("/configmaps/", StringComparison.Ordinal)));
+            return isFailing && readsRecords ? Respond(HttpStatusCode.InternalServerError) : send();
+        });
+        await lab.UntilHealthyAsync();
+        var original = await lab.WaitAsync(first.Engine.StartAsync(request, Presenter, "key", Ct));
+        await lab.UntilAsync("its end", () => first.Log.Find(original.Id) is { IsRunning: false });
+
+        var duplicate = await Assert.ThrowsAsync<OperationRefusedException>(() => lab.WaitAsync(StartAgainAsync()));
+        isFailing = false;
+        var repeated = await lab.WaitAsync(StartAgainAsync());
+
+        Assert.Equal(503, duplicate.Refusal.Status);
+        Assert.EndsWith("Repeat the request with the same key.", duplicate.Refusal.Detail, StringComparison.Ordinal);
+        Assert.Equal((original.Id, original.StartedAt, 0), (repeated.Id, repeated.StartedAt, patches));
+
+        Task<OperationView> StartAgainAsync() => blind.Engine.StartAsync(request, Presenter, "key", Ct);
+    }
+
+    [Fact]
+    public async Task Operation_WithoutAKey_WhoseOwnRecordCannotBeReadAfterALostReply_Runs()
+    {
+        var creates = 0;
+        lab.Replica.Intercept = async (cluster, request, body, send) =>
+        {
+            var call = ApiCall.From(cluster, request, body, Phase.Admission);
+            if (call is { IsRecord: true, Method: "POST" } && ++creates == 1)
+            {
+                (await send()).Dispose();
+                return await Respond(HttpStatusCode.GatewayTimeout);
+            }
+            var readsRecord = call is { IsRecord: true, Method: "GET", Target: not "configmaps" };
+            return await (readsRecord ? Respond(HttpStatusCode.InternalServerError) : send());
+        };
+
+        await lab.RunAsync(new RouteRequest("group", A));
+
+        Assert.Equal(2, creates);
+    }
+
     private static Task<HttpResponseMessage> Respond(HttpStatusCode status) =>
         Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent("""{"message":"etcd is unavailable"}""") });
 
