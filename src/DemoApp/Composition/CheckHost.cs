@@ -34,6 +34,12 @@ internal static class CheckHost
         {
             report = await Task.Run(() => CheckAsync(start, build, finished.Enqueue)).WaitAsync(Timeout, TimeProvider.System);
         }
+        catch (NothingToCheckException e)
+        {
+            Console.WriteLine(string.Join(Environment.NewLine, SettingCatalog.FindUnknown(ReadArguments(start)).Append(e.Message)));
+            Environment.ExitCode = 1;
+            return;
+        }
         catch (TimeoutException)
         {
             const string Remedy =
@@ -52,13 +58,12 @@ internal static class CheckHost
         try
         {
             await using var app = build(start with { Settings = ["--Logging:Console:LogLevel:Default=None", .. start.Settings] });
-            var ignored = SettingCatalog.FindUnknown(app.Configuration)
-                .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
-            return new([.. (await ObserveAsync(app.Services, onChecked)).Checks, .. ignored]);
+            return new([.. (await ObserveAsync(app.Services, onChecked)).Checks, .. FindIgnored(app.Configuration)]);
         }
         catch (OptionsValidationException e)
         {
-            return new([.. e.Failures.Select(error => new SetupCheck(null, "settings", CheckStatus.Fail, "DemoApp cannot start.", error))]);
+            var errors = e.Failures.Select(error => new SetupCheck(null, "settings", CheckStatus.Fail, "DemoApp cannot start.", error));
+            return new([.. errors, .. FindIgnored(ReadArguments(start))]);
         }
     }
 
@@ -81,6 +86,13 @@ internal static class CheckHost
         }
         return text.Append(report.Ok ? "The setup is ready." : "The setup is not ready. Fix what has failed, and check again.").ToString();
     }
+
+    /// <summary>A host that could not be built has no configuration, and a misspelt flag may be the reason.</summary>
+    private static IConfigurationRoot ReadArguments(StartOptions start) =>
+        new ConfigurationBuilder().AddCommandLine([.. start.Settings]).Build();
+
+    private static IEnumerable<SetupCheck> FindIgnored(IConfiguration configuration) => SettingCatalog.FindUnknown(configuration)
+        .Select(note => new SetupCheck(null, "settings", CheckStatus.Warn, "A setting is ignored.", note));
 
     private static async Task<SetupReport> ObserveAsync(IServiceProvider services, Action<SetupCheck> onChecked)
     {

@@ -18,6 +18,7 @@ internal static class HostSettings
     };
 
     /// <returns>What DemoApp is to run on.</returns>
+    /// <exception cref="NothingToCheckException">The command is <c>check</c>, and no target is named.</exception>
     public static Target AddSettings(this WebApplicationBuilder builder, StartOptions start)
     {
         // By default only the Development environment finds the assets of a program that is built but not published.
@@ -29,8 +30,7 @@ internal static class HostSettings
         var target = builder.Configuration.FindTarget();
         if (start.IsCheck && target.IsLab)
         {
-            string[] errors = ["There is nothing to check. Add --context NAME for each of your clusters, or --redis URL."];
-            throw new OptionsValidationException(Options.DefaultName, typeof(HostSettings), errors);
+            throw new NothingToCheckException();
         }
         builder.Services.AddSingleton(target);
         builder.Configuration.UseDefaultUrl();
