@@ -49,9 +49,10 @@ function open({ address }, button, toForm) {
   return [button, el("figcaption", {}, el("strong", {}, toForm ? "Your finding" : "Open the shop"), addressCode(address))];
 }
 
-function closed({ address, startWith }) {
+function closed({ address, startWith, advice }) {
   return [el("figcaption", {}, el("strong", {}, "Phones cannot reach this address: ", addressCode(address)),
-    el("p", {}, "Restart with"), el("ul.stage-settings", {}, ...startWith.map((setting) => el("li", {}, el("code", {}, setting)))))];
+    el("p", {}, advice ? `${advice} Then restart with` : "Restart with"),
+    el("ul.stage-settings", {}, ...startWith.map((setting) => el("li", {}, el("code", {}, setting)))))];
 }
 
 /** People type the address from the projector, so a line breaks only before its port or path, or else after a dot of its host. */

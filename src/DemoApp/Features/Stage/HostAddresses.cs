@@ -13,6 +13,9 @@ internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray
     private const string Placeholder = "ADDRESS-OF-THIS-MACHINE";
     private static readonly Uri DefaultUrl = new("http://localhost:8080");
 
+    /// <summary>The addresses in WSL 2's private network, which only Windows can reach. It is empty anywhere else.</summary>
+    public ImmutableArray<IPAddress> WslPrivate { get; init; } = [];
+
     public Uri Listener => Listens.IsEmpty ? DefaultUrl : Listens[0];
 
     /// <summary>The host to put in a URL, or a placeholder if it is unknown or hidden.</summary>
@@ -24,6 +27,9 @@ internal sealed record HostAddresses(ImmutableArray<Uri> Listens, ImmutableArray
     /// <summary>Returns whether the URL has one of this machine's IP addresses and a port that the program listens on.</summary>
     public bool IsOwnListener(string address) => Uri.TryCreate(address, UriKind.Absolute, out var uri)
         && Listens.Any(listener => listener.Port == uri.Port) && IPAddress.TryParse(uri.Host, out var ip) && Own.Contains(ip);
+
+    public bool IsWslPrivate(string address) =>
+        Uri.TryCreate(address, UriKind.Absolute, out var uri) && IPAddress.TryParse(uri.Host, out var ip) && WslPrivate.Contains(ip);
 
     /// <summary>Returns a LAN URL that the program listens on, or null if there is none or the caller may not see it.</summary>
     /// <param name="path">The shop's base path.</param>

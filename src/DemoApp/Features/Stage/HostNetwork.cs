@@ -25,11 +25,12 @@ internal static class HostNetwork
         {
             return [];
         }
+        var machine = Machine(server, isVisible: true);
         if (options.Address is { } configured)
         {
-            return [configured];
+            return machine.IsWslPrivate(configured) ? [WslNetwork.Advice] : [configured];
         }
-        var found = Machine(server, isVisible: true).AddressesFor("/").ToList();
+        var found = machine.AddressesFor("/").ToList();
         if (found.Count > 0 || !isRequested)
         {
             return found;
@@ -51,7 +52,9 @@ internal static class HostNetwork
         }
     }
 
-    private static HostAddresses Machine(IServer server, bool isVisible) => new(ListenUrls(server), Addresses(), isVisible);
+    private static HostAddresses Machine(IServer server, bool isVisible) => WslNetwork.IsPrivate
+        ? new(ListenUrls(server), [], isVisible) { WslPrivate = Addresses() }
+        : new(ListenUrls(server), Addresses(), isVisible);
 
     private static ImmutableArray<Uri> ListenUrls(IServer server) =>
     [
@@ -59,10 +62,10 @@ internal static class HostNetwork
             .Select(address => Uri.TryCreate(address, UriKind.Absolute, out var uri) ? uri : null).OfType<Uri>(),
     ];
 
-    /// <summary>Returns the addresses that phones may reach, the most likely first. A container has none, nor does WSL 2's NAT.</summary>
+    /// <summary>Returns this machine's LAN addresses, the most likely first. A container has none.</summary>
     private static ImmutableArray<IPAddress> Addresses()
     {
-        if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null || WslNetwork.IsPrivate)
+        if (Environment.GetEnvironmentVariable("DOTNET_RUNNING_IN_CONTAINER") is not null)
         {
             return [];
         }

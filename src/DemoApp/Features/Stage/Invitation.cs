@@ -10,11 +10,20 @@ internal sealed record Invitation(string Address, ImmutableArray<string> StartWi
 {
     private const string Room = "--room";
 
+    /// <summary>What must be done before that restart; null if the arguments are enough.</summary>
+    public string? Advice { get; init; }
+
     /// <param name="address">The shop's URL as attendees would get it.</param>
     /// <param name="isKnown">Whether phones resolve the address to this machine.</param>
     /// <param name="machine">This machine's addresses.</param>
     public static Invitation Of(string address, bool isKnown, HostAddresses machine)
     {
+        if (!machine.WslPrivate.IsEmpty && (!isKnown || machine.IsWslPrivate(address)))
+        {
+            // Phones reach no address of this machine, so naming one would not help.
+            return new(address, [Room]) { Advice = WslNetwork.StageAdvice };
+        }
+
         // Listening on loopback is correct behind a proxy, but an address with the program's own IP and port has no proxy.
         var isClosed = machine.IsClosed && (!isKnown || machine.IsOwnListener(address));
         var settings = ImmutableArray.CreateBuilder<string>();

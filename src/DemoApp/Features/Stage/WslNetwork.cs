@@ -7,7 +7,10 @@ namespace DemoApp.Features.Stage;
 internal static class WslNetwork
 {
     public const string Advice = "cannot reach WSL 2's private address: set networkingMode=mirrored under [wsl2] in .wslconfig, and run "
-        + $"wsl --shutdown. Or forward the port from Windows, and set --{RoomAddress.Setting}";
+        + $"wsl --shutdown. Or forward the port from Windows, and set --{RoomAddress.Setting} to Windows' address";
+
+    /// <summary>The stage has room for the usual way only.</summary>
+    public const string StageAdvice = "In WSL 2, first set networkingMode=mirrored in .wslconfig, and run wsl --shutdown.";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 

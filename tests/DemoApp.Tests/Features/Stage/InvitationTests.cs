@@ -26,6 +26,22 @@ public sealed class InvitationTests
         ["--room"], Invitation.Of($"http://{Own}:8080/", isKnown: true, Machine("http://localhost:8080")).StartWith);
 
     [Theory]
+    [InlineData("http://localhost:8080/", false, "http://localhost:8080")]
+    [InlineData("http://localhost:8080/", false, "http://[::]:8080")]
+    [InlineData("http://172.28.0.2:8080/", true, "http://[::]:8080")]
+    public void Address_InWslsPrivateNetwork_IsToldToChangeTheMode_AndNotToSetAnAddress(string address, bool isKnown, string listens)
+    {
+        var invitation = Invitation.Of(address, isKnown, Wsl(listens));
+
+        Assert.Equal(["--room"], invitation.StartWith);
+        Assert.Equal("In WSL 2, first set networkingMode=mirrored in .wslconfig, and run wsl --shutdown.", invitation.Advice);
+    }
+
+    [Fact]
+    public void Address_OfWindowsThatForwardsThePortToWsl_IsLeftAlone() =>
+        Assert.Empty(Invitation.Of($"http://{Own}:8080/", isKnown: true, Wsl("http://[::]:8080")).StartWith);
+
+    [Theory]
     [InlineData("https://demo.example/")]
     [InlineData($"http://{Own}/")]
     public void Address_ThatMayBeAProxys_IsLeftAlone(string address) =>
@@ -47,6 +63,8 @@ public sealed class InvitationTests
     public void AddressesForPhones_OnSeveralNetworks_AreAllListed() => Assert.Equal(
         [$"http://{Own}:8080/", "http://10.8.0.6:8080/"],
         (Machine("http://[::]:8080") with { Own = [IPAddress.Parse(Own), IPAddress.Parse("10.8.0.6")] }).AddressesFor("/"));
+
+    private static HostAddresses Wsl(string listens) => Machine(listens) with { Own = [], WslPrivate = [IPAddress.Parse("172.28.0.2")] };
 
     private static HostAddresses Machine(string listens) => new([new Uri(listens)], [IPAddress.Parse(Own)], IsVisible: true);
 }
