@@ -63,6 +63,9 @@ internal sealed class LabCluster : IAsyncDisposable
     /// <inheritdoc cref="LabControllers.TakenOver"/>
     public Task TakenOver => takenOver.Task.Unwrap();
 
+    /// <inheritdoc cref="LabControllers.IsDatabaseNew"/>
+    public bool IsDatabaseNew => controllers is { IsDatabaseNew: true };
+
     /// <inheritdoc cref="IClusterApi.Claimed"/>
     public Task Claimed => api.Claimed;
 

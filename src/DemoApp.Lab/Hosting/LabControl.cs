@@ -1,11 +1,17 @@
 namespace DemoApp.Lab.Hosting;
 
-/// <summary>What the lab offers beyond the Kubernetes API: the shop's log, the writes of clients, and a checkpoint.</summary>
+/// <summary>What the lab offers beyond the Kubernetes API: its start, the shop's log, the writes of clients, and a checkpoint.</summary>
 public sealed class LabControl
 {
     private readonly LabClusters clusters;
 
     internal LabControl(LabClusters clusters) => this.clusters = clusters;
+
+    /// <summary>Completes when the controllers of every cluster have taken over its pods and its database.</summary>
+    public Task Ready => clusters.Ready;
+
+    /// <summary>Returns whether a database that has not served yet is only starting: the lab is not ready, or it is creating it.</summary>
+    public bool IsStarting(string cluster) => !Ready.IsCompleted || clusters.All.Any(known => known.Name == cluster && known.IsDatabaseNew);
 
     /// <summary>Adds a line to what <c>kubectl logs deploy/demoapp</c> shows.</summary>
     public void WriteShopLog(string cluster, string line) => clusters.All.FirstOrDefault(known => known.Name == cluster)

@@ -64,6 +64,9 @@ internal sealed class LabControllers : IAsyncDisposable
     /// <summary>What ran when the lab started runs again.</summary>
     public Task TakenOver => Task.WhenAll(node.TakenOver, database.TakenOver);
 
+    /// <inheritdoc cref="DatabaseController.IsNew"/>
+    public bool IsDatabaseNew => database.IsNew;
+
     public void Start() => running = Task.WhenAll(
         informers.RunAsync(stop.Token),
         new NodeHeartbeat(context).RunAsync(stop.Token),

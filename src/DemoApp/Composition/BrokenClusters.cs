@@ -5,6 +5,7 @@ using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Talk.Setup;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Targets;
+using DemoApp.Redis;
 
 namespace DemoApp.Composition;
 
@@ -24,12 +25,27 @@ internal static class BrokenClusters
     });
 
     /// <summary>Gives the reasons of <c>demoapp check</c>. A database that has not been probed yet is left out.</summary>
-    public static string[] DescribeAtStart(ObservedState world) =>
-    [
-        .. world.Clusters.Where(cluster => world.Health(cluster.Name) is { IsDown: true })
-            .Select(cluster => SetupRules.Database(cluster, world))
-            .SelectMany(check => (string[])[$"× {check.Cluster}: {check.Summary}", $"  {check.Remedy}"]),
-    ];
+    /// <param name="starting">The clusters that the lab is still starting.</param>
+    /// <param name="refusedWrite">The test write that a database has refused.</param>
+    public static string[] DescribeAtStart(ObservedState world, string[]? starting = null, WriteResult? refusedWrite = null)
+    {
+        return [.. world.Clusters.SelectMany(Describe)];
+
+        string[] Describe(ClusterSnapshot cluster)
+        {
+            if (world.Health(cluster.Name) is not { IsDown: true })
+            {
+                return refusedWrite?.Site == cluster.Name ? Format(SetupRules.Write(refusedWrite, world)) : [];
+            }
+            if (starting?.Contains(cluster.Name) == true)
+            {
+                return [$"{cluster.Name} is still starting. Its shop shows an error page until its database serves."];
+            }
+            return Format(SetupRules.Database(cluster, world));
+        }
+
+        static string[] Format(SetupCheck check) => [$"× {check.Cluster}: {check.Summary}", $"  {check.Remedy}"];
+    }
 
     public static string[] DescribeAtExit(ObservedState world)
     {

@@ -3,6 +3,9 @@ using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds.Federations;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
+using DemoApp.Lab.Hosting;
+using DemoApp.Platform;
+using DemoApp.Platform.Background;
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 
@@ -12,10 +15,17 @@ namespace DemoApp.Composition;
 /// Carries what each cluster says of its database to the site of the same name: the route its ConfigMap names, and the addresses behind its
 /// services to those who look at them. Clusters and Testdb do not know each other.
 /// </summary>
+/// <param name="lab">Null on real clusters.</param>
 internal sealed partial class ClusterFollower(
     ClusterWatchers clusters, TestdbSites sites, EndpointProbes probes, TestdbOptions options, HiddenStory hidden,
-    ILogger<ClusterFollower> logger) : IHostedService
+    IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ClusterFollower> logger, LabControl? lab = null) : IHostedService
 {
+    /// <summary>The lab cannot start while its disk is full, and requests must not wait for ever.</summary>
+    private static readonly TimeSpan LabTimeout = TimeSpan.FromSeconds(60);
+
+    private readonly TaskCompletionSource routesRead = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile bool followsRoutes;
+
     public Task StartAsync(CancellationToken cancellationToken)
     {
         foreach (var site in sites.All)
@@ -23,10 +33,8 @@ internal sealed partial class ClusterFollower(
             site.ExpectRoute();
         }
         clusters.Changed += Carry;
-        foreach (var cluster in clusters.Current)
-        {
-            Carry(cluster);
-        }
+        CarryAll();
+        _ = new ErrorBoundary(logger).RunAsync("the first routes", FollowRoutesAsync, lifetime.ApplicationStopping);
         return Task.CompletedTask;
     }
 
@@ -34,6 +42,33 @@ internal sealed partial class ClusterFollower(
     {
         clusters.Changed -= Carry;
         return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// The lab's API servers and its federated service start after the shop, which takes long on a busy machine. If the sites' timeouts
+    /// ran meanwhile, a shop that was failed over would return to its broken database.
+    /// </summary>
+    private async Task FollowRoutesAsync()
+    {
+        if (lab is not null)
+        {
+            using var timeout = new LinkedTimeout(LabTimeout, time, lifetime.ApplicationStopping);
+            await Task.WhenAll(lab.Ready, routesRead.Task).WaitAsync(timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        followsRoutes = true;
+        foreach (var site in sites.All)
+        {
+            site.StartRouteTimeout();
+        }
+        CarryAll();
+    }
+
+    private void CarryAll()
+    {
+        foreach (var cluster in clusters.Current)
+        {
+            Carry(cluster);
+        }
     }
 
     private void Carry(ClusterSnapshot cluster)
@@ -51,9 +86,13 @@ internal sealed partial class ClusterFollower(
         DeriveFederatedAddresses(options.Sites, clusters.Current);
         var awaitsAddress =
             site.Config.CanDeriveFederated && cluster is { Route: TestdbRoute.Federated, Federations: null, IsListed: false };
-        if (!awaitsAddress)
+        if (followsRoutes && !awaitsAddress)
         {
             CarryRoute(cluster, site);
+        }
+        if (clusters.Current.All(known => known.Route is not null))
+        {
+            routesRead.TrySetResult();
         }
         site.ProbeNow();
     }

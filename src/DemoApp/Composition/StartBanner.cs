@@ -53,7 +53,12 @@ internal sealed record StartBanner(string Address, Target Target)
     private static async Task PrintWhenReadyAsync(WebApplication app, StartOptions start)
     {
         await ShopWarmUp.RunAsync(app);
-        if (app.Services.GetRequiredService<Target>().IsLab)
+        var target = app.Services.GetRequiredService<Target>();
+        if (target.Kind == TargetKind.Redis)
+        {
+            await TryWritesAsync(app.Services, app.Lifetime.ApplicationStopping);
+        }
+        if (target.IsLab)
         {
             // The stored operations tell whether a drill resumes.
             await app.Services.GetRequiredService<OperationRegistry>().FirstSync;
@@ -62,6 +67,18 @@ internal sealed record StartBanner(string Address, Target Target)
         if (!app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
             Console.WriteLine(Create(app, start).GetText());
+        }
+    }
+
+    /// <summary>A replica and a read-only user answer every probe, so only a write shows that the shop will fail.</summary>
+    private static async Task TryWritesAsync(IServiceProvider services, CancellationToken ct)
+    {
+        var site = services.GetRequiredService<TestdbSites>().Home;
+        // A visitor may have met the refusal already, and the site is then down.
+        if (site.Health is { Status: TestdbStatus.Serving } or { Talks: true })
+        {
+            var writes = await services.GetRequiredService<WriteCheck>().RunAsync(ct);
+            site.RefusedAtStart = writes.Find(write => write.Refusal is { Status: TestdbStatus.Refused });
         }
     }
 
@@ -95,10 +112,14 @@ internal sealed record StartBanner(string Address, Target Target)
             .Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
         var target = services.GetRequiredService<Target>();
         var isInDrill = services.GetRequiredService<DrillService>().Current.Status is DrillStatus.Preparing or DrillStatus.Running;
+        var world = services.GetRequiredService<ObservedStates>().Current;
+        var lab = services.GetService<LabControl>();
+        string[] starting = [.. world.Names.Where(name => lab?.IsStarting(name) == true)];
+        var refusedWrite = services.GetRequiredService<TestdbSites>().Home.RefusedAtStart;
         return new(address, target)
         {
             // The reason would give a drill's answer away.
-            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(services.GetRequiredService<ObservedStates>().Current),
+            Broken = isInDrill ? [] : BrokenClusters.DescribeAtStart(world, starting, refusedWrite),
             // On a server the output goes to a log that others read, and whoever set the passcode there needs no link.
             LinkToken = !presenter.IsOwn || isLocal ? services.GetRequiredService<PresenterKeys>().LinkToken : null,
             Passcode = presenter.IsOwn ? null : presenter.Passcode,

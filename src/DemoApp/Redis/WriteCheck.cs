@@ -56,9 +56,10 @@ internal sealed class WriteCheck(TestdbOptions options, TimeProvider time, ILogg
         }
         catch (Exception e) when (e is RedisException or RedisCommandException or TimeoutException)
         {
-            var cause = e is TimeoutException
-                ? ServerComplaint.HeldWrites : TestdbFailure.FindServerError(e) ?? await connections[site].FindRejectionAsync(ct);
-            return new(site, cause is null ? e.Message : $"the database {cause.Value.Detail}", []) { Remedy = cause?.Remedy };
+            var refusal = TestdbFailure.FindServerError(e);
+            var cause = e is TimeoutException ? ServerComplaint.HeldWrites : refusal ?? await connections[site].FindRejectionAsync(ct);
+            var error = cause is null ? e.Message : $"the database {cause.Value.Detail}";
+            return new(site, error, []) { Remedy = cause?.Remedy, Refusal = refusal };
         }
     }
 
@@ -89,4 +90,7 @@ internal sealed record WriteResult(string Site, string? Error, ImmutableArray<st
 {
     /// <inheritdoc cref="TestdbHealth.Remedy"/>
     public string? Remedy { get; init; }
+
+    /// <summary>The database's error reply, such as READONLY. It is null after a timeout or a broken connection.</summary>
+    public PingResult? Refusal { get; init; }
 }

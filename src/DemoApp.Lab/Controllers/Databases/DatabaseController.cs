@@ -27,11 +27,15 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
     private readonly TaskCompletionSource takenOver = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private string? uid;
     private string? diskProblem;
+    private volatile bool isNew;
 
     public DatabaseState State => state;
 
     /// <summary>The database goes on as it was before the lab started, or it is known why not.</summary>
     public Task TakenOver => takenOver.Task;
+
+    /// <summary>Whether the database had never served when this controller took it over.</summary>
+    public bool IsNew => isNew;
 
     public Task RunAsync(CancellationToken cancellationToken)
     {
@@ -148,6 +152,7 @@ internal sealed class DatabaseController(ClusterContext cluster, Informers infor
 
         remembered = await memory.ReadAsync(rec.Metadata.Uid, cancellationToken);
         state = remembered.Resumed;
+        isNew = remembered.Phase is DatabasePhase.Pending;
         uid = rec.Metadata.Uid;
     }
 

@@ -20,6 +20,9 @@ internal sealed record Failure(
 
     public RequestFacts? Request { get; init; }
 
+    /// <inheritdoc cref="OutageException.WasSeenAtStart"/>
+    public bool WasSeenAtStart { get; init; }
+
     /// <summary>Redis is to blame, and the page returns when it is back.</summary>
     public bool IsOutage => Kind is FailureKind.NotReachable or FailureKind.NoAnswer;
 

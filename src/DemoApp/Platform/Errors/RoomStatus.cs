@@ -19,4 +19,13 @@ internal sealed record RoomStatus(Func<string, bool> IsShopDown, Func<int> Refre
     public Func<bool> IsCauseHidden { get; init; } = () => false;
 
     public Func<string, FailPageStatus> FailPage { get; init; } = _ => FailPageStatus.Unknown;
+
+    /// <summary>Tells attendees and programs whether an outage is intended.</summary>
+    public string DescribeOrigin(Failure failure) => failure.Site switch
+    {
+        { } site when IsCutOff(site) => "DemoApp has lost its own connection to this cluster.",
+        { } site when IsMisconfigured(site) => "DemoApp's settings for this database are wrong.",
+        _ when failure.WasSeenAtStart => "Redis already refused the shop's writes when DemoApp started.",
+        _ => "This is part of the demo.",
+    };
 }

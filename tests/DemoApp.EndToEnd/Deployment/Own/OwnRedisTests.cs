@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Running;
 using Microsoft.Playwright;
@@ -57,6 +58,50 @@ public sealed partial class OwnRedisTests
         Assert.Contains("requires a password", check.Remedy, StringComparison.Ordinal);
         Assert.Contains($"× my-redis: {check.Summary}\n    {check.Remedy}", demo.Output, StringComparison.Ordinal);
         Assert.Contains("settings for this database are wrong", (await demo.PageAsync("/")).Body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("READONLY", "--replicaof", "127.0.0.1", "0")]
+    [InlineData("NOPERM", "--user", "default", "on", "nopass", "~*", "&*", "+@all", "-@write")]
+    public async Task Start_OnARedisThatRefusesWrites_GivesTheReasonOfTheCheck_AndGoesOn(string error, params string[] options)
+    {
+        const string Origin = "Redis already refused the shop's writes when DemoApp started.";
+        using var redis = new PlainRedis();
+        await redis.StartAsync(options);
+        string[] flags = ["--redis", $"redis://{redis.Address}"];
+
+        await using var demo = DemoProgram.Launch("1", [.. flags, "--Report:Keep=none", .. GenerousLimits.Arguments]);
+        await demo.BannerAsync();
+
+        var check = (await OwnSetup.CheckAsync(flags)).Checks[^1];
+        Assert.Contains(error, check.Summary, StringComparison.Ordinal);
+        Assert.Contains($"× my-redis: {check.Summary}\n    {check.Remedy}", demo.Output, StringComparison.Ordinal);
+        Assert.Contains(Origin, WebUtility.HtmlDecode((await demo.PageAsync("/")).Body), StringComparison.Ordinal);
+        demo.Http.DefaultRequestHeaders.Accept.ParseAdd("application/json");
+        using var problem = await demo.Http.GetAsync(demo.Address, TestContext.Current.CancellationToken);
+        var json = JsonNode.Parse(await problem.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))!;
+        Assert.Equal($"{Origin} Your network is fine.", (string?)json["demo"]);
+    }
+
+    [Fact]
+    public async Task Check_WithoutATarget_SaysWhatItNeeds_AndNamesAMisspeltFlag()
+    {
+        await using var check = DemoProgram.Launch("1", "check", "--contxt", "a");
+
+        Assert.Equal(1, await check.ExitAsync());
+        Assert.Equal(
+            "contxt is not a setting. Did you mean --context?\n"
+                + "demoapp check needs --context NAME for each of your clusters, or --redis URL. The lab needs no check.",
+            check.Output.Trim());
+    }
+
+    [Fact]
+    public async Task Check_WithAnInvalidSetting_AlsoNamesAMisspeltFlag()
+    {
+        var report = await OwnSetup.CheckAsync("--redis", "redis://127.0.0.1:1", "--Shop:Queue=0", "--contxt", "a");
+
+        Assert.Equal(["DemoApp cannot start.", "A setting is ignored."], report.Checks.Select(check => check.Summary));
+        Assert.Equal("contxt is not a setting. Did you mean --context?", report.Checks[^1].Remedy);
     }
 
     [Fact]

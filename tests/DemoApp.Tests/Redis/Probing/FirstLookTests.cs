@@ -35,7 +35,7 @@ public sealed class FirstLookTests
     }
 
     [Fact]
-    public async Task Route_ThatIsReadLate_StillHasTimeToConnect()
+    public async Task Route_ThatIsReadLate_AfterALongStartOfTheLab_StillHasTimeToConnect()
     {
         // The site is never started, so the route stays unconnected.
         var (clock, options) = (new FakeTimeProvider(), new TestdbOptions { Sites = [new("a", "a:6379", "f:6379", null)] });
@@ -43,6 +43,8 @@ public sealed class FirstLookTests
         await using var site = new TestdbSite(options.Sites[0], options, monitor, clock, NullLoggerFactory.Instance);
         site.ExpectRoute();
         monitor.Observe(site.Route, new(TestdbStatus.Refused, null, "connection refused"));
+        clock.Advance(TimeSpan.FromSeconds(30));
+        site.StartRouteTimeout();
 
         Assert.Equal(TestdbStatus.Unknown, FollowAfterNineSeconds());
         Assert.Equal(TestdbStatus.Unknown, FollowAfterNineSeconds());

@@ -9,12 +9,7 @@ public sealed class FailurePageModel
     {
         (Failure, Notice, RefreshSeconds) = (failure, notice, room.RefreshSeconds());
         HasPods = room.HasPods;
-        Origin = failure.Site switch
-        {
-            { } failing when room.IsCutOff(failing) => "DemoApp has lost its own connection to this cluster.",
-            { } failing when room.IsMisconfigured(failing) => "DemoApp's settings for this database are wrong.",
-            _ => "This is part of the demo.",
-        };
+        Origin = room.DescribeOrigin(failure);
         Status = failure.Site is { } name ? room.FailPage(name) : FailPageStatus.Unknown;
         OtherShop = sites.FirstOrDefault(site => site != failure.Site && !room.IsShopDown(site));
     }
