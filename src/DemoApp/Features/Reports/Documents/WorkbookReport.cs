@@ -16,7 +16,12 @@ internal static class WorkbookReport
 
     public static async Task WriteAsync(Report report, Stream to, CancellationToken cancellationToken)
     {
-        var options = new SpreadCheetahOptions { DefaultDateTimeFormat = NumberFormat.Custom("yyyy-mm-dd hh:mm:ss.000") };
+        var options = new SpreadCheetahOptions
+        {
+            DefaultDateTimeFormat = NumberFormat.Custom("yyyy-mm-dd hh:mm:ss.000"),
+            // The format makes a cell's reference optional, but ExcelJS and read-excel-file crash without it.
+            WriteCellReferenceAttributes = true,
+        };
         await using var workbook = await Spreadsheet.CreateNewAsync(to, options, cancellationToken);
         var sheet = new WorksheetOptions { FrozenRows = 1 };
         for (var i = 0; i < Widths.Length; i++)

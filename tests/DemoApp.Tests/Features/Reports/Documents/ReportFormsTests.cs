@@ -149,6 +149,9 @@ public sealed class ReportFormsTests
         var cells = rows.Single(row => row[0].Value == "event").Select(cell => ((string?)cell.Attribute("t"), cell.Value)).ToArray();
         Assert.Equal((null, "0.1"), cells[2]);
         Assert.Equal([("inlineStr", "Serving → <Down>"), ("inlineStr", "=1+1")], cells[5..]);
+        // ExcelJS and read-excel-file need the reference of each cell.
+        Assert.All(rows, (row, index) => Assert.Equal(
+            "ABCDEFG".Select(column => $"{column}{index + 1}"), row.Select(cell => (string?)cell.Attribute("r"))));
     }
 
     [Fact]
