@@ -1,13 +1,15 @@
 using System.Collections;
+using System.Numerics;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace DemoApp.Platform.Files;
 
 /// <summary>
 /// Reads the JSON records in files and ConfigMaps, which people can edit. A record must keep what its types promise: it has each
-/// constructor parameter that is neither nullable nor optional, and no null in a list or in a property that is not nullable. A type checks
-/// anything more in <see cref="System.Text.Json.Serialization.IJsonOnDeserialized"/>.
+/// constructor parameter that is neither nullable nor optional, no null in a list or in a property that is not nullable, and only finite
+/// numbers. A type checks anything more in <see cref="IJsonOnDeserialized"/>.
 /// </summary>
 /// <param name="written">The options with which the records are written.</param>
 internal sealed class StoredJson(JsonSerializerOptions written)
@@ -15,6 +17,7 @@ internal sealed class StoredJson(JsonSerializerOptions written)
     private readonly JsonSerializerOptions options = new(written)
     {
         RespectNullableAnnotations = true,
+        Converters = { new FiniteConverter<double>(), new FiniteConverter<float>() },
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { SkipDerived, RequireParameters, RefuseNullItems } },
     };
 
@@ -64,6 +67,19 @@ internal sealed class StoredJson(JsonSerializerOptions written)
 
     private static bool Has<T>(JsonPropertyInfo property) where T : Attribute =>
         property.AttributeProvider?.IsDefined(typeof(T), inherit: false) == true;
+
+    /// <summary>The serializer reads a number such as 1e999 as infinity, which it cannot write again.</summary>
+    private sealed class FiniteConverter<T> : JsonConverter<T> where T : struct, INumberBase<T>
+    {
+        public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+        {
+            var number = T.CreateTruncating(reader.GetDouble());
+            return T.IsFinite(number) ? number : throw new JsonException("A number is so large that it is read as infinity.");
+        }
+
+        public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(double.CreateTruncating(value));
+    }
 }
 
 /// <summary>Marks a property that is computed anew after each read, so that <see cref="StoredJson"/> ignores a stored value.</summary>

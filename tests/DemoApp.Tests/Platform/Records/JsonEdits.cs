@@ -7,7 +7,7 @@ namespace DemoApp.Tests.Platform.Records;
 internal static partial class JsonEdits
 {
     /// <summary>Each replaces the field's value, except for the first, which removes the field.</summary>
-    private static readonly string?[] Values = [null, "null", "\"\"", "[]", "{}", "0", "-1", "\"text\"", "true"];
+    private static readonly string?[] Values = [null, "null", "\"\"", "[]", "{}", "0", "-1", "1e999", "\"text\"", "true"];
 
     /// <summary>Lists every edit of every field in a seeded order. Of the items of a list, a random one stands for those like it.</summary>
     public static IEnumerable<(string Edit, string Json)> Generate(string json, int seed)

@@ -59,7 +59,7 @@ internal sealed record OperationRecord(OperationView View, OperationOrigin Origi
         {
             error = null;
             var parsed = Parse(record);
-            // A number such as 1e999 is read as infinity, which the feed could not write.
+            // The feed must be able to write the operation.
             _ = Of(parsed.View);
             return parsed;
         }
