@@ -61,7 +61,10 @@ internal sealed record ObservedState(
     {
         var route = Route(cluster);
         var facts = ClusterFacts.From(Cluster(cluster), Health(cluster), route.Service, route.Status);
-        return ClusterDiagnosis.Next(Diagnoses.GetValueOrDefault(cluster), facts, Now);
+        var previous = Diagnoses.GetValueOrDefault(cluster);
+        // DiagnosisService finds this fact in stored records, which a snapshot lacks.
+        var wasLeftBroken = previous is { Facts.WasLeftBroken: true } && facts.IsDatabaseDown;
+        return ClusterDiagnosis.Next(previous, facts with { WasLeftBroken = wasLeftBroken }, Now);
     }
 
     public ClusterDiagnosis[] DiagnoseAll() => [.. Names.Select(Diagnose)];
