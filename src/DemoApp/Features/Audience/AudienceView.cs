@@ -32,6 +32,10 @@ internal sealed class AudienceView(AttendeeRoster roster, TimeProvider time)
     /// <summary>How many replicas are known to serve the room. This view has only the attendees of one.</summary>
     public int Replicas { get; set; } = 1;
 
+    /// <summary>Counts the writes that were looked for since then, each once.</summary>
+    public long CountChecked(DateTimeOffset since) => roster.All().Sum(attendee => attendee.Records
+        .Where(record => record.CheckedAt >= since).GroupBy(record => record.MadeAt).Sum(site => site.Max(record => record.Writes)));
+
     /// <summary>The last outcomes, newest first: a tile each on the wall.</summary>
     public ImmutableArray<AttendeeOutcome> Latest() =>
         [.. roster.All().Select(attendee => attendee.Last).OfType<AttendeeOutcome>().OrderByDescending(last => last.At)];

@@ -25,6 +25,9 @@ internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
     /// <summary>Since when some are missing that are not counted as lost.</summary>
     public DateTimeOffset? Since { get; private init; }
 
+    /// <summary>When the attendee last asked again.</summary>
+    public DateTimeOffset? CheckedAt { get; private init; }
+
     public long Here => Writes - Missing;
 
     public bool IsFor(in WriteSight sight) => MadeAt == sight.MadeAt && SeenAt == sight.SeenAt && Own == sight.Own;
@@ -40,6 +43,15 @@ internal sealed record WriteRecord(string MadeAt, string SeenAt, bool Own)
         {
             (lost, since) = (missing, null);
         }
-        return this with { Issued = sight.Issued, Writes = sight.Writes, Missing = missing, Late = Late + came, Lost = lost, Since = since };
+        return this with
+        {
+            Issued = sight.Issued,
+            Writes = sight.Writes,
+            Missing = missing,
+            Late = Late + came,
+            Lost = lost,
+            Since = since,
+            CheckedAt = sight.IsCheck ? now : CheckedAt,
+        };
     }
 }

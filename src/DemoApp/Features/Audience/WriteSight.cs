@@ -11,6 +11,9 @@ internal readonly record struct WriteSight(string MadeAt, string SeenAt, bool Ow
     /// <summary>The site's highest write number when the look began, which orders concurrent looks.</summary>
     public long Issued { get; init; }
 
+    /// <summary>Whether an attendee has asked again. It is false for a first page, and for the console's frame.</summary>
+    public bool IsCheck { get; init; }
+
     /// <summary>Whether the database has no peer that could still deliver a missing write.</summary>
     public bool IsOnlyCopy { get; init; }
 }

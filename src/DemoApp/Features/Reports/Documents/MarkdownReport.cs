@@ -49,7 +49,7 @@ internal static class MarkdownReport
             ]);
         }
         Line(text, "\n## Attendees' writes\n");
-        Table(text, ["writes", "count"], ReportWords.Writes(report.Writes).Select(w => new[] { w.Name, w.Count }));
+        Table(text, ["writes", "count"], ReportWords.Writes(report).Select(w => new[] { w.Name, w.Count }));
         if (ReportApplications.AreWorthATable(report))
         {
             Line(text, $"\n## {ReportApplications.Title}\n");

@@ -27,7 +27,7 @@ internal static class ReportHeadline
             ? $" A part is missing: {replicas.Incomplete} of {replicas.Total} replicas did not report all requests and writes." : "";
         var uncounted = report.Writes is { Uncounted: > 0 and var more }
             ? $" That count may lack writes from before DemoApp's last start: attendees' cookies show {more} more as missing." : "";
-        return $"{Impact(report)}; {Writes(report)}.{uncounted}{lostContact}{incomplete}";
+        return $"{Impact(report)}; {Writes(report)}.{Unchecked(report)}{uncounted}{lostContact}{incomplete}";
     }
 
     /// <summary>Names and formats the measured figures. One that was not measured says why.</summary>
@@ -43,14 +43,24 @@ internal static class ReportHeadline
         }
         if (subjects.Length > 0)
         {
-            var meaning = IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run";
-            if (report.Writes is { Uncounted: > 0 and var more })
-            {
-                meaning = $"incomplete: cookies show {more} more as missing";
-            }
-            var lost = report.Writes?.Lost.ToString(CultureInfo.InvariantCulture) ?? "no writes";
-            yield return new("Acknowledged writes lost", lost, meaning, report.Writes is not null);
+            yield return LostWrites(report);
         }
+    }
+
+    private static Figure LostWrites(Report report)
+    {
+        const string Name = "Acknowledged writes lost";
+        if (report.HasOnlyUncheckedWrites)
+        {
+            return new(Name, "not checked", "no client asked again", IsMeasured: false);
+        }
+
+        var meaning = IsRunning(report) ? "attendees' writes, so far" : "attendees' writes, at the end of the run";
+        if (report.Writes is { Uncounted: > 0 and var more })
+        {
+            meaning = $"incomplete: cookies show {more} more as missing";
+        }
+        return new(Name, report.WritesLost?.ToString(CultureInfo.InvariantCulture) ?? "no writes", meaning, report.WritesLost is not null);
     }
 
     private static IEnumerable<Figure> Durations(Report report, SiteReport site)
@@ -114,14 +124,26 @@ internal static class ReportHeadline
 
     private static string Writes(Report report) => (report.Writes, IsRunning(report)) switch
     {
-        (null, true) => "attendees have made no writes yet",
-        (null, false) => "attendees made no writes",
         ({ Lost: 1 }, _) => "1 acknowledged write was lost",
         ({ Lost: > 1 and var lost }, _) => $"{lost} acknowledged writes were lost",
         ({ NotHere: 1 }, var isRunning) => $"1 acknowledged write {(isRunning ? "is" : "was")} still missing",
         ({ NotHere: > 1 and var missing }, var isRunning) => $"{missing} acknowledged writes {(isRunning ? "are" : "were")} still missing",
+        (_, true) when report.HasOnlyUncheckedWrites => "the acknowledged writes have not been checked yet",
+        (null, false) when report.HasOnlyUncheckedWrites => "the earlier writes were not checked, because no client asked again",
+        (_, false) when report.HasOnlyUncheckedWrites => "the acknowledged writes were not checked, because no client asked again",
+        (null, true) => "attendees have made no writes in this run yet",
+        (null, false) => "attendees made no writes in this run",
         (_, true) => "no acknowledged write has been lost so far",
         _ => "no acknowledged write was lost",
+    };
+
+    /// <summary>The count of lost writes covers only the clients that asked again. During the run, the others still can.</summary>
+    private static string Unchecked(Report report) => report.WriteCoverage?.Unchecked switch
+    {
+        _ when IsRunning(report) || report.HasOnlyUncheckedWrites => "",
+        1 => " 1 write was not checked.",
+        > 1 and var count => $" {count} writes were not checked.",
+        _ => "",
     };
 
     private static bool IsShopStillDown(SiteReport site) => site.Visitor is { Downtime: > 0 } visitor

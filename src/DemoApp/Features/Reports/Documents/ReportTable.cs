@@ -34,7 +34,7 @@ internal static class ReportTable
                 yield return new("requests", site.Site, name, count);
             }
         }
-        foreach (var (label, name, count) in ReportWords.WriteCounts(report.Writes))
+        foreach (var (label, name, count) in ReportWords.WriteCounts(report))
         {
             yield return new("writes", null, name, count) { Label = label, Text = count is null ? ReportWords.NotSeen : null };
         }

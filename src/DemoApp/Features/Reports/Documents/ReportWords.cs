@@ -64,21 +64,31 @@ internal static class ReportWords
         ("other", requests.Other),
     ];
 
-    public static IEnumerable<(string Name, string CsvName, long? Count)> WriteCounts(WritesReport? writes)
+    public static IEnumerable<(string Name, string CsvName, long? Count)> WriteCounts(Report report)
     {
+        var writes = report.Writes;
+        // Without a check, a count of 0 is no measurement.
+        var found = report.HasOnlyUncheckedWrites && writes is { NotHere: 0, Late: 0 } ? null : writes;
         yield return ("acknowledged", "acknowledged", writes?.Acknowledged);
-        yield return ("missing at the end", "not here at the end", writes?.NotHere);
-        yield return ("arrived late", "came late", writes?.Late);
-        yield return ("lost", "lost", writes?.Lost);
+        yield return ("missing at the end", "not here at the end", found?.NotHere);
+        yield return ("arrived late", "came late", found?.Late);
+        yield return ("lost", "lost", report.WritesLost);
+        if (report.WriteCoverage is { Unchecked: > 0 } coverage)
+        {
+            yield return ("not checked", "unchecked", coverage.Unchecked);
+        }
         if (writes?.Uncounted > 0)
         {
             yield return ("also missing, according to cookies", "uncounted", writes.Uncounted);
         }
     }
 
-    public static IEnumerable<(string Name, string Count)> Writes(WritesReport? writes) =>
-        WriteCounts(writes).Select(row => (row.Name, Count(row.Count)))
-            .Concat(writes?.Total > writes?.Acknowledged ? [("acknowledged earlier", Count(writes!.Total - writes.Acknowledged))] : []);
+    public static IEnumerable<(string Name, string Count)> Writes(Report report)
+    {
+        var earlier = report.Writes?.Total - report.Writes?.Acknowledged;
+        return WriteCounts(report).Select(row => (row.Name, Count(row.Count)))
+            .Concat(earlier > 0 ? [("acknowledged earlier", Count(earlier))] : []);
+    }
 
     public static string Duration(double? seconds) => seconds switch
     {

@@ -27,16 +27,18 @@ internal sealed class ReportBuilder(
         var during = rows.Where(row => IsDuring(row, run)).ToArray();
         ImmutableArray<string> names = [.. tallies.All.Select(tally => tally.Site)];
         var own = operations.Current.Reverse().Where(operation => operation.StartedAt <= until && Belongs(operation, page, run)).ToArray();
+        var (writesBefore, writes) = (WriteLedger.Count(page.WritesBefore), audience.Current.Writes);
         var report = new Report(
             run.Id, options.Mode, end is null ? "running" : end.Reason is EndReason.Stopped or EndReason.Interrupted ? "stopped" : "ended",
             run.BeganAt, end?.At, end?.How, run.Cause, run.By ?? own.LastOrDefault(run.IsCausedBy)?.By,
             [.. names.Select((name, n) => SiteOf(name, run, end, [.. during.Select(row => (row.At, row.Sites[n]))], page.Latencies[n]))],
-            WritesBetween(WriteLedger.Count(page.WritesBefore), audience.Current.Writes),
+            WritesBetween(writesBefore, writes),
             [.. own.Select(o => new OperationReport(o.Id, o.Kind, o.Status, o.Clusters, o.By, o.StartedAt, o.FinishedAt))],
             page.Start, [.. log.After(run.FirstEvent).Where(e => e.At <= until)], SecondColumns.Of(names, rows))
         {
             CauseLabel = run.CauseLabel ?? run.Cause,
             EndReason = end?.Reason,
+            WriteCoverage = CoverageBetween(writesBefore, writes, CountChecked(run)),
             Lesson = FindLesson(run.BeganAt)?.Id,
             Applications = ApplicationFigures.Of(applications.Current, run.BeganAt, until),
         };
@@ -65,8 +67,14 @@ internal sealed class ReportBuilder(
             RequestCounts.Sum(rows.Where(row => IsDuring(row, run)).Select(row => row.Sites[n].Requests)),
             rows.Where(row => row.Sites[n].Requests.Total > 0).ToDictionary(row => row.At, row => row.Sites[n].Requests.ToArray())));
         var findings = log.After(run.FirstEvent).Where(change => change.Kind == EventKind.Finding);
-        return new(run.Id, run.BeganAt, end?.At, [.. sites], page.WritesBefore.ToShared(), audience.Ledger.ToShared(), [.. findings]);
+        return new(run.Id, run.BeganAt, end?.At, [.. sites], page.WritesBefore.ToShared(), audience.Ledger.ToShared(), [.. findings])
+        {
+            WritesChecked = CountChecked(run),
+        };
     }
+
+    /// <summary>A check from before a database stopped cannot show what that has lost.</summary>
+    private long CountChecked(Run run) => audience.CountChecked(since: run.Sites.Values.Max(marks => marks.StoppedAt) ?? run.BeganAt);
 
     /// <summary>The run's first requests may be in the row of an earlier second, which was still open.</summary>
     private static bool IsDuring(Second row, Run run) => row.At >= run.BeganAt.ToUnixTimeSeconds() || row.ClosedAt > run.BeganAt;
@@ -124,6 +132,9 @@ internal sealed class ReportBuilder(
                     Uncounted = Math.Max(0, (b.Uncounted ?? 0) - a.Lost),
                 }
                 : earlier.Writes ?? later.Writes,
+            WriteCoverage = (earlier.WriteCoverage, later.WriteCoverage) is ({ } first, { } second)
+                ? new(first.Total + second.Total, first.Checked + second.Checked)
+                : earlier.WriteCoverage ?? later.WriteCoverage,
             Sites =
             [
                 .. later.Sites.Zip(
@@ -168,8 +179,14 @@ internal sealed class ReportBuilder(
             return null;
         }
 
-        // A write that was lost before the run, and has stayed so, was no longer there to lose.
-        var total = now.Acknowledged - Math.Min(before.Lost, now.Lost);
+        var total = CountAtRisk(before, now);
         return new(acknowledged, now.NotHere, Math.Max(0, now.Late - before.Late), lost) { Total = total, Uncounted = uncounted };
     }
+
+    /// <returns>Null if there was no write to check.</returns>
+    internal static WriteCoverage? CoverageBetween(WriteCounts before, WriteCounts now, long checkedWrites) =>
+        CountAtRisk(before, now) is > 0 and var total ? new(total, checkedWrites) : null;
+
+    /// <summary>A write that was lost before the run, and has stayed so, was no longer there to lose.</summary>
+    private static long CountAtRisk(WriteCounts before, WriteCounts now) => now.Acknowledged - Math.Min(before.Lost, now.Lost);
 }

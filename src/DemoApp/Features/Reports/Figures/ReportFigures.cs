@@ -22,7 +22,7 @@ internal static class ReportFigures
         var sincePodsLost = ClusterPeriod.List(report, site.Site).SkipWhile(period => period.ReadyPods != 0).ToArray();
         return new(
             site.Site, Downtime(report, site), Math.Round(DatabaseDowntime(report, site), 3), Total(period => period.ReadyPods == 0),
-            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.Writes?.Lost);
+            Total(period => period.ReadyPods == period.Cluster.Nodes.Total && period.IsDatabaseDown), report.WritesLost);
 
         double Total(Func<ClusterPeriod, bool> counts) => Math.Round(ClusterPeriod.Total(report, sincePodsLost.Where(counts)), 3);
     }

@@ -17,6 +17,9 @@ internal sealed record RunShare(
     /// <summary>When this replica last saved the ended report, which the others then read.</summary>
     public DateTimeOffset? SavedAt { get; init; }
 
+    /// <summary>How many writes this replica has checked. The share of an earlier release lacks it.</summary>
+    public long? WritesChecked { get; init; }
+
     /// <summary>Replaces the report's requests and writes with those of all shares, so that none counts twice.</summary>
     public static Report Merge(Report report, IReadOnlyList<RunShare> shares)
     {
@@ -24,13 +27,15 @@ internal sealed record RunShare(
         var known = report.Events.Select(change => (change.At, change.Text));
         var findings = shares.SelectMany(share => share.Findings).ExceptBy(known, change => (change.At, change.Text));
         var last = report.Events.LastOrDefault()?.Sequence ?? 0;
+        var writesBefore = WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]);
+        var writes = WriteLedger.Count([.. shares.Select(share => share.Writes)]);
         return report with
         {
             Sites = [.. report.Sites.Select(site => MergeTotals(site, [.. bySite[site.Site]]))],
             Seconds = report.Seconds with { Sites = [.. report.Seconds.Sites.Select(site => MergeSeconds(site, bySite[site.Site]))] },
-            Writes = ReportBuilder.WritesBetween(
-                WriteLedger.Count([.. shares.Select(share => share.WritesBefore)]),
-                WriteLedger.Count([.. shares.Select(share => share.Writes)])),
+            Writes = ReportBuilder.WritesBetween(writesBefore, writes),
+            WriteCoverage = shares.Any(share => share.WritesChecked is null)
+                ? null : ReportBuilder.CoverageBetween(writesBefore, writes, shares.Sum(share => share.WritesChecked ?? 0)),
             Events = [.. report.Events, .. findings.Select((finding, n) => finding with { Sequence = last + n + 1 })],
         };
 

@@ -69,6 +69,16 @@ internal sealed record Report(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReplicasReport? Replicas { get; init; }
 
+    /// <summary>How many of the attendees' writes were checked. It is absent without writes, and in reports of earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public WriteCoverage? WriteCoverage { get; init; }
+
+    /// <summary>Whether there were writes, and nobody has asked for them again.</summary>
+    internal bool HasOnlyUncheckedWrites => WriteCoverage is { Total: > 0, Checked: 0 } && Writes is not { Lost: > 0 };
+
+    /// <summary>Null if there were no writes, or if none was checked.</summary>
+    internal long? WritesLost => HasOnlyUncheckedWrites ? null : Writes?.Lost;
+
     /// <summary>Returns whether it was recorded on these clusters. A folder of reports may also have those of other setups.</summary>
     public bool IsAbout(IEnumerable<string> clusters, string mode) =>
         Mode == mode && Sites.Select(site => site.Site).ToHashSet().SetEquals(clusters);

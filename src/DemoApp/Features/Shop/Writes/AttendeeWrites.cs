@@ -59,6 +59,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
     {
         var seen = ImmutableArray.CreateBuilder<WriteRecord>(marks.Length);
         var isOwnDatabase = route.Endpoint == ownEndpoints[write.Here];
+        var isCheck = !write.IsFromFrame && write.Claims.Any(claim => claim.LatestCount > 0);
         foreach (var (index, claim) in write.Claims.Index())
         {
             // This request's own write is in no claim yet, and went to this database.
@@ -70,7 +71,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
             if (writes > 0)
             {
                 var sight = new WriteSight(claim.Site, route.Site, isOwnDatabase, writes, here);
-                seen.Add(roster.See(write.Attendee, sight with { Issued = claim.Issued, IsOnlyCopy = isSingleServer }));
+                seen.Add(roster.See(write.Attendee, sight with { Issued = claim.Issued, IsCheck = isCheck, IsOnlyCopy = isSingleServer }));
             }
         }
         return new(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));

@@ -17,7 +17,8 @@ public sealed class ReportHeadlineTests
     public void Headline_SaysWhatTheVisitorMeasured(string visits, string title, string impact)
     {
         var report = Samples.Visited(visits);
-        Assert.Equal((title, $"{impact}; attendees made no writes."), (ReportHeadline.Title(report), ReportHeadline.Sentence(report)));
+        Assert.Equal(
+            (title, $"{impact}; attendees made no writes in this run."), (ReportHeadline.Title(report), ReportHeadline.Sentence(report)));
     }
 
     [Fact]
@@ -40,7 +41,7 @@ public sealed class ReportHeadlineTests
         var report = Samples.Report(seconds: 60, events: [stopped, stopped with { At = Samples.Began.AddSeconds(40), Value = "Serving" }]);
         var marks = report.Sites[0].Times with { StoppedAt = Samples.Began, RepairedAt = Samples.Began.AddSeconds(40) };
         Assert.Equal(
-            "testdb in demo-clustera was down for 40 s; attendees made no writes.",
+            "testdb in demo-clustera was down for 40 s; attendees made no writes in this run.",
             ReportHeadline.Sentence(report with { Sites = [report.Sites[0] with { Times = marks }] }));
     }
 

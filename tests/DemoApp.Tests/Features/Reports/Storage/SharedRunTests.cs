@@ -87,6 +87,17 @@ public sealed class SharedRunTests
     }
 
     [Theory]
+    [InlineData(0L, null)]
+    [InlineData(2L, 0L)]
+    [InlineData(null, 0L)] // An earlier release does not say what it has checked.
+    public void Writes_ThatOneReplicaAcknowledged_MayBeCheckedByAnother(long? checkedByPeer, long? lost)
+    {
+        RunShare[] shares = [Own with { Writes = new(4, []), WritesChecked = 0 }, Own with { WritesChecked = checkedByPeer }];
+
+        Assert.Equal(lost, RunShare.Merge(Samples.Report("a"), shares).WritesLost);
+    }
+
+    [Theory]
     [InlineData(25, true)]
     [InlineData(35, false)]
     public void Report_ContinuedByANewReplica_SaysThatNothingWasRecordedOnlyIfNoneRan(int oldStopped, bool hasGap)
