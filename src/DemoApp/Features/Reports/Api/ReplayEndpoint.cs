@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
@@ -19,8 +20,20 @@ internal static class ReplayEndpoint
         http.Response.Headers.CacheControl = "no-store";
         using var timeout = new LinkedTimeout(SearchTimeout, time, http.RequestAborted);
         id ??= await ChooseAsync(shelf.ReadNewestFirstAsync(timeout.Token));
-        var sample = target.HasKubernetes ? "/recordings/story.json" : "";
-        return new(ReplayPage.Create(id is null ? sample : $"/api/v1/reports/{Uri.EscapeDataString(id)}?format=json"));
+        if (id is not null)
+        {
+            return new(ReplayPage.Create($"/api/v1/reports/{Uri.EscapeDataString(id)}?format=json"));
+        }
+        if (target.HasKubernetes)
+        {
+            return new(ReplayPage.Create("/recordings/story.json"));
+        }
+
+        // Without a source, the page says that there has been no outage. With this one, it shows the API's error instead.
+        var saved = await shelf.ListAvailableAsync(http.RequestAborted);
+        return saved is { IsComplete: false, Reports.IsEmpty: true }
+            ? new(ReplayPage.Create("/api/v1/report"), StatusCodes.Status503ServiceUnavailable)
+            : new(ReplayPage.Create(""));
     }
 
     /// <summary>The replay is the fallback for a talk, so an outage that was cut short does not replace one that has every act.</summary>
@@ -43,7 +56,7 @@ internal static class ReplayEndpoint
                 }
             }
         }
-        catch (OperationCanceledException)
+        catch (Exception e) when (e is OperationCanceledException or OperationRefusedException)
         {
             // What was found until then has to do.
         }

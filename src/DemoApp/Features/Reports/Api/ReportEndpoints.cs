@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Model;
 using DemoApp.Features.Reports.Pages;
@@ -14,7 +15,7 @@ internal static class ReportEndpoints
 {
     public static void MapReports(this IEndpointRouteBuilder app)
     {
-        var api = app.MapGroup("/api/v1").WithTags("Report");
+        var api = app.MapGroup("/api/v1").WithTags("Report").AddEndpointFilter(RefuseAsync).ProducesProblem(503);
         api.MapGet("/report",
             (HttpContext http, ReportShelf shelf, RunBook runs, string? format) => AnswerAsync(http, shelf, runs, null, format))
             .WithSummary("Returns the current or last run as JSON, Markdown, HTML, CSV or XLSX, chosen by Accept or ?format=.")
@@ -33,14 +34,23 @@ internal static class ReportEndpoints
             return TypedResults.Ok(await shelf.ListAsync(http.RequestAborted));
         }).WithSummary("Lists the saved runs, newest first.");
 
-        app.MapGet("/report", async (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options) =>
-            await PageAsync(http, shelf, await FindOutageAsync(shelf, http.RequestAborted), NoRun(runs), options)).ExcludeFromDescription();
-        app.MapGet("/report/{id}", async (HttpContext http, ReportShelf shelf, [FromServices] ReportOptions options, string id) =>
-        {
-            var (report, none) = await FindAsync(shelf, id, http.RequestAborted);
-            return await PageAsync(http, shelf, report, none, options);
-        }).ExcludeFromDescription();
+        app.MapGet("/report", (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options) =>
+            PageAsync(http, shelf, runs, options, null)).ExcludeFromDescription();
+        app.MapGet("/report/{id}", (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options, string id) =>
+            PageAsync(http, shelf, runs, options, id)).ExcludeFromDescription();
         app.MapGet("/replay/{id?}", ReplayEndpoint.ShowAsync).ExcludeFromDescription();
+    }
+
+    private static async ValueTask<object?> RefuseAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        try
+        {
+            return await next(call);
+        }
+        catch (OperationRefusedException e)
+        {
+            return TypedResults.Problem(e.Refusal.Detail, statusCode: e.Refusal.Status, title: e.Refusal.Title);
+        }
     }
 
     private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf shelf, RunBook runs, string? id, string? format)
@@ -74,27 +84,55 @@ internal static class ReportEndpoints
             ReportForm.Spreadsheet => ReportResponse.Text(
                 CsvReport.Of(report, CsvStyle.ForSpreadsheet(http.Request.GetTypedHeaders().AcceptLanguage)), mediaType),
             ReportForm.Workbook => ReportResponse.Workbook(report, mediaType),
-            ReportForm.Html => new HtmlResult(ReportPage.Create(new(report, await shelf.ListAsync(http.RequestAborted)))),
+            ReportForm.Html => await ShowAsync(report, shelf, http.RequestAborted),
             _ => ReportResponse.Json(report, mediaType),
         };
     }
 
-    private static async Task<IResult> PageAsync(HttpContext http, ReportShelf shelf, Report? report, string none, ReportOptions options)
+    private static async Task<IResult> PageAsync(HttpContext http, ReportShelf shelf, RunBook runs, ReportOptions options, string? id)
     {
         http.Response.Headers.CacheControl = "no-store";
-        var kept = await shelf.ListAsync(http.RequestAborted);
-        return new HtmlResult(
-            ReportPage.Create(report is null ? new ReportPageModel(none, options.Mode, kept) : new ReportPageModel(report, kept)),
-            report is null && http.Request.RouteValues.ContainsKey("id") ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
+        var ct = http.RequestAborted;
+        try
+        {
+            var (report, none) = id is null ? (await FindOutageAsync(shelf, ct), NoRun(runs)) : await FindAsync(shelf, id, ct);
+            if (report is not null)
+            {
+                return await ShowAsync(report, shelf, ct);
+            }
+            var status = id is null ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;
+            return new HtmlResult(ReportPage.Create(new(none, options.Mode, await shelf.ListAsync(ct))), status);
+        }
+        catch (OperationRefusedException e)
+        {
+            return new HtmlResult(ReportPage.Create(new(e.Refusal.Detail, options.Mode, [])), e.Refusal.Status);
+        }
+    }
+
+    private static async Task<HtmlResult> ShowAsync(Report report, ReportShelf shelf, CancellationToken ct)
+    {
+        var saved = await shelf.ListAvailableAsync(ct);
+        return new(ReportPage.Create(new(report, saved.Reports) { LacksSavedRuns = !saved.IsComplete }));
     }
 
     /// <summary>Whoever opens the page after the lessons wants the outage. The page lists the lessons' reports too.</summary>
     private static async Task<Report?> FindOutageAsync(ReportShelf shelf, CancellationToken ct)
     {
         var latest = await shelf.CurrentAsync(ct);
-        return latest?.Lesson is null
-            ? latest
-            : await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
+        if (latest?.Lesson is null)
+        {
+            return latest;
+        }
+
+        try
+        {
+            return await shelf.ReadNewestFirstAsync(ct).FirstOrDefaultAsync(report => report.Lesson is null, latest, ct);
+        }
+        catch (OperationRefusedException)
+        {
+            // The lesson's page says that the saved reports cannot be read.
+            return latest;
+        }
     }
 
     private static string NoRun(RunBook runs) => runs.IsVerified

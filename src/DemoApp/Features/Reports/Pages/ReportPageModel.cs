@@ -19,6 +19,9 @@ public sealed class ReportPageModel
     internal string Mode { get; }
 
     internal ImmutableArray<ReportSummary> OtherRuns { get; }
+
+    /// <summary>Whether <see cref="OtherRuns"/> lacks the saved runs, because they cannot be read.</summary>
+    internal bool LacksSavedRuns { get; init; }
 }
 
 /// <summary>The model of DataTable.cshtml. The first cell of each row is its header; only screen readers get the caption.</summary>

@@ -20,8 +20,7 @@ internal sealed class ReportFiles(string folder) : IReportStorage
     {
         lock (gate)
         {
-            var files = Directory.Exists(folder) ? new DirectoryInfo(folder).GetFiles($"{Prefix}*{Suffix}") : [];
-            return Task.FromResult<IEnumerable<ReportEntry>>([.. files.Select(ToEntry)]);
+            return Task.FromResult<IEnumerable<ReportEntry>>([.. ListFiles().Select(ToEntry)]);
         }
     }
 
@@ -29,7 +28,14 @@ internal sealed class ReportFiles(string folder) : IReportStorage
     {
         lock (gate)
         {
-            return Task.FromResult(File.Exists(PathOf(id)) ? File.ReadAllText(PathOf(id)) : null);
+            try
+            {
+                return Task.FromResult<string?>(File.ReadAllText(PathOf(id)));
+            }
+            catch (FileNotFoundException)
+            {
+                return Task.FromResult<string?>(null);
+            }
         }
     }
 
@@ -48,6 +54,20 @@ internal sealed class ReportFiles(string folder) : IReportStorage
         {
             File.Delete(PathOf(id));
             return Task.CompletedTask;
+        }
+    }
+
+    /// <summary>Directory.Exists would also deny a folder that DemoApp may not look at.</summary>
+    private FileInfo[] ListFiles()
+    {
+        try
+        {
+            return new DirectoryInfo(folder).GetFiles($"{Prefix}*{Suffix}");
+        }
+        catch (DirectoryNotFoundException) when (!File.Exists(folder))
+        {
+            // The first report creates the folder.
+            return [];
         }
     }
 

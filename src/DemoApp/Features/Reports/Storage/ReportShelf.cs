@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
 using DemoApp.Features.Reports.Model;
@@ -12,7 +13,8 @@ using DemoApp.Platform.Files;
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>
-/// The records: the run that goes on, the last that ended, and those kept. A place that cannot be read loses its own records only.
+/// The records: the run that goes on, the last that ended, and those kept. While the store cannot be read, those in memory are still
+/// served, and a call that has nothing else to return throws <see cref="OperationRefusedException"/> with status 503.
 /// </summary>
 internal sealed partial class ReportShelf(
     RunBook runs, ReportWriter writer, ReportStore store, ILogger<ReportShelf> logger, bool isHiding = false)
@@ -35,12 +37,25 @@ internal sealed partial class ReportShelf(
     /// <summary>Those that ended, the newest first.</summary>
     public async Task<ImmutableArray<ReportSummary>> ListAsync(CancellationToken cancellationToken)
     {
-        var kept = await TryReadAsync(store.ListCachedAsync(cancellationToken), fallback: []);
-        // What is kept of the run that goes on is for the next start.
-        kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
-        var last = writer.Recent.Take(1).Select(report => report.Summarize());
-        kept = [.. last.UnionBy(kept, report => report.Id)];
-        return isHiding ? [.. kept.Select(report => IsOver(report.Status, report.EndReason) ? report : HiddenReport.Of(report))] : kept;
+        var list = await ListAvailableAsync(cancellationToken);
+        return list is { IsComplete: false, Reports.IsEmpty: true } ? throw Unavailable() : list.Reports;
+    }
+
+    /// <summary>Lists the same without failing, for a caller that has something else to show.</summary>
+    public async Task<ReportList> ListAvailableAsync(CancellationToken cancellationToken)
+    {
+        var recent = writer.Recent.Select(report => report.Summarize());
+        try
+        {
+            var kept = await ReadAsync(store.ListCachedAsync(cancellationToken));
+            // What is kept of the run that goes on is for the next start.
+            kept = runs.Current is { } page ? kept.RemoveAll(report => report.Id == page.Run.Id) : kept;
+            return new([.. recent.Take(1).UnionBy(kept, report => report.Id).Select(Shown)], IsComplete: true);
+        }
+        catch (OperationRefusedException)
+        {
+            return new([.. recent.Select(Shown)], IsComplete: false);
+        }
     }
 
     /// <exception cref="NewerFormatException">A later release wrote it.</exception>
@@ -54,7 +69,7 @@ internal sealed partial class ReportShelf(
         {
             return Shown(known);
         }
-        return Shown(await TryReadAsync(store.FindCachedAsync(id, cancellationToken), fallback: null));
+        return Shown(await ReadAsync(store.FindCachedAsync(id, cancellationToken)));
     }
 
     /// <summary>Reads the run that goes on, and then those that have ended. The list has no report that a later release wrote.</summary>
@@ -65,16 +80,25 @@ internal sealed partial class ReportShelf(
             yield return Shown(writer.BuildCurrent(page))!;
         }
 
-        foreach (var summary in await ListAsync(cancellationToken))
+        var list = await ListAvailableAsync(cancellationToken);
+        foreach (var summary in list.Reports)
         {
             if (await FindAsync(summary.Id, cancellationToken) is { } report)
             {
                 yield return report;
             }
         }
+        if (!list.IsComplete)
+        {
+            throw Unavailable();
+        }
     }
 
-    private async Task<T> TryReadAsync<T>(Task<T> read, T fallback)
+    /// <summary>The cause stays in the log, because it names paths and addresses, and everybody may ask for a report.</summary>
+    private static OperationRefusedException Unavailable() =>
+        new(new(StatusCodes.Status503ServiceUnavailable, "Reports not available", ReportList.Unreadable));
+
+    private async Task<T> ReadAsync<T>(Task<T> read)
     {
         try
         {
@@ -83,12 +107,15 @@ internal sealed partial class ReportShelf(
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ApiAnswerException)
         {
             Log.NotRead(logger, e.Message);
-            return fallback;
+            throw Unavailable();
         }
     }
 
     /// <summary>An operation alone says where something is about to happen: who may not know it waits for the first sign.</summary>
     private RunPage? Current => runs.Current is { } page && (page.Run.Hurt || !isHiding) ? page : null;
+
+    private ReportSummary Shown(ReportSummary report) =>
+        isHiding && !IsOver(report.Status, report.EndReason) ? HiddenReport.Of(report) : report;
 
     private Report? Shown(Report? report)
     {

@@ -45,14 +45,22 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         await ListEntriesAsync(ct) is [var newest, ..] ? await ReadAsync(newest, ct) : null;
 
     /// <summary>Lists the readable reports for a viewer, the newest first.</summary>
+    /// <exception cref="IOException">None is readable, and a file could not be opened.</exception>
     public async Task<ImmutableArray<ReportSummary>> ListCachedAsync(CancellationToken ct)
     {
         var entries = await CacheAsync("summaries", ParseChangedAsync, ct);
-        return [.. entries.Select(entry => parsed.GetValueOrDefault(entry.Id)?.Summary).OfType<ReportSummary>()];
+        var found = entries.Select(entry => parsed.GetValueOrDefault(entry.Id)).OfType<Parsed>().ToArray();
+        ImmutableArray<ReportSummary> summaries = [.. found.Select(report => report.Summary).OfType<ReportSummary>()];
+        if (summaries.IsEmpty && found.FirstOrDefault(report => report.ReadError is not null) is { } failed)
+        {
+            throw new IOException(failed.ReadError);
+        }
+        return summaries;
     }
 
     /// <summary>Finds a report for a viewer. The id comes from an address, so one that is not listed causes no read.</summary>
     /// <exception cref="NewerFormatException">A later release wrote it.</exception>
+    /// <exception cref="IOException">Its file could not be opened.</exception>
     public async Task<Report?> FindCachedAsync(string id, CancellationToken ct)
     {
         if ((await CacheAsync("entries", ListEntriesAsync, ct)).FirstOrDefault(entry => entry.Id == id) is not { } found)
@@ -61,7 +69,12 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         }
 
         var report = await CacheAsync(id, token => ReadAsync(found, token), ct);
-        return parsed.GetValueOrDefault(id)?.NewerFormat is { } message ? throw new NewerFormatException(message) : report;
+        return parsed.GetValueOrDefault(id) switch
+        {
+            { NewerFormat: { } message } => throw new NewerFormatException(message),
+            { ReadError: { } message } => throw new IOException(message),
+            _ => report,
+        };
     }
 
     /// <summary>The newest comes first, because an id begins with its time.</summary>
@@ -113,15 +126,15 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // A file can become readable without changing, so it is tried again.
-            parsed.TryRemove(id, out _);
+            parsed[id] = new(entry.Version, null, ReadError: e.Message);
             unreadable.Add(name, e.Message);
         }
         return null;
     }
 
+    /// <summary>A file can become readable without changing, so one that could not be opened is tried again.</summary>
     private Parsed? FindParsed(ReportEntry entry) =>
-        parsed.TryGetValue(entry.Id, out var known) && known.Version == entry.Version ? known : null;
+        parsed.TryGetValue(entry.Id, out var known) && known.Version == entry.Version && known.ReadError is null ? known : null;
 
     /// <summary>An error is shared too. A viewer who leaves does not cancel the read for the others.</summary>
     private Task<T> CacheAsync<T>(string key, Func<CancellationToken, Task<T>> read, CancellationToken ct)
@@ -144,7 +157,8 @@ internal sealed partial class ReportStore(IReportStorage? storage, int maxReport
     /// <summary>What was found in one version of a report.</summary>
     /// <param name="Summary">Null if it cannot be used.</param>
     /// <param name="NewerFormat">The message for a viewer, if a later release wrote it.</param>
-    private sealed record Parsed(string Version, ReportSummary? Summary, string? NewerFormat = null);
+    /// <param name="ReadError">Why its file could not be opened.</param>
+    private sealed record Parsed(string Version, ReportSummary? Summary, string? NewerFormat = null, string? ReadError = null);
 
     private static partial class Log
     {

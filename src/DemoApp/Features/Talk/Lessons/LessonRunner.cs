@@ -170,21 +170,37 @@ internal sealed class LessonRunner(
 
     private async Task<StepProgress> ReadOutageAsync(string id, CancellationToken ct)
     {
-        // The lesson's own run is about to become the latest, so the ending has to name its report.
-        if (Lesson(id).Ending is { Report: null } ending && await meter.ReadLastRunAsync(ending.Cluster, ct) is { } last)
+        try
         {
-            Change(id, lesson => lesson with { Ending = ending with { Report = last.Report } });
-        }
+            // The lesson's own run is about to become the latest, so the ending has to name its report.
+            if (Lesson(id).Ending is { Report: null } ending && await meter.ReadLastRunAsync(ending.Cluster, ct) is { } last)
+            {
+                Change(id, lesson => lesson with { Ending = ending with { Report = last.Report } });
+            }
 
-        return await meter.FindOutageAsync(Lesson(id).Cluster, ct) is { } outage
-            ? StepProgress.Done($"report {outage.Report}") with { Facts = Outage.Of(outage) }
-            : StepProgress.Skipped("this cluster has had no full outage");
+            return await meter.FindOutageAsync(Lesson(id).Cluster, ct) is { } outage
+                ? StepProgress.Done($"report {outage.Report}") with { Facts = Outage.Of(outage) }
+                : StepProgress.Skipped("this cluster has had no full outage");
+        }
+        catch (OperationRefusedException)
+        {
+            return StepProgress.Skipped("the saved reports cannot be read");
+        }
     }
 
     private async Task<StepProgress> JudgeAsync(string id, CancellationToken ct)
     {
         var operation = log.Find(id)!;
-        if (await meter.ReadLastRunAsync(Lesson(id).Cluster, ct) is not { } run || run.BeganAt < operation.StartedAt)
+        RunFigures? run;
+        try
+        {
+            run = await meter.ReadLastRunAsync(Lesson(id).Cluster, ct);
+        }
+        catch (OperationRefusedException)
+        {
+            return StepProgress.Failed("The saved reports cannot be read");
+        }
+        if (run is null || run.BeganAt < operation.StartedAt)
         {
             return StepProgress.Failed("No report was recorded");
         }

@@ -76,6 +76,34 @@ public sealed class ReportStoreTests : IDisposable
         Assert.Equal(2, (await store.ListCachedAsync(Ct)).Length);
     }
 
+    [Theory]
+    [InlineData("\"p99Ms\":900", "\"p99Ms\":1e999")]
+    [InlineData("\"p50Ms\":1.5", "\"p50Ms\":\"NaN\"")]
+    [InlineData("\"p50\":[1.5", "\"p50\":[-1e39")]
+    public async Task File_WithANumberThatCannotBeWrittenAgain_IsSkippedAndNamed(string sound, string damaged)
+    {
+        var report = Samples.Report();
+        await File.WriteAllTextAsync(PathOf(report.Id), ReportJson.Write(report).Replace(sound, damaged, StringComparison.Ordinal), Ct);
+
+        Assert.Empty(await Store().ListCachedAsync(Ct));
+        Assert.Single(log.With(PathOf(report.Id)));
+    }
+
+    [Fact]
+    public async Task File_ThatCannotBeOpened_IsAnError_UntilItCan()
+    {
+        var (store, report) = (Store(), Samples.Report());
+        await store.SaveAsync(report, Ct);
+
+        using (File.Open(PathOf(report.Id), FileMode.Open, FileAccess.ReadWrite, FileShare.None))
+        {
+            await Assert.ThrowsAsync<IOException>(() => store.ListCachedAsync(Ct));
+            await Assert.ThrowsAsync<IOException>(() => store.FindCachedAsync(report.Id, Ct));
+        }
+
+        Assert.Equal(report.Id, Assert.Single(await store.ListCachedAsync(Ct)).Id);
+    }
+
     [Fact]
     public async Task File_OfTheFirstRelease_HasNoFormatAndIsRead()
     {
