@@ -99,7 +99,11 @@ internal sealed class TimelineRecorder(
         if (isNew)
         {
             var started = new RunInput.Started(
-                operation.StartedAt, operation.Kind, operation.Kind.Disrupts(operation), operation.Clusters, operation.By, lastEvent);
+                operation.StartedAt, operation.Kind, operation.Kind.Disrupts(operation), operation.Clusters, operation.By, lastEvent)
+            {
+                SeenAt = at,
+                FinishedAt = operation.FinishedAt,
+            };
             runs.Step(started, AsRunStart(clusters));
         }
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using DemoApp.Features.Diagnosis;
 using DemoApp.Kubernetes;
 using DemoApp.Redis;
@@ -28,14 +29,15 @@ internal sealed record RecordedFacts(
     bool IsBlocked, bool HasAccessProblem, bool WasLeftBroken, int? Endpoints = null)
 {
     public static RecordedFacts From(ClusterFacts facts) => new(
-        facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) : null, facts.Quorum.Desired,
+        facts.Rec is { } rec ? new(rec.Name, rec.State, rec.ClusterRecovery == true) { CreatedAt = rec.CreatedAt } : null,
+        facts.Quorum.Desired,
         [.. facts.Quorum.Pods.Select(pod => new RecordedPod(pod.Name, pod.Ready, pod.Status, pod.Revision))],
         facts.Database, facts.Route, facts.Shop, facts.HasKubernetes, facts.IsCurrent, facts.IsListed, facts.ArePodsVisible,
         facts.IsFederated, facts.Faults, facts.IsBlocked, facts.HasAccessProblem, facts.WasLeftBroken, facts.Endpoints);
 
     public ClusterFacts ToFacts(string cluster)
     {
-        var rec = Rec is null ? null : new RecSnapshot(Rec.Name, Rec.State, null, Rec.IsRecoveryRequested);
+        var rec = Rec is null ? null : new RecSnapshot(Rec.Name, Rec.State, null, Rec.IsRecoveryRequested) { CreatedAt = Rec.CreatedAt };
         var pods =
             Pods.Select(pod => new PodSnapshot(pod.Name, pod.Ready, pod.Status, "", "", null) { IsNode = true, Revision = pod.Revision });
         return new(cluster, rec, new(Nodes, [.. pods]), Database, Route, Shop)
@@ -63,7 +65,12 @@ internal sealed record RecordedFacts(
 /// <param name="Name">The rec's name.</param>
 /// <param name="State">Its status.state.</param>
 /// <param name="IsRecoveryRequested">Its spec.clusterRecovery.</param>
-internal sealed record RecordedRec(string Name, string? State, bool IsRecoveryRequested);
+internal sealed record RecordedRec(string Name, string? State, bool IsRecoveryRequested)
+{
+    /// <summary>When it was created, which tells it from a later rec of the same name. Reports of earlier releases lack it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? CreatedAt { get; init; }
+}
 
 /// <param name="Name">The pod's name.</param>
 /// <param name="Ready">Its ready containers, such as 1/2.</param>

@@ -15,6 +15,9 @@ internal sealed record Run(
     /// <summary>Whether it has an incident. An operation alone breaks nothing.</summary>
     public bool Hurt { get; init; }
 
+    /// <summary>When this replica learned of it. That is long after its beginning if the replica was stalled, or has restarted.</summary>
+    public DateTimeOffset OpenedAt { get; init; } = BeganAt;
+
     /// <inheritdoc cref="Report.CauseLabel"/>
     public string? CauseLabel { get; init; }
 
@@ -66,6 +69,9 @@ internal sealed record RunState(
 
     /// <summary>The first observation. Operations from before it are history that was read at startup.</summary>
     public DateTimeOffset? WatchingSince { get; init; }
+
+    /// <summary>When the last run ended. Operations from before it are history too.</summary>
+    public DateTimeOffset? LastEndedAt { get; init; }
 
     public bool IsStoreRead { get; init; }
 

@@ -21,7 +21,14 @@ internal abstract record RunInput(DateTimeOffset At, long LastEvent)
     /// <param name="Breaks">Whether it may take a database down.</param>
     public sealed record Started(
         DateTimeOffset At, OperationKind Kind, bool Breaks, ImmutableArray<string> Clusters, string By, long LastEvent)
-        : RunInput(At, LastEvent);
+        : RunInput(At, LastEvent)
+    {
+        /// <summary>When this replica learned of it.</summary>
+        public DateTimeOffset SeenAt { get; init; } = At;
+
+        /// <summary>Null if it was still running then.</summary>
+        public DateTimeOffset? FinishedAt { get; init; }
+    }
 
     /// <summary>The last stored run was read.</summary>
     /// <param name="Interrupted">Null unless it is unfinished, and can go on.</param>

@@ -22,7 +22,13 @@ internal static class RunMachine
 
     public static readonly TimeSpan Longest = TimeSpan.FromHours(2);
 
-    public static (RunState State, RunEnd? End) Step(RunState state, RunInput input) => input switch
+    public static (RunState State, RunEnd? End) Step(RunState state, RunInput input)
+    {
+        var (next, end) = Apply(state, input);
+        return (end is null ? next : next with { LastEndedAt = end.At }, end);
+    }
+
+    private static (RunState State, RunEnd? End) Apply(RunState state, RunInput input) => input switch
     {
         RunInput.Started started => Step(state, started),
         RunInput.Turned turned => (Step(state, turned), null),
@@ -49,6 +55,13 @@ internal static class RunMachine
         {
             return (state.Run is { } going ? state with { Run = going with { LastOperation = started.Kind } } : state, null);
         }
+        // Its run may have a finished report, whose id a new run would take. An outage that goes on gets a run from its symptoms.
+        var isHistory = started.At < state.LastEndedAt || started.SeenAt - started.FinishedAt >= Hold;
+        if (isHistory)
+        {
+            return (state, null);
+        }
+
         RunEnd? end = null;
         if (state is { Run: { Hurt: true } before, WellSince: { } well })
         {
@@ -59,6 +72,7 @@ internal static class RunMachine
             var clusters = string.Join(" and ", started.Clusters);
             var cause = ($"{started.Kind} of {clusters}", started.Kind.DescribeCause(clusters));
             state = Begin(state, started.At, started.Clusters.FirstOrDefault() ?? "", cause, started.By, started.LastEvent);
+            state = state with { Run = state.Run! with { OpenedAt = started.SeenAt } };
         }
         return state.Run is not { } run ? (state, end) : (state with
         {

@@ -34,6 +34,9 @@ internal enum SaveStep
 /// <param name="Report">While it waits, this has only what this replica has recorded.</param>
 internal sealed record EndedRun(Report Report, RunShare Share, SaveState State = SaveState.Waiting)
 {
+    /// <inheritdoc cref="Runs.Run.OpenedAt"/>
+    public DateTimeOffset OpenedAt { get; init; } = Report.BeganAt;
+
     /// <summary>When this version of the report was saved, by whichever replica.</summary>
     private DateTimeOffset SavedAt { get; init; }
 

@@ -87,7 +87,7 @@ internal sealed partial class ReportWriter(
 
     private EndedRun BuildEnded(RunPage page, RunEnd end)
     {
-        var run = new EndedRun(builder.Build(page, end), builder.BuildShare(page, end));
+        var run = new EndedRun(builder.Build(page, end), builder.BuildShare(page, end)) { OpenedAt = page.Run.OpenedAt };
         return replicas.Find(run.Share) is { IsAlone: true } shared ? run.WithUnsaved(shared.Merge(run.Report)) : run;
     }
 
@@ -135,7 +135,7 @@ internal sealed partial class ReportWriter(
         var isDue = now >= nextSave || nextSave - now > MaxSaveInterval;
         if (isDue && replicas.KnowsPeers && shared is { IsAgreed: true, IsLeader: true, SavedByPeerAt: null })
         {
-            await store.SaveAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), ct);
+            await SaveAsync(shared.Merge(builder.Build(page, new(page.Run, now, EndReason.Interrupted))), page.Run.OpenedAt, ct);
             // A long run is saved less often, because its report is larger and its last seconds matter less.
             var pause = (now - page.Run.BeganAt) / 60;
             nextSave = now + (pause < MaxSaveInterval ? pause : MaxSaveInterval);
@@ -165,14 +165,29 @@ internal sealed partial class ReportWriter(
             // Viewers get the report even if the store fails.
             var unsaved = run.WithUnsaved(report);
             Replace(unsaved);
-            await store.SaveAsync(report, ct);
-            Replace(unsaved.AsSaved(Time.GetUtcNow()));
+            var finished = await SaveAsync(report, run.OpenedAt, ct);
+            Replace(finished is null ? unsaved.AsSaved(Time.GetUtcNow()) : unsaved.WithAdopted(finished, Time.GetUtcNow()));
         }
         else if (step == SaveStep.Complete)
         {
             // Lessons would otherwise wait for this report for ever.
             ImmutableInterlocked.Update(ref recent, all => all.RemoveAll(other => other.Share.BeganAt == run.Share.BeganAt));
         }
+    }
+
+    /// <summary>Saves the report, unless its run had already ended when this replica opened it.</summary>
+    /// <returns>The finished report that stays in the store; null if this one was saved.</returns>
+    private async Task<Report?> SaveAsync(Report report, DateTimeOffset openedAt, CancellationToken ct)
+    {
+        // No run ends sooner than this, so one that was opened in time needs no read.
+        var wasOpenedLate = openedAt - report.BeganAt >= RunMachine.Hold;
+        if (wasOpenedLate && await store.FindAsync(report.Id, ct) is { Status: "ended" } stored && stored.EndedAt <= openedAt)
+        {
+            return stored;
+        }
+
+        await store.SaveAsync(report, ct);
+        return null;
     }
 
     private void Replace(EndedRun next) =>

@@ -9,16 +9,18 @@ using DemoApp.Features.Reports.Runs;
 using DemoApp.Features.Reports.Seconds;
 using DemoApp.Kubernetes;
 using DemoApp.Platform.Background;
+using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Reports.Storage;
 
 /// <summary>
 /// Reads the newest report at startup. If DemoApp stopped during its run, the rest of that outage is recorded too. If the run had ended,
-/// the screens get its ending back.
+/// the screens get its ending back. Neither happens in a lab whose clusters were replaced since.
 /// </summary>
 internal sealed class RunResumer(
     ReportStore store, RunBook runs, SecondLog seconds, RequestTallies tallies, DiagnosisService diagnosis,
-    ObservationStream observations, ReportOptions options, TimeProvider time, ILogger<RunResumer> logger) : LoopService(time, logger)
+    ObservationStream observations, ClusterWatchers watchers, Target target, IConfiguration configuration, TimeProvider time,
+    ILogger<RunResumer> logger) : LoopService(time, logger)
 {
     private const int MaxAttempts = 30;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -29,7 +31,7 @@ internal sealed class RunResumer(
     protected override async Task RunAsync(CancellationToken stoppingToken)
     {
         Report? report = null;
-        await Boundary.RunAsync("reading the newest report", async () => report = await ReadNewestAsync(stoppingToken), stoppingToken);
+        await Boundary.RunAsync("reading the newest report", async () => report = await FindResumableAsync(stoppingToken), stoppingToken);
         if (report is null || !Boundary.Run($"resuming report {report.Id}", () => Resume(report)))
         {
             // An outage that DemoApp has found at its start gets no run until this step.
@@ -38,14 +40,31 @@ internal sealed class RunResumer(
         }
     }
 
-    private void Resume(Report report)
+    /// <summary>Returns the newest report, if it was recorded on the present clusters.</summary>
+    private async Task<Report?> FindResumableAsync(CancellationToken ct)
     {
-        if (!report.IsAbout(tallies.All.Select(tally => tally.Site), options.Mode))
+        if (await ReadNewestAsync(ct) is not { } report || !report.IsAbout(tallies.All.Select(tally => tally.Site), target.Mode))
         {
-            runs.Step(new RunInput.Restarted(null), []);
-            return;
+            return null;
+        }
+        return target.IsLab && await WasLabResetAsync(report, ct) ? null : report;
+    }
+
+    /// <summary>The reports outlive Lab:Reset, so the starts after that one have to notice the new clusters too.</summary>
+    private async Task<bool> WasLabResetAsync(Report report, CancellationToken ct)
+    {
+        if (configuration.GetValue("Lab:Reset", false))
+        {
+            return true;
         }
 
+        await watchers.FirstSync.WaitAsync(ct);
+        return RecordedClusters.AtEndOf(report).Current.Any(
+            recorded => recorded.Facts?.Rec?.CreatedAt < watchers.Find(recorded.Name)?.Rec?.CreatedAt);
+    }
+
+    private void Resume(Report report)
+    {
         var clusters = RecordedClusters.AtEndOf(report);
         // A lesson stores the ending that it has started from, so its own report does not count.
         var hasEnding = report.Lesson is null && EventAnnotations.FindOutage(report, clusters, report.EndedAt ?? default).Ended;
@@ -96,7 +115,12 @@ internal sealed class RunResumer(
         seconds.Restore(stored.At.Select((at, i) => new Second(at, [.. stored.Sites.Select(site => site.Row(i))])));
         var marks = report.Sites.Where(site => site.Times.BrokenAt is not null)
             .ToImmutableSortedDictionary(site => site.Site, site => site.Times);
-        var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks) { Hurt = true, CauseLabel = report.CauseLabel };
+        var run = new Run(report.Id, report.BeganAt, report.Cause, report.By, 0, marks)
+        {
+            Hurt = true,
+            CauseLabel = report.CauseLabel,
+            OpenedAt = Time.GetUtcNow(),
+        };
         return new(run, [.. clusters.Keys.Where(name => clusters[name].OpenIncident is not null)], report);
     }
 }

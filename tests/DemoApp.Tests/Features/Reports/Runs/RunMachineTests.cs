@@ -207,6 +207,17 @@ public sealed class RunMachineTests
         RunPlay.Play($"{Verified}\n10 see a!silent b\n7300 see a!silent b\n7400 see a!silent b").Split('\n'),
         line => line.Contains(" run 2", StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("30 learn a 10 12")]
+    [InlineData("10 see a!silent b\n20 see a b\n22 see a b\n30 learn a 10")]
+    public void Break_ThatIsLearnedAfterItsOutage_BeginsNoRun_SoTheNextOutageGetsItsOwn(string script) => Assert.Equal(
+        ["31 run 20260102-030436-b: break of b, presenter"],
+        RunPlay.Play($"{Verified}{script}\n31 start break b").Split('\n').Where(line => line.StartsWith('3')));
+
+    [Fact]
+    public void Break_ThatIsLearnedJustAfterItHasFinished_BeginsItsRun() =>
+        Plays("11 learn a 10 10.5", "11 run 20260102-030415-a: break of a, presenter");
+
     private static void Plays(string script, string told) => Assert.Equal(
         told.ReplaceLineEndings("\n").TrimEnd(), RunPlay.Play(Verified + script).TrimEnd());
 }

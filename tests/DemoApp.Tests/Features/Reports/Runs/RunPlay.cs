@@ -14,7 +14,7 @@ namespace DemoApp.Tests.Features.Reports.Runs;
 /// Plays a script to the machine and writes down what came of it. Of a line the first word is the second, then: <c>see a b</c> (two sites
 /// well), <c>see a!silent,flag b</c> (a has these <see cref="Facts"/>); <c>busy</c> and <c>failing</c> (the built-in visitor) at the end
 /// of the same line; <c>start break a</c>; <c>turn a 500 testdb</c>; <c>restart continue a</c> (an unfinished run of a was stored) or
-/// <c>restart none</c>.
+/// <c>restart none</c>; <c>learn a 10 12</c> (a break of a that started at second 10; without the 12, it is still running).
 /// </summary>
 internal static class RunPlay
 {
@@ -48,11 +48,16 @@ internal static class RunPlay
 
     public static RunInput Input(string[] words, Dictionary<string, ClusterDiagnosis> clusters)
     {
-        var at = Zero.AddSeconds(double.Parse(words[0], CultureInfo.InvariantCulture));
+        var at = At(words[0]);
         return words[1] switch
         {
             "start" => new RunInput.Started(
                 at, OperationKinds.Named(words[2]), OperationKinds.Named(words[2]).Cause is not null, [.. words[3..]], "presenter", 0),
+            "learn" => new RunInput.Started(At(words[3]), OperationKinds.Named("break"), true, [words[2]], "presenter", 0)
+            {
+                SeenAt = at,
+                FinishedAt = words.Length > 4 ? At(words[4]) : null,
+            },
             "restart" => new RunInput.Restarted(words[2] == "none" ? null : new(Stored(at, words[3]) with { Hurt = true }, [words[3]])),
             "turn" => new RunInput.Turned(at, words[2], int.Parse(words[3], CultureInfo.InvariantCulture), words[4], 0),
             _ => new RunInput.Looked(
@@ -60,6 +65,8 @@ internal static class RunPlay
                 words.Contains("busy"), words.Contains("failing"), 0),
         };
     }
+
+    private static DateTimeOffset At(string second) => Zero.AddSeconds(double.Parse(second, CultureInfo.InvariantCulture));
 
     private static Run Stored(DateTimeOffset at, string site) => new(
         "stored", at, $"break of {site}", "presenter", 0,

@@ -62,9 +62,36 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
         await Until.SeenAsync("a warning", () => log.With("Could not save report"), lines => lines.Count > 0);
         var report = Assert.Single(writer.Recent);
         Assert.Equal("ended", report.Status);
+        var shelf = Create<ReportShelf>(runs, writer, store);
+        Assert.Equal(report.Id, Assert.Single(await shelf.ListAsync(Ct)).Id);
+        Assert.Equal((report.Id, report.Id), ((await shelf.FindAsync(report.Id, Ct))?.Id, (await shelf.CurrentAsync(Ct))?.Id));
+        // Whoever looks for an earlier outage must not conclude that there was none.
+        await Assert.ThrowsAsync<OperationRefusedException>(async () => await shelf.ReadNewestFirstAsync(Ct).ToListAsync(Ct));
 
         File.Delete(folder);
         await Until.SeenAsync("the saved report", () => Tick(() => store.FindAsync(report.Id, Ct)), saved => saved?.Status == "ended");
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public async Task Report_ThatIsFinished_IsNotOverwrittenByAReplicaThatOpensItsRunLate(int lines)
+    {
+        string[] replayed = ["0 see a b", "60 learn a 3", "60 see a!silent b", "61 see a b", "63 see a b"];
+        var store = CreateStore(new ReportFiles(Path.Combine(Path.GetDirectoryName(program.Kubeconfig)!, $"late-{lines}")));
+        var finished = Documents.Samples.Report("a", second: 3) with { EndedAt = RunPlay.Zero.AddSeconds(8) };
+        await store.SaveAsync(finished, Ct);
+        var (runs, clusters) = (Create<RunBook>(), new Dictionary<string, ClusterDiagnosis>());
+        using var writer = await StartAsync(runs, store, KeepReports.Disk);
+
+        foreach (var line in replayed.Take(lines))
+        {
+            runs.Step(RunPlay.Input(line.Split(' '), clusters), []);
+        }
+        await writer.StopAsync(Ct);
+
+        Assert.Equal(ReportJson.Write(finished), ReportJson.Write((await store.FindAsync(finished.Id, Ct))!));
+        Assert.Equal(ReportJson.Write(finished), ReportJson.Write(Assert.Single(writer.Recent)));
     }
 
     [Theory]
