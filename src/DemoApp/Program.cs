@@ -71,7 +71,7 @@ internal partial class Program
         builder.Services.AddLive();
         builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
         builder.Services.AddAuth(builder.Configuration);
-        builder.Services.AddMcpTools(builder.Configuration);
+        builder.Services.AddMcpTools();
         builder.Services.AddDrain(builder.Configuration);
         builder.Services.AddHosting();
         builder.AddTelemetry();

@@ -32,7 +32,6 @@ builder.Services.AddOperations(builder.Configuration);
 builder.Services.AddDrill(builder.Configuration);
 builder.Services.AddStrategies();
 builder.Services.AddLive();
-builder.Services.AddHiddenStory(builder.Configuration);
 builder.Services.AddTimeline(builder.Configuration, builder.Environment.ContentRootPath);
 builder.Services.AddAuth(builder.Configuration);
 builder.Services.AddDrain(builder.Configuration);

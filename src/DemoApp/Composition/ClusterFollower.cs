@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Federation;
 using DemoApp.Lab.Hosting;

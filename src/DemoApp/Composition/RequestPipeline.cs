@@ -1,6 +1,9 @@
 using DemoApp.Composition.Telemetry;
+using DemoApp.Features.Mcp;
+using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Reports;
 using DemoApp.Platform.Assets;
+using DemoApp.Platform.Draining;
 using DemoApp.Platform.Edge;
 using DemoApp.Platform.Errors;
 using DemoApp.Platform.OpenApi;
@@ -12,6 +15,7 @@ internal static class RequestPipeline
 {
     public static void UseRequestPipeline(this WebApplication app)
     {
+        app.UseDrain();
         app.UseTrustedProxies();
         app.UsePathPrefix();
         app.UseTelemetry();
@@ -33,5 +37,7 @@ internal static class RequestPipeline
         app.UseMiddleware<QueryValidationMiddleware>();
         app.UseMiddleware<StartupGateMiddleware>();
         app.UseOpenApiDocument();
+        app.UseMiddleware<HiddenStoryMiddleware>();
+        app.UseMcpMethodCheck();
     }
 }

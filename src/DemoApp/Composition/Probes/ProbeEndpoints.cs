@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -43,6 +44,6 @@ internal static class ProbeEndpoints
     private static JsonHttpResult<HealthDocument> Health(HealthReport health, HiddenStory story, HttpContext http)
     {
         http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Json(health.Read(story.IsFrom(http.User)), Web, HealthDocument.ContentType);
+        return TypedResults.Json(health.Read(story.IsHiddenFrom(http.User)), Web, HealthDocument.ContentType);
     }
 }

@@ -1,4 +1,4 @@
-using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Telemetry;
 
 namespace DemoApp.Composition.Telemetry;
@@ -47,7 +47,7 @@ internal static class TelemetryServices
     private static async Task<IResult> ScrapeAsync(HttpContext http, PrometheusScraper scraper, HiddenStory story)
     {
         var text = await scraper.ScrapeAsync(http.RequestAborted);
-        if (story.IsFrom(http.User))
+        if (story.IsHiddenFrom(http.User))
         {
             text = string.Join('\n', text.Split('\n').Where(line => !line.Contains("demoapp_operations_", StringComparison.Ordinal)));
         }

@@ -45,7 +45,7 @@ internal sealed class ClusterViews(
 
     /// <summary>Returns the clusters as this caller may see them.</summary>
     public ImmutableArray<ClusterView> For(ClaimsPrincipal? caller) =>
-        story.IsFrom(caller) ? [.. Current.Select(cluster => cluster.WithoutCause())] : Current;
+        story.IsHiddenFrom(caller) ? [.. Current.Select(cluster => cluster.WithoutCause())] : Current;
 
     private static ClusterState StateOf(ClusterDiagnosis cluster) => cluster.Facts.Database switch
     {

@@ -35,7 +35,7 @@ internal sealed class LiveFeeds
 
     public LiveFeed WithoutCause { get; }
 
-    public LiveFeed For(ClaimsPrincipal? caller) => story.IsFrom(caller) ? WithoutCause : Full;
+    public LiveFeed For(ClaimsPrincipal? caller) => story.IsHiddenFrom(caller) ? WithoutCause : Full;
 
     public void ForEach(Action<LiveFeed> action)
     {

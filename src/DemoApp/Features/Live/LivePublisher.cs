@@ -1,4 +1,5 @@
 using DemoApp.Features.Audience;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Background;
 using DemoApp.Platform.Errors;
 

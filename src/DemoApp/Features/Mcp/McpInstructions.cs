@@ -1,5 +1,6 @@
 using DemoApp.Auth;
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Platform.Targets;
 
 namespace DemoApp.Features.Mcp;

@@ -1,4 +1,3 @@
-using DemoApp.Features.Live;
 using DemoApp.Features.Mcp.Tools;
 using DemoApp.Platform;
 using DemoApp.Platform.Edge;
@@ -13,11 +12,10 @@ internal static class McpServices
 {
     private const string Path = "/mcp";
 
-    public static void AddMcpTools(this IServiceCollection services, IConfiguration configuration)
+    public static void AddMcpTools(this IServiceCollection services)
     {
         // The library logs every request, and logs a caller's mistakes as errors. McpToolFilter logs the real failures.
         services.AddLogging(logging => logging.AddFilter("ModelContextProtocol", LogLevel.Critical));
-        services.AddHiddenStory(configuration);
         services.AddScoped<McpCaller>();
         services.AddSingleton<TimelineDigest>();
         services.AddSingleton<McpToolCatalog>();
@@ -31,13 +29,14 @@ internal static class McpServices
             });
     }
 
-    public static void MapMcpTools(this WebApplication app)
-    {
-        app.UseMiddleware<HiddenStoryMiddleware>();
-        // A client probes for an event stream with GET and needs 405 to go on without one. The static files' route would answer 404.
+    /// <summary>
+    /// A client probes for an event stream with GET, and needs 405 to go on without one. The static files' route would answer 404.
+    /// </summary>
+    public static void UseMcpMethodCheck(this IApplicationBuilder app) =>
         app.Use((http, next) => http.Request.Path == Path && !HttpMethods.IsPost(http.Request.Method) ? RejectMethod(http) : next(http));
+
+    public static void MapMcpTools(this WebApplication app) =>
         app.MapMcp(Path).AddEndpointFilter(new McpAccessFilter(app.Configuration)).ExcludeFromDescription();
-    }
 
     private static Task ConfigureRequest(HttpContext http, McpServerOptions options, CancellationToken ct)
     {

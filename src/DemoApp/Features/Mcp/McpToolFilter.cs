@@ -100,7 +100,7 @@ internal sealed partial class McpToolFilter(HiddenStory story, OperationRegistry
         {
             ToolAccess.Presenters when user?.IsPresenter() != true =>
                 user?.MissingRight() is { } missing ? $"Not allowed: {missing}." : SignIn,
-            ToolAccess.UnlessHidden when story.IsFrom(user) => Hidden,
+            ToolAccess.UnlessHidden when story.IsHiddenFrom(user) => Hidden,
             ToolAccess.HiddenStoryOnly when !story.IsOn => NothingHidden,
             _ => null,
         };

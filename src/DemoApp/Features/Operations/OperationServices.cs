@@ -27,6 +27,8 @@ internal static class OperationServices
         // This filter must run after the one that copies the XML comments.
         services.PostConfigure<SwaggerGenOptions>(options => options.SchemaFilter<OperationSchemaFilter>());
         services.AddSingleton<OperationLog>();
+        services.AddOptions<CauseOptions>().BindAndValidate(configuration.GetSection("Story")).ValidateOnStart();
+        services.AddSingleton<HiddenStory>();
         services.AddSingleton<FindUnhealedBreak>(s => cluster => OperationKinds.All
             .Max(kind => kind.FindUnhealedBreak(s.GetRequiredService<OperationLog>().Current, cluster)));
         services.AddShared<DiagnosisService>();

@@ -1,4 +1,3 @@
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Engine;
 using DemoApp.Features.Reports.Api;
 using DemoApp.Features.Reports.Events;
@@ -61,7 +60,7 @@ internal static class TimelineServices
     {
         app.MapTimelineAnswers();
         app.MapFindings();
-        app.MapGroup("").AddEndpointFilter(HideAsync).MapReports();
+        app.MapReports();
     }
 
     private static ReportStore CreateStore(IServiceProvider services)
@@ -74,19 +73,5 @@ internal static class TimelineServices
             _ => null,
         };
         return new(storage, options.Most, services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ILogger<ReportStore>>());
-    }
-
-    /// <summary>Whoever may not know the cause gets another shelf: the same reports, as far as they are theirs to read.</summary>
-    private static ValueTask<object?> HideAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
-    {
-        var story = call.HttpContext.RequestServices.GetRequiredService<HiddenStory>();
-        for (var place = 0; place < call.Arguments.Count; place++)
-        {
-            if (call.Arguments[place] is ReportShelf shelf)
-            {
-                call.Arguments[place] = shelf.For(call.HttpContext.User, story);
-            }
-        }
-        return next(call);
     }
 }

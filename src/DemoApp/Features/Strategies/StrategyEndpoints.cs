@@ -1,4 +1,5 @@
 using DemoApp.Auth;
+using DemoApp.Features.Operations.Api;
 using DemoApp.Redis;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -22,7 +23,7 @@ internal static class StrategyEndpoints
         {
             http.Response.Headers.CacheControl = "no-store";
             return TypedResults.Ok(lab.View);
-        }).ProducesProblem(403).WithSummary(
+        }).RevealsCause().WithSummary(
             "Returns the current or last comparison of the three routes and the client's defaults under the same light traffic.");
         group.MapPost("/{site}", Start).RequireAuthorization(Presenter.Policy).ProducesProblem(404)
             .WithSummary("Starts a comparison for a site, and ends the current one. A break starts one automatically.");

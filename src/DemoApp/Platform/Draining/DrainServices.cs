@@ -12,26 +12,24 @@ internal static class DrainServices
         services.AddSingleton<IHostLifetime>(s => s.GetRequiredService<Drain>().Period > TimeSpan.Zero
             ? ActivatorUtilities.CreateInstance<DrainingLifetime>(s)
             : ActivatorUtilities.CreateInstance<ConsoleLifetime>(s));
-        services.AddSingleton<IStartupFilter, Goodbye>();
     }
 
-    /// <summary>While draining every answer ends its connection, so that a proxy takes none of them for the next request.</summary>
-    private sealed class Goodbye(Drain drain) : IStartupFilter
+    /// <summary>While the server drains, each response closes its connection, so that a proxy does not reuse it.</summary>
+    public static void UseDrain(this WebApplication app)
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
+        var drain = app.Services.GetRequiredService<Drain>();
+        if (drain.Period <= TimeSpan.Zero)
         {
-            if (drain.Period > TimeSpan.Zero)
+            return;
+        }
+
+        app.Use((http, next) =>
+        {
+            if (drain.Begun && HttpProtocol.IsHttp11(http.Request.Protocol))
             {
-                app.Use((http, rest) =>
-                {
-                    if (drain.Begun && HttpProtocol.IsHttp11(http.Request.Protocol))
-                    {
-                        http.Response.Headers.Connection = "close";
-                    }
-                    return rest(http);
-                });
+                http.Response.Headers.Connection = "close";
             }
-            next(app);
-        };
+            return next(http);
+        });
     }
 }

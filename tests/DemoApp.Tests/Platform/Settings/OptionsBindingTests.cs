@@ -131,7 +131,6 @@ public sealed class OptionsBindingTests
     {
         services.AddShop(configuration).AddAudience(configuration).AddTestdb(configuration).AddOperations(configuration);
         services.AddTimeline(configuration, Path.GetTempPath()).AddAuth(configuration);
-        services.AddHiddenStory(configuration);
         services.AddStage(configuration);
         services.AddDrain(configuration);
     }

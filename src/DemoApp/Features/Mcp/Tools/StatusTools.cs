@@ -27,7 +27,7 @@ internal sealed class StatusTools(
         + "times out). Only attendees' requests are counted.")]
     public TimelineDigest.Response Timeline(
         [Description("How far to look back, 1 to 120.")] int minutes = 15, ClaimsPrincipal? user = null) =>
-        timeline.Summarize(minutes, story.IsFrom(user));
+        timeline.Summarize(minutes, story.IsHiddenFrom(user));
 
     [McpServerTool(Name = "get_report", Title = "Outage report", ReadOnly = true, OpenWorld = false)]
     [Description(
@@ -37,7 +37,7 @@ internal sealed class StatusTools(
         [Description("An id from list_reports. Defaults to the current or last outage.")] string? id = null,
         ClaimsPrincipal? user = null, CancellationToken ct = default)
     {
-        var store = reports.For(user, story);
+        var store = reports.For(user);
         if (id is null)
         {
             return await store.CurrentAsync(ct) is { } current ? MarkdownReport.Of(current) : "There has been no outage yet.";
@@ -50,7 +50,7 @@ internal sealed class StatusTools(
     [McpServerTool(Name = "list_reports", Title = "Reports", ReadOnly = true, OpenWorld = false)]
     [Description("Lists the stored reports of past outages, newest first.")]
     public async Task<ImmutableArray<ReportSummary>> ReportsAsync(ClaimsPrincipal? user = null, CancellationToken ct = default) =>
-        await reports.For(user, story).ListAsync(ct);
+        await reports.For(user).ListAsync(ct);
 
     [McpServerTool(Name = "get_applications", Title = "Applications", ReadOnly = true, OpenWorld = false)]
     [Description(

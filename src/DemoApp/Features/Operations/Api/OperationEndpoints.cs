@@ -26,10 +26,10 @@ internal static class OperationEndpoints
     public static void MapOperations(this IEndpointRouteBuilder app)
     {
         var all = MapOpenGroup(app);
-        all.MapGet("/", List).Produces<OperationView[]>().ProducesProblem(403)
+        all.MapGet("/", List).Produces<OperationView[]>().RevealsCause()
             .WithSummary("Lists the stored operations: a running story, then the newest first.");
         all.MapGet("/{id}", Find)
-            .WithSummary("Returns an operation with its steps.").Produces<OperationView>().ProducesProblem(403).ProducesProblem(404);
+            .WithSummary("Returns an operation with its steps.").Produces<OperationView>().RevealsCause().ProducesProblem(404);
         all.MapGet("/stop", GetStop).Produces<OperationStopAnswer>()
             .WithSummary("Returns the emergency stop, or null if there is none.");
 

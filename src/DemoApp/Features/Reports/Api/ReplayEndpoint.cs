@@ -15,8 +15,9 @@ internal static class ReplayEndpoint
     /// <summary>Saved runs may be in a cluster that does not answer, and a presenter in trouble cannot wait for it.</summary>
     private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(5);
 
-    public static async Task<HtmlResult> ShowAsync(HttpContext http, ReportShelf shelf, Target target, TimeProvider time, string? id)
+    public static async Task<HtmlResult> ShowAsync(HttpContext http, ReportShelf reports, Target target, TimeProvider time, string? id)
     {
+        var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
         using var timeout = new LinkedTimeout(SearchTimeout, time, http.RequestAborted);
         id ??= await ChooseAsync(shelf.ReadNewestFirstAsync(timeout.Token));

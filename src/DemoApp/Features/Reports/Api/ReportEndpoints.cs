@@ -31,7 +31,7 @@ internal static class ReportEndpoints
         api.MapGet("/reports", async (HttpContext http, ReportShelf shelf) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            return TypedResults.Ok(await shelf.ListAsync(http.RequestAborted));
+            return TypedResults.Ok(await shelf.For(http.User).ListAsync(http.RequestAborted));
         }).WithSummary("Lists the saved runs, newest first.");
 
         app.MapGet("/report", (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options) =>
@@ -53,8 +53,9 @@ internal static class ReportEndpoints
         }
     }
 
-    private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf shelf, RunBook runs, string? id, string? format)
+    private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf reports, RunBook runs, string? id, string? format)
     {
+        var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers.Vary = "Accept";
         if ((format is null ? ReportFormat.Accepted(http.Request.GetTypedHeaders().Accept) : ReportFormat.Named(format)) is not { } form)
@@ -89,8 +90,9 @@ internal static class ReportEndpoints
         };
     }
 
-    private static async Task<IResult> PageAsync(HttpContext http, ReportShelf shelf, RunBook runs, ReportOptions options, string? id)
+    private static async Task<IResult> PageAsync(HttpContext http, ReportShelf reports, RunBook runs, ReportOptions options, string? id)
     {
+        var shelf = reports.For(http.User);
         http.Response.Headers.CacheControl = "no-store";
         var ct = http.RequestAborted;
         try

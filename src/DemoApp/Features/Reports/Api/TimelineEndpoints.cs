@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using DemoApp.Features.Live;
+using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
@@ -127,7 +128,7 @@ internal static class TimelineEndpoints
         (HttpContext http, TimelineAnswers answers, HiddenStory story, long? after, int? minutes, long? events) =>
         {
             http.Response.Headers.CacheControl = "no-store";
-            return TypedResults.Bytes(answers.Since(minutes ?? UsualMinutes, after, events ?? 0, story.IsFrom(http.User)), "application/json; charset=utf-8");
+            return TypedResults.Bytes(answers.Since(minutes ?? UsualMinutes, after, events ?? 0, story.IsHiddenFrom(http.User)), "application/json; charset=utf-8");
         }).WithTags("Report").WithSummary(
             "Returns what happened in the last 15 minutes, or ?minutes=N, and for each second and site: requests by outcome, latency, "
             + "replication lag, and what the built-in visitor got. Continue with ?after=<last second>&events=<last number>.")

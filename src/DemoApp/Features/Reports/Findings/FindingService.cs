@@ -1,6 +1,5 @@
 using System.Net;
 using DemoApp.Features.Drill;
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Events;
 using DemoApp.Features.Reports.Figures;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
-using DemoApp.Features.Live;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Figures;
 using DemoApp.Features.Reports.Findings;
@@ -17,11 +16,11 @@ namespace DemoApp.Features.Reports.Storage;
 /// served, and a call that has nothing else to return throws <see cref="OperationRefusedException"/> with status 503.
 /// </summary>
 internal sealed partial class ReportShelf(
-    RunBook runs, ReportWriter writer, ReportStore store, ILogger<ReportShelf> logger, bool isHiding = false)
+    RunBook runs, ReportWriter writer, ReportStore store, HiddenStory story, ILogger<ReportShelf> logger, bool isHiding = false)
 {
-    /// <summary>For whom the story is hidden: until an outage is over, its report does not say what was done.</summary>
-    public ReportShelf For(ClaimsPrincipal? caller, HiddenStory story) =>
-        story.IsFrom(caller) ? new(runs, writer, store, logger, isHiding: true) : this;
+    /// <summary>Returns the reports as this caller may see them. A hidden cause appears in its report once the outage is over.</summary>
+    public ReportShelf For(ClaimsPrincipal? caller) =>
+        story.IsHiddenFrom(caller) ? new(runs, writer, store, story, logger, isHiding: true) : this;
 
     /// <summary>The run that goes on, else the last one; null: there was none.</summary>
     public async Task<Report?> CurrentAsync(CancellationToken cancellationToken)

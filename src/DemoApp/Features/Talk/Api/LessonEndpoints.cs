@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Claims;
 using System.Text.Json.Serialization;
 using DemoApp.Auth;
 using DemoApp.Features.Operations.Api;
@@ -11,9 +10,6 @@ using DemoApp.Features.Talk.Lessons;
 using Microsoft.AspNetCore.Mvc;
 
 namespace DemoApp.Features.Talk.Api;
-
-/// <summary>The feed decides this, and the talk must not reference the feed.</summary>
-internal delegate bool IsCauseHiddenFrom(ClaimsPrincipal caller);
 
 /// <summary>The calls below <c>/api/v1/lessons</c>, which are views of the operations of the kind <see cref="LessonKind"/>.</summary>
 internal static class LessonEndpoints
@@ -41,7 +37,7 @@ internal static class LessonEndpoints
     private static LessonsView Read(HttpContext http)
     {
         var (world, log) = (WorldOf(http), http.RequestServices.GetRequiredService<OperationLog>());
-        if (http.RequestServices.GetRequiredService<IsCauseHiddenFrom>()(http.User))
+        if (http.RequestServices.GetRequiredService<HiddenStory>().IsHiddenFrom(http.User))
         {
             world = world with { AllOperations = [], IsCauseHidden = true };
         }

@@ -66,7 +66,6 @@ internal sealed class TestReplica : IAsyncDisposable
         services.AddSingleton(target).AddClusters(_ => clusters);
         services.AddTestdb(settings).AddSingletonWithRunningClock<TestdbMonitor>().AddHostedService<ClusterFollower>().AddApplications();
         services.AddSingleton(new PresenterOptions()).AddOperations(settings).AddTalk<ModelMeter>();
-        services.AddSingleton(new CauseOptions()).AddSingleton<HiddenStory>();
         if (reports is not null)
         {
             settings["Report:Directory"] = reports;
