@@ -17,10 +17,11 @@ function modelOf(scene, { isPresenter = true, isOnTop = false, laterMs = 0, mode
   return { feed, ...guideOf(feed, room, { choices: { ...NO_CHOICES, ...choices }, isPresenter, speaker, isOnTop }) };
 }
 
-function choicesAfter(scenes, first = {}) {
+function choicesAfter(scenes, first = {}, isOnTop = false) {
   const follow = followCaption();
-  return scenes.map((name) => loadScene(name).feed).reduce(
-    (choices, feed, i) => ({ ...updateChoices(choices, feed, follow(feed).story), ...(i === 0 ? first : {}) }), NO_CHOICES);
+  return scenes.map((scene) => (typeof scene === "string" ? loadScene(scene).feed : scene)).reduce(
+    (choices, feed, i) => ({ ...updateChoices(choices, feed, { story: follow(feed).story, isOnTop }), ...(i === 0 ? first : {}) }),
+    NO_CHOICES);
 }
 
 for (const [scene, mode, label, hasStartOver] of [
@@ -92,6 +93,36 @@ test("Choices_EndWhenTheGuideMovesOn_ButAFormStaysOpen", () => {
   assert.equal(choicesAfter(["start", "talk-healthy"], { panel: "more" }).panel, null);
   assert.equal(choicesAfter(["start", "desk-watch"], { panel: "rehearsal" }).panel, null);
   assert.equal(choicesAfter(["start", "desk-watch"], { panel: "other" }).panel, "other");
+});
+
+test("Form_OnTop_ClosesWhenAFailureBegins_WhoeverStartsIt", () => {
+  const { feed: start } = loadScene("start"), { feed: broken } = loadScene("desk-break");
+  const byKubectl = { ...start, clusters: broken.clusters }, survived = { ...start, operations: broken.operations };
+  const panelAfter = (scenes, isOnTop) => choicesAfter(scenes, { panel: "other" }, isOnTop).panel;
+
+  assert.deepEqual([byKubectl, survived, "network-fault"].map((failure) => panelAfter([start, failure], true)), [null, null, null]);
+  assert.equal(panelAfter([start, broken], false), "other");
+  assert.equal(panelAfter([broken, "desk-watch", "desk-fail-over", start], true), "other");
+});
+
+test("Panel_InATalk_ClosesWithEachNewAct_InEveryWindow", () => {
+  const acts = ["talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair", "talk-takeaways", "talk-lesson-1"];
+  for (const [i, act] of acts.slice(0, -1).entries()) {
+    for (const panel of ["more", "other"]) {
+      assert.deepEqual([act, acts[i + 1]].map((next) => choicesAfter([act, next], { panel }).panel), [panel, null], `${panel} in ${act}`);
+    }
+  }
+});
+
+test("Strip_HasOneOtherButton_AndMoreHasStartOver", () => {
+  const buttonsOf = ({ feed, startOver, pause }) =>
+    [feed.outage.guide?.offersStory && "Start the talk", pause?.label, startOver && "Start over"].filter(Boolean).join(", ");
+  const inStrip = (scene) => buttonsOf(modelOf(scene, { isOnTop: true }));
+
+  assert.deepEqual(
+    ["start", "desk-watch", "talk-watch", "talk-questions"].map(inStrip), ["Start the talk", "Start over", "Pause", "Start over"]);
+  assert.deepEqual(SCENES.filter((scene) => inStrip(scene).includes(",")), []);
+  assert.equal(buttonsOf(modelOf("talk-watch", { isOnTop: true, panel: "more" })), "Start over");
 });
 
 test("Checklist_OpensOnlyInABrowserThatSawTheRehearsal", () => {

@@ -11,6 +11,7 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
     private static readonly string[] Parts = ["#diagram", "#ending", "#bands", "#tables", "#shop", "#tab-shop"];
 
     [Theory]
+    [InlineData("desk-watch", 640, 585, "#diagram #tab-shop")]
     [InlineData("desk-watch", 640, 600, "#diagram #tab-shop")]
     [InlineData("desk-watch", 683, 640, "#diagram #bands #tab-shop")]
     [InlineData("desk-watch", 960, 950, "#diagram #bands #tables #shop")]
@@ -51,17 +52,54 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
     }
 
     [Fact]
-    public async Task Text_OnALargeMonitor_GrowsWithTheDiagram()
+    public async Task Text_GrowsOnALargeMonitor_AndWithEachStepOfZoom()
     {
         await using var console = await scenes.OpenAsync("console/desk-watch");
-        var onALaptop = await MeasureAsync();
+        var onALaptop = await MeasureAsync(Windows.Console.Main, zoom: 1);
+        List<double> sizes = [];
 
-        await console.ResizeAsync(new(2560, 1300));
+        foreach (var zoom in (double[])[1, 1.25, 1.5, 2])
+        {
+            sizes.Add(await MeasureAsync(new(2560, 1300), zoom));
+        }
 
-        // The window is 1.44 times as high.
-        Assert.InRange(await MeasureAsync() / onALaptop, 1.35, 1.55);
+        Assert.InRange(sizes[0] / onALaptop, 1.15, 1.3);
+        Assert.All(sizes.Zip(sizes.Skip(1), (before, after) => after / before), growth => Assert.InRange(growth, 1.08, 1.34));
 
-        async Task<float> MeasureAsync() => (await console.Page.Locator("#diagram text").First.BoundingBoxAsync())!.Height;
+        // Zoom gives a window fewer and larger CSS pixels.
+        async Task<double> MeasureAsync(Window window, double zoom)
+        {
+            await console.ResizeAsync(new((int)(window.Width / zoom), (int)(window.Height / zoom)));
+            var advice = console.Page.Locator(".guide-advice");
+            return zoom * await advice.EvaluateAsync<double>("text => parseFloat(getComputedStyle(text).fontSize)");
+        }
+    }
+
+    [Theory]
+    [InlineData(585)]
+    [InlineData(545)]
+    [InlineData(520)]
+    public async Task Window_ALittleTooLow_KeepsTheHeaderInOneRow_AndTheDiagramInView(int height)
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        await console.ResizeAsync(new(640, 600));
+        var guide = (await console.Page.Locator("#guide").BoundingBoxAsync())!;
+
+        await console.ResizeAsync(new(640, height));
+
+        Assert.Equal(guide.Y, (await console.Page.Locator("#guide").BoundingBoxAsync())!.Y);
+        await Assertions.Expect(console.Page.Locator("#diagram").GetByText("3 of 3").First).ToBeInViewportAsync(new() { Ratio = 0.99f });
+    }
+
+    [Fact]
+    public async Task EmergencyStop_InAVeryLowWindow_StaysInViewWhenThePageScrolls()
+    {
+        await using var console = await scenes.OpenAsync("console/desk-watch");
+        await console.ResizeAsync(new(683, 320));
+
+        await console.Page.Locator("#room").ScrollIntoViewIfNeededAsync();
+
+        await Assertions.Expect(console.Button("Emergency stop")).ToBeInViewportAsync(new() { Ratio = 0.99f });
     }
 
     [Fact]

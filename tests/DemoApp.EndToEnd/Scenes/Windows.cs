@@ -21,7 +21,7 @@ internal sealed record Windows(Window[] Ci, Window[] Full)
     public static Windows Console { get; } = new(
         [new(1440, 900), new(1366, 640), HalfALaptop],
         [
-            new(640, 600), new(720, 800), new(960, 600), new(960, 950), new(820, 1180), new(1024, 768), new(1093, 512), new(1280, 590),
+            new(640, 585), new(720, 800), new(960, 600), new(960, 950), new(820, 1180), new(1024, 768), new(1093, 512), new(1280, 590),
             new(1536, 730), new(2560, 1300), .. ChooseSizes(count: 5, new Random(1)), UprightPhone, new(320, 568, MayScroll: true),
         ]);
 

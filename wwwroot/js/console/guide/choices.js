@@ -1,6 +1,7 @@
 // @ts-check
 // What somebody has chosen in this browser's guide, and when the feed ends such a choice. Pure.
-import { isTold } from "../../shared/story.js";
+import { isFinale } from "../../shared/lessons.js";
+import { currentAct, isTold } from "../../shared/story.js";
 
 /** @import { Feed, Story } from "../../../../tests/checks/types/api.js" */
 /**
@@ -13,19 +14,29 @@ import { isTold } from "../../shared/story.js";
  * @property {string | null} lesson the id of the lesson whose text was asked for
  * @property {boolean} hasDialog whether a plan waits for its confirmation
  * @property {string} position where the guide was when the choices were last updated
+ * @property {number} failedAt when the latest failure that this browser has seen began, in milliseconds
  * @property {boolean} hasSeenRehearsal whether the last story that this browser saw running was a rehearsal
  */
 
 /** @type {Choices} */
-export const NO_CHOICES = { panel: null, lesson: null, hasDialog: false, position: "", hasSeenRehearsal: false };
+export const NO_CHOICES = { panel: null, lesson: null, hasDialog: false, position: "", failedAt: 0, hasSeenRehearsal: false };
 
-/** @param {Choices} choices @param {Pick<Feed, "outage">} feed @param {Story | null} story @returns {Choices} */
-export function updateChoices(choices, { outage: { screen, guide } }, story) {
-  const next = { ...choices, position: `${screen} ${guide?.current} ${isTold(story)}` };
+/**
+ * @param {Choices} choices
+ * @param {Feed} feed
+ * @param {{ story: Story | null, isOnTop: boolean }} state
+ * @returns {Choices}
+ */
+export function updateChoices(choices, feed, { story, isOnTop }) {
+  const { screen, guide } = feed.outage, act = story !== null && isTold(story) ? currentAct(story) : null;
+  const next = { ...choices, position: `${screen} ${guide?.current} ${act}`, failedAt: Math.max(choices.failedAt, ...failureTimes(feed)) };
   if (next.position !== choices.position) {
     next.lesson = null;
-    if (next.panel === "more") next.panel = null;
+    // A form is kept for whoever fills it in, unless it hides the lines or the button of a talk.
+    if (next.panel === "more" || act !== null || isFinale(feed)) next.panel = null;
   }
+  // On top, a panel has the room of the diagram, which is about to show the failure.
+  if (isOnTop && next.failedAt > choices.failedAt) next.panel = null;
   if (isTold(story)) next.hasSeenRehearsal = Boolean(story?.story.rehearsal);
 
   if (!guide?.offersStory) {
@@ -35,4 +46,11 @@ export function updateChoices(choices, { outage: { screen, guide } }, story) {
     if (story?.story.verdict.length) next.panel = "checklist";
   }
   return next;
+}
+
+/** A failure that kubectl causes has no operation, and one that the database survives has no incident. @param {Feed} feed */
+function failureTimes({ operations, clusters }) {
+  const started = operations.filter(({ act }) => act === "break").map(({ startedAt }) => startedAt);
+  const observed = clusters.flatMap(({ diagnosis }) => diagnosis.incident?.beganAt ?? []);
+  return [...started, ...observed].map(Date.parse);
 }

@@ -10,18 +10,20 @@ import { createTalkView } from "../talk/talk-view.js";
 import { createCommands } from "./commands.js";
 import { createFoot } from "./foot.js";
 import { createNextStep } from "./next-step.js";
+import { closeFolds, revealAct } from "./reveal.js";
 
 /** @import { Call, Feed, GuideEntry } from "../../../../tests/checks/types/api.js" */
 /** @import { GuideModel, Press, Room } from "./model.js" */
 /** @typedef {Record<"guide" | "talk" | "panels" | "entry" | "foot", HTMLElement>} Hosts `guide` carries the server's texts in its dataset. */
-/** @typedef {{ onSignedOut: () => void, onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
+/** @typedef {{ onChoice: (choice: Partial<import("./choices.js").Choices>) => void }} Handlers */
 
 /** @param {Hosts} hosts @param {Handlers} handlers */
-export function createGuideControls(hosts, { onSignedOut, onChoice }) {
+export function createGuideControls(hosts, { onChoice }) {
   const { dataset } = hosts.guide, notes = JSON.parse(dataset.notes ?? "{}"), explanations = JSON.parse(dataset.explanations ?? "[]");
-  const dialog = createActionDialog({ onSignedOut, onToggle: (hasDialog) => onChoice({ hasDialog }) });
-  const talk = createTalkView({ notes, onCommand: tell }), next = createNextStep({ onPress, onSignedOut });
-  const commands = createCommands(dataset.kubeconfig), foot = createFoot({ onAction: dialog.start, onChoice, onSignedOut, explanations });
+  const dialog = createActionDialog({ onToggle: (hasDialog) => onChoice({ hasDialog }) });
+  const talk = createTalkView({ notes, onCommand: tell }), next = createNextStep({ onPress });
+  const commands = createCommands(dataset.kubeconfig);
+  const foot = createFoot({ onAction: dialog.start, onCommand: tell, onChoice, explanations });
   const lessons = createLessonClicker(), invitation = followInvitation();
   /** @type {{ feed: Feed, room: Room, model: GuideModel } | null} */
   let shown = null;
@@ -29,7 +31,6 @@ export function createGuideControls(hosts, { onSignedOut, onChoice }) {
   /** @param {Call<unknown>} request */
   async function send(request) {
     const response = await request;
-    if (response.status === 401) return onSignedOut();
     next.showError(response.ok ? "" : response.sentence);
   }
 
@@ -49,9 +50,20 @@ export function createGuideControls(hosts, { onSignedOut, onChoice }) {
 
   /** Outside a talk the keys are left to the page, so that they scroll it. @param {KeyboardEvent} event */
   function onKey(event) {
-    if (shown === null || !isForClicker(event)) return;
+    if (shown === null) return;
+    if (event.key === "Escape") return onEscape(shown.model);
+    if (!isForClicker(event)) return;
     if (shown.model.mode === "talk") onTalkKey(event, shown.room);
     else if (isFinale(shown.feed)) onFinaleKey(event, shown.model);
+  }
+
+  /** @param {GuideModel} model */
+  function onEscape({ panel }) {
+    // The browser itself closes a dialog or a menu, and one press closes only what is on top.
+    if (document.querySelector("dialog[open], :popover-open")) return;
+    closeFolds(hosts.guide);
+    if (panel === null) onChoice({ lesson: null });
+    else foot.closePanel();
   }
 
   /** @param {KeyboardEvent} event @param {Room} room */
@@ -80,7 +92,7 @@ export function createGuideControls(hosts, { onSignedOut, onChoice }) {
 
   // Capturing lets the clicker take the arrow keys before the tabs do.
   document.addEventListener("keydown", onKey, { capture: true });
-  hosts.entry.onclick = releaseFocus;
+  hosts.entry.onclick = hosts.foot.onclick = releaseFocus;
   hosts.talk.replaceChildren(talk.element);
   hosts.entry.replaceChildren(...next.elements, commands.element, ...talk.folds);
   hosts.panels.replaceChildren(...foot.panels);
@@ -96,6 +108,7 @@ export function createGuideControls(hosts, { onSignedOut, onChoice }) {
     show(feed, room, model) {
       const { guide } = feed.outage;
       if (!guide) return;
+      const hasNewLines = model.script !== null && model.script.lines.join() !== shown?.model.script?.lines.join();
       shown = { feed, room, model };
       void invitation.update(feed.epoch);
       lessons.show(feed);
@@ -104,6 +117,7 @@ export function createGuideControls(hosts, { onSignedOut, onChoice }) {
       commands.show(feed, guide, model);
       foot.show(feed, guide, model, { story: room.story, missingSettings: invitation.missingSettings() });
       dialog.show(feed);
+      if (hasNewLines) revealAct(hosts.guide);
     },
     remove() {
       dialog.close();

@@ -8,11 +8,11 @@ import { setPress } from "../common/buttons.js";
 /**
  * @param {HTMLElement} host
  * @param {{ panel: HTMLElement, links: HTMLElement, onSelect: (entry: GuideEntry, reopens: boolean) => void }} parts
- *   `links` stand beside the first heading.
+ *   `links` stand beside the first heading, or in a strip after the panel.
  */
 export function createEntryList(host, { panel, links, onSelect }) {
   const steps = el("ol.entries", { "aria-label": "Steps" }), lessons = el("ol.entries", { "aria-label": "Lessons" });
-  const stepsHeading = el("p.entries-heading", { hidden: true }, "The outage", links);
+  const stepsHeading = el("p.entries-heading", { hidden: true }, "The outage");
   const lessonsHeading = el("p.entries-heading", { hidden: true }, "Lessons"), withoutEntry = el("div.without-entry", {}, panel);
   const list = el("div.entry-list", {}, stepsHeading, steps, lessonsHeading, lessons);
   const fold = el("details.fold", { hidden: true }, el("summary", {}, "Lessons, replay and report"));
@@ -57,6 +57,8 @@ export function createEntryList(host, { panel, links, onSelect }) {
       });
       const openItem = isFolded || isStrip ? undefined : items[all.findIndex(({ id }) => id === open)];
       movePanel(openItem ?? withoutEntry, focused);
+      const linksHost = isStrip ? host : stepsHeading;
+      if (links.parentElement !== linksHost) linksHost.append(links);
     },
   };
 }

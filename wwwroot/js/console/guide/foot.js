@@ -9,16 +9,18 @@ import { createStartPanel } from "../talk/start-panel.js";
 /** @import { Action, Feed, Guide, Story } from "../../../../tests/checks/types/api.js" */
 
 /**
- * @param {import("./controls.js").Handlers & { onAction: (action: Action) => void,
+ * @param {import("./controls.js").Handlers & { onAction: (action: Action) => void, onCommand: (command: "pause" | "resume") => void,
  *   explanations: import("../operations/explanations.js").Explanation[] }} options
  */
-export function createFoot({ onAction, onChoice, onSignedOut, explanations }) {
-  const start = createStartPanel({ onSignedOut }), other = createOtherActions({ onSignedOut, explanations });
-  const toMore = createButton("", () => open("more")), back = createButton("Back to the guide", () => open(null));
+export function createFoot({ onAction, onCommand, onChoice, explanations }) {
+  const start = createStartPanel(), other = createOtherActions({ explanations });
+  const toMore = el("button.text-button.to-more", { type: "button", onclick: () => open("more") });
+  const back = createButton("Back to the guide", () => open(null));
   const toOther = createButton("Other failures…", () => open("other")), toRehearsal = createButton("Rehearsal…", () => open("rehearsal"));
   const startOver = createButton("Start over"), startOverGroup = controls("div", startOver);
+  const pause = createButton(""), pauseGroup = controls("div", pause);
   const unfinished = el("p.act-error.story-bar", { hidden: true });
-  const row = el("div.button-row.guide-buttons", {}, toMore, back, toOther, toRehearsal, startOverGroup);
+  const row = el("div.button-row.guide-buttons", {}, back, toOther, toRehearsal, startOverGroup, pauseGroup);
 
   /** The pressed button disappears, so the focus moves to the one that leads back. @param {import("./choices.js").Panel | null} panel */
   function open(panel) {
@@ -28,14 +30,16 @@ export function createFoot({ onAction, onChoice, onSignedOut, explanations }) {
 
   return {
     panels: [unfinished, other.element, start.panel],
-    elements: [start.notes, el("div.foot-buttons", {}, start.buttons, row)],
+    elements: [start.notes, el("div.foot-buttons", {}, toMore, start.buttons, row)],
+    closePanel: () => open(null),
     /**
      * @param {Feed} feed
      * @param {Guide} guide
      * @param {import("./model.js").GuideModel} model
      * @param {{ story: Story | null, missingSettings: string[] | null }} state
      */
-    show(feed, { offersStory }, { mode, panel, isStrip, filled, startOver: reset }, { story, missingSettings }) {
+    show(feed, { offersStory }, model, { story, missingSettings }) {
+      const { mode, panel, isStrip, filled, startOver: reset, pause: toggle } = model;
       const hasList = !isStrip && (panel === null || panel === "more");
       toMore.hidden = !isStrip;
       setText(toMore, mode === "talk" ? "Notes and more" : "Lessons and more");
@@ -47,6 +51,9 @@ export function createFoot({ onAction, onChoice, onSignedOut, explanations }) {
         onChoice({ panel: null });
         onAction(reset);
       }));
+      pauseGroup.hidden = toggle === null;
+      setText(pause, toggle?.label ?? "");
+      setPress(pause, toggle && (() => onCommand(toggle.command)));
 
       start.panel.hidden = panel !== "rehearsal" && panel !== "checklist";
       start.notes.hidden = start.buttons.hidden = !offersStory || panel === "other";

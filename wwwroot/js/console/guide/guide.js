@@ -5,6 +5,7 @@ import { rooted } from "../../shared/root.js";
 import { NO_CHOICES, updateChoices } from "./choices.js";
 import { createEntryList } from "./entry-list.js";
 import { guideOf } from "./model.js";
+import { closeFolds } from "./reveal.js";
 
 /** @import { Feed, GuideEntry, Report } from "../../../../tests/checks/types/api.js" */
 /** @import { Browser, GuideModel, Room } from "./model.js" */
@@ -17,7 +18,7 @@ export function createGuide(hosts, { onChange, onReopen }) {
   const title = el("h2", {}, "Connecting"), text = el("p"), advice = el("p.guide-advice"), figures = el("div.guide-figures", { hidden: true });
   const toOverview = el("a.to-overview", { href: "#overview", hidden: true }, "Show the result in Overview");
   const replay = el("a.quiet-link", { target: "_blank" }, "Replay"), open = el("a.quiet-link", { target: "_blank" }, "Report");
-  const links = el("span", { hidden: true }, replay, open);
+  const links = el("span.run-links", { hidden: true }, replay, open);
   const caption = el("div", { id: "caption" }, title, text, figures), controls = el("div", { id: "act" });
   const panel = el("div.entry-panel", {}, el("div.guide-words", {}, caption, toOverview, advice), controls);
   const list = createEntryList(hosts.entries, { panel, links, onSelect });
@@ -59,12 +60,16 @@ export function createGuide(hosts, { onChange, onReopen }) {
     choose,
     /** @param {Feed} feed @param {Room} room @param {Omit<Browser, "choices"> & { report: Report | null, lost: boolean }} page */
     show(feed, room, { report, lost, ...browser }) {
-      choices = updateChoices(choices, feed, room.story);
+      const { failedAt } = choices;
+      choices = updateChoices(choices, feed, { story: room.story, isOnTop: browser.isOnTop });
+      if (browser.isOnTop && choices.failedAt > failedAt) closeFolds(hosts.guide);
       const model = guideOf(feed, room, { ...browser, choices });
       const { mode, panel: openPanel, filled, isStrip } = model;
       Object.assign(hosts.guide.dataset, { mode, panel: openPanel ?? "none", filled: filled ?? "none", form: isStrip ? "strip" : "list" });
+      hosts.guide.toggleAttribute("data-spoken", model.isSpoken);
       showWords(model, lost);
-      links.hidden = report === null;
+      // The links lead to the outage, and a strip does not show that beside a lesson.
+      links.hidden = report === null || (isStrip && room.lesson !== null);
       if (report !== null) [replay.href, open.href] = [rooted(`/replay/${report.id}`), rooted(`/report/${report.id}`)];
       list.show(model);
       return model;

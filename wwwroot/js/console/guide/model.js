@@ -51,12 +51,14 @@ export function guideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) 
   // A talk's lines say what the caption says, unless something happens that is no part of the story.
   const showsCaption = !isSpoken || (!isFinale(feed) && room.caption.act === null);
   const offer = menu?.offers.find(({ id }) => id === (preview?.id ?? guide?.current));
+  const isStrip = isOnTop && panel === null;
 
   return {
     mode,
+    isSpoken,
     panel,
     /** On top, the guide is a strip with only the current step, until a panel is opened. */
-    isStrip: isOnTop && panel === null,
+    isStrip,
     filled: filledOf(feed, { isPresenter, hasDialog: choices.hasDialog, panel, step }),
     preview,
     words,
@@ -67,7 +69,8 @@ export function guideOf(feed, room, { choices, isPresenter, speaker, isOnTop }) 
     step,
     cue: cueOf(feed, room, mode),
     again: mode !== "talk" && offer?.played ? offer.action : null,
-    startOver: guide?.startOver ?? (isSpoken && isStartOver(guide?.next.action) ? guide?.next.action ?? null : null),
+    startOver: startOverOf(guide, mode, isStrip),
+    pause: isStrip && mode === "talk" ? pauseOf(story) : null,
     entries: {
       ...entriesOf(guide, mode, lesson === null || (isPresenter && isAtEnding)),
       open: preview?.id ?? guide?.current ?? null,
@@ -112,6 +115,25 @@ function stepOf(feed, { story, now }, mode, preview) {
 /** @param {Action | null | undefined} action */
 function isStartOver(action) {
   return action?.request.kind === "reset";
+}
+
+/**
+ * A strip has one button beside "Lessons and more". That is "Start the talk" where a talk can start, and "Pause" during one.
+ * @param {Guide | null} guide
+ * @param {Mode} mode
+ * @param {boolean} isStrip
+ */
+function startOverOf(guide, mode, isStrip) {
+  if (!guide) return null;
+  if (isStrip && (guide.offersStory || mode === "talk")) return null;
+  if (guide.startOver) return guide.startOver;
+  const isSpoken = mode === "talk" || mode === "finale";
+  return isSpoken && isStartOver(guide.next.action) ? guide.next.action ?? null : null;
+}
+
+/** @param {Story | null} story @returns {{ label: string, command: "pause" | "resume" }} */
+function pauseOf(story) {
+  return story?.status === "paused" ? { label: "Resume", command: "resume" } : { label: "Pause", command: "pause" };
 }
 
 /**

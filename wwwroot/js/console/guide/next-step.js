@@ -13,13 +13,13 @@ import { progressOf } from "./progress.js";
 /** An error is about one press. If DemoApp stays away, the console's banner says so. */
 const ERROR_MS = 5000;
 
-/** @param {{ onPress: (press: Press) => void, onSignedOut: () => void }} options */
-export function createNextStep({ onPress, onSignedOut }) {
+/** @param {{ onPress: (press: Press) => void }} options */
+export function createNextStep({ onPress }) {
   const label = el("span"), button = el("button.guide-button", { type: "button" }, label);
   const again = el("button.button-quiet", { type: "button" }, "Play it again");
   const buttons = controls("div.guide-next", button, again, el("p.talk-offline", {}, "The talk continues when DemoApp is back."));
   const cue = el("p.talk-instruction"), upcoming = el("p.talk-next.small.soft"), error = el("p.act-error", { role: "alert", hidden: true });
-  const result = createResultLine({ onSignedOut }), steps = el("ol.steps"), limit = el("p.small");
+  const result = createResultLine(), steps = el("ol.steps"), limit = el("p.small");
   const progress = el("div.guide-progress", {}, steps, result.element);
   const step = el("div.guide-step", {}, buttons, cue, error, upcoming);
   let errorTimer = 0;
