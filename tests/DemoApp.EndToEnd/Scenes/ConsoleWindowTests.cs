@@ -107,13 +107,13 @@ public sealed class ConsoleWindowTests(SceneFixture scenes)
     {
         await using var console = await scenes.OpenAsync("console/start");
         await console.ResizeAsync(Windows.UprightPhone);
-        await console.Page.EvaluateAsync("() => scrollTo(0, 40)");
+        await console.Page.EvaluateAsync("() => scrollTo(0, 30)");
         await console.Button("Start the talk").ClickAsync();
 
         foreach (var scene in (string[])["talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair", "talk-takeaways"])
         {
             await console.ShowAsync(scene);
-            Assert.Equal(40, await console.Page.EvaluateAsync<int>("() => scrollY"));
+            Assert.Equal(30, await console.Page.EvaluateAsync<int>("() => scrollY"));
             await Assertions.Expect(console.Page.Locator(".talk-say")).ToBeInViewportAsync(new() { Ratio = 0.99f });
             await Assertions.Expect(console.Page.Locator(".guide-button")).ToBeInViewportAsync(new() { Ratio = 0.99f });
         }
