@@ -137,6 +137,7 @@ public sealed class VerdictTests
     [Theory]
     [InlineData("SE.Redis", "and reconnect at once.$")]
     [InlineData("ioredis", "In ioredis, use socketTimeout: 1000.")]
+    [InlineData("node-redis", @"In node-redis, use createClientPool\(\{ commandOptions: \{ timeout: 1000, rejectInFlight: true \}, ")]
     public void DeadConnection_DespiteATimeout_IsNotToldThatTimeoutAgain(string library, string advice)
     {
         var seen = Observe("tttttt|tttttttttttttt", (Incr, "|?"));

@@ -13,7 +13,8 @@ namespace DemoApp.Tester.Clients;
 /// <param name="DeadConnections">Makes it replace a connection that never responds.</param>
 internal sealed record ClientLibrary(string Reported, string Name, string Timeout, string Reconnect, string DeadConnections)
 {
-    private const string NodeSocketTimeout = "pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 }";
+    private const string NodeTimeout = "commandOptions: { timeout: 1000, rejectInFlight: true }, "
+        + "pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 }";
 
     public static readonly ClientLibrary Unknown = new(
         "", "your Redis client",
@@ -51,11 +52,11 @@ internal sealed record ClientLibrary(string Reported, string Name, string Timeou
         },
 
         // socketTimeout is an idle timer: it needs pingInterval, and never fires on a connection that concurrent requests write to.
-        // The default reconnectStrategy leaves the client closed after it.
+        // The default reconnectStrategy leaves the client closed after it. A pool replaces the client, so it needs the same options.
         new("node-redis", "node-redis",
-            Timeout: $"commandOptions: {{ timeout: 1000, rejectInFlight: true }}, {NodeSocketTimeout}",
+            Timeout: NodeTimeout,
             Reconnect: "socket: { reconnectStrategy: 250 }",
-            DeadConnections: $"createClientPool({{ {NodeSocketTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})")
+            DeadConnections: $"createClientPool({{ {NodeTimeout} }}, {{ maximum: 10, acquireTimeout: 500 }})")
         {
             Multiplexes = true,
             Sentinel = new(null, null, "sentinelClientOptions: { pingInterval: 500, socket: { socketTimeout: 1000 } }", null),

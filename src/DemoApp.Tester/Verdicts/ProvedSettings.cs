@@ -36,9 +36,11 @@ internal sealed class ProvedSettings(Observation seen)
 
     private ClientLibrary Library => seen.Library;
 
-    /// <summary>Drops a setting that would repeat the timeout which the application has shown.</summary>
+    /// <summary>
+    /// Drops a setting that begins by repeating the timeout which the application has shown. A pool around that timeout is new advice.
+    /// </summary>
     private string? UnlessInPlace(string? setting) =>
-        hasTimeout && setting?.Contains(Library.Timeout, StringComparison.Ordinal) is true ? null : setting;
+        hasTimeout && setting?.StartsWith(Library.Timeout, StringComparison.Ordinal) is true ? null : setting;
 
     private string? Choose(string? forClient, string? forFramework = null, string? onSentinel = null)
     {

@@ -31,15 +31,15 @@ ioredis("reconnect", { retryStrategy: () => 250 });
 ioredis("dead", { socketTimeout: 1000 });
 ioredis("all", { commandTimeout: 1000, retryStrategy: () => 250, socketTimeout: 1000 });
 
-const socketTimeout = { pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 } };
-const timeout = { commandOptions: { timeout: 1000, rejectInFlight: true }, ...socketTimeout };
+const timeout = {
+  commandOptions: { timeout: 1000, rejectInFlight: true }, pingInterval: 500, socket: { socketTimeout: 1000, reconnectStrategy: 250 },
+};
 await nodeRedis("defaults", {});
 await nodeRedis("timeout", timeout);
 await nodeRedis("reconnect", { socket: { reconnectStrategy: 250 } });
 // Its socketTimeout is long enough that a pause of this process does not trigger it.
 await nodeRedis("single", { pingInterval: 500, socket: { socketTimeout: 5000, reconnectStrategy: 250 } });
 const createPool = (options) => createClientPool(options, { maximum: 10, acquireTimeout: 500 });
-await nodeRedis("dead", socketTimeout, createPool);
 await nodeRedis("all", timeout, createPool);
 
 const { client } = createMultiDbClient({

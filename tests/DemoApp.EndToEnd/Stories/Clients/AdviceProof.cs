@@ -16,7 +16,7 @@ internal static class AdviceProof
         ["se-redis-timeout", "ioredis-timeout", "node-redis-timeout", "redis-py-timeout", "redis-rb-timeout", "phpredis-timeout"];
 
     private static readonly string[] Reconnect = ["ioredis-reconnect", "node-redis-reconnect", "redis-py-reconnect"];
-    private static readonly string[] DropDead = ["se-redis-all", "ioredis-dead", "node-redis-dead", "redis-py-timeout"];
+    private static readonly string[] DropDead = ["se-redis-all", "ioredis-dead", "node-redis-all", "redis-py-timeout"];
 
     /// <summary>These follow all advice at once, which must not undo any of it.</summary>
     private static readonly string[] Resilient =
