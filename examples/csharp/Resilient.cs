@@ -15,6 +15,14 @@ internal static partial class Resilient
         .AddHedging(new() { MaxHedgedAttempts = 1, Delay = TimeSpan.FromMilliseconds(200) })
         .Build();
 
+    // The call gets the number of its attempt, from 0, so that it can choose another connection.
+    private static async Task<long> CallAsync(Func<int, Task<long>> call)
+    {
+        var attempt = -1;
+        // StackExchange.Redis takes no token. Without WaitAsync, neither the timeout nor hedging could end the wait.
+        return await Pipeline.ExecuteAsync(async token => await call(Interlocked.Increment(ref attempt)).WaitAsync(token));
+    }
+
     /// <param name="urls">The members of an Active-Active database, the nearest first. With one, hedging is a retry.</param>
     public static async Task MapResilientCartAsync(this WebApplication app, string[] urls)
     {
@@ -27,15 +35,9 @@ internal static partial class Resilient
         {
             // The id is chosen outside of the pipeline, so every attempt makes the same write.
             var id = request.Headers["Idempotency-Key"].FirstOrDefault() ?? Guid.NewGuid().ToString();
-            var attempts = 0;
             try
             {
-                var kettles = await Pipeline.ExecuteAsync(async token =>
-                {
-                    var member = members[(Interlocked.Increment(ref attempts) - 1) % members.Length];
-                    // StackExchange.Redis takes no token. Without WaitAsync, neither the timeout nor hedging could end the wait.
-                    return await member.RunAsync(redis => AddKettleAsync(redis, id)).WaitAsync(token);
-                });
+                var kettles = await CallAsync(attempt => members[attempt % members.Length].RunAsync(redis => AddKettleAsync(redis, id)));
                 return Results.Ok(new { kettles });
             }
             catch (Exception error) when (GetStatus(error) is { } status)
