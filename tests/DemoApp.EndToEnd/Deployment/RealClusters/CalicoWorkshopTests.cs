@@ -4,7 +4,10 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.RealClusters;
 
-/// <summary>Runs the fenced commands of docs/calico-workshop.md. The test stands in for the cloud, the kubelet and cluster DNS.</summary>
+/// <summary>
+/// Runs the fenced commands of docs/calico-workshop.md, and those of docs/hosting.md that it sends the reader to. The test stands in for
+/// the cloud, the kubelet and cluster DNS.
+/// </summary>
 [FullTier("It plays the outage on two more real control planes.")]
 public sealed class CalicoWorkshopTests : IDisposable
 {
@@ -39,13 +42,14 @@ public sealed class CalicoWorkshopTests : IDisposable
         """;
 
     private static readonly string A = ControlPlanes.Names[0], B = ControlPlanes.Names[1];
+    private static readonly string[] Scripts = new ManualPage("calico-workshop.md").Scripts;
 
     private readonly ControlPlanes clusters = new();
     private readonly Installation page;
 
-    public CalicoWorkshopTests() => page = new(clusters, "calico-workshop.md");
+    public CalicoWorkshopTests() => page = new(clusters);
 
-    private string Definitions => $"A={A} B={B} IMAGE={Image}\n{page.Scripts[0]}";
+    private static string Definitions => $"A={A} B={B} IMAGE={Image}\n{Scripts[0]}";
 
     [Fact]
     public async Task Commands_RunTwice_FindAnUnlinkedCalico_PlayTheOutage_AndLeaveNothing()
@@ -53,7 +57,7 @@ public sealed class CalicoWorkshopTests : IDisposable
         await clusters.StartAsync();
         await using var lab = await page.StartLabAsync("testdb");
         await page.PrepareAsync();
-        if (page.Scripts is not
+        if (Scripts is not
             [_, var proof, var remedy, .. var install, var breaking, var federate, var route, var repair, var failBack, var remove])
         {
             throw new InvalidOperationException("The page has lost a step.");
@@ -69,7 +73,7 @@ public sealed class CalicoWorkshopTests : IDisposable
         await page.AssertNothingLeftAsync();
         Assert.Equal(labels, await ListLabelsAsync());
 
-        await InstallAsync(install);
+        await InstallAsync([.. Installation.Steps[1..3], .. install]);
         await using (var demo = await page.StartPodAsync(
             $"--Clusters:0:Testdb=127.0.0.1:{lab.TestdbPorts[0]}", $"--Clusters:0:Federated=127.0.0.1:{lab.TestdbPorts[0] + 1}",
             $"--Clusters:1:Testdb=127.0.0.1:{lab.TestdbPorts[1]}"))
@@ -98,7 +102,7 @@ public sealed class CalicoWorkshopTests : IDisposable
             Assert.DoesNotContain("forbidden", demo.Output, StringComparison.OrdinalIgnoreCase);
         }
 
-        await RunTwiceAsync(remove);
+        await RunTwiceAsync(Installation.Removal + remove);
         await page.AssertNothingLeftAsync();
         Assert.Equal(labels, await ListLabelsAsync());
     }

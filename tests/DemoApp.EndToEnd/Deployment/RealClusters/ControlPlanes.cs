@@ -24,17 +24,18 @@ internal sealed class ControlPlanes : IDisposable
     public IReadOnlyDictionary<string, string> Environment =>
         new Dictionary<string, string> { ["KUBECONFIG"] = Kubeconfig, ["HOME"] = Folder };
 
-    public async Task StartAsync()
+    /// <param name="count">With 1, only the first of <see cref="Names"/> starts.</param>
+    public async Task StartAsync(int count = 2)
     {
         TestAuthority.Write(Folder);
-        var ports = Enumerable.Range(0, 2 + Names.Length).Select(_ => FreePort.Next()).ToArray();
+        var ports = Enumerable.Range(0, 2 + count).Select(_ => FreePort.Next()).ToArray();
         var (etcd, peer) = ($"http://127.0.0.1:{ports[0]}", $"http://127.0.0.1:{ports[1]}");
         Start(
             "etcd", "etcd", $"--data-dir={PathOf("etcd")}", "--unsafe-no-fsync", $"--listen-client-urls={etcd}",
             $"--advertise-client-urls={etcd}", $"--listen-peer-urls={peer}", $"--initial-advertise-peer-urls={peer}",
             $"--initial-cluster=default={peer}");
         WriteKubeconfig(Kubeconfig, Names[0], ports[2..]);
-        await Task.WhenAll(Names.Select((name, n) => StartClusterAsync(name, n, etcd, ports[2..])));
+        await Task.WhenAll(Names.Take(count).Select((name, n) => StartClusterAsync(name, n, etcd, ports[2..])));
     }
 
     /// <summary>Runs kubectl as the administrator, in namespace redis. It must succeed.</summary>

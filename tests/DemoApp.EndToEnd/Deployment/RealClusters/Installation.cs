@@ -6,21 +6,20 @@ using Xunit;
 
 namespace DemoApp.EndToEnd.Deployment.RealClusters;
 
-/// <summary>Installs and removes DemoApp by running the code blocks of a page of the manual on a copy of the manifests.</summary>
-internal sealed partial class Installation(ControlPlanes clusters, string page)
+/// <summary>Installs and removes DemoApp by running the code blocks of the manual on a copy of the manifests.</summary>
+internal sealed partial class Installation(ControlPlanes clusters)
 {
     private const string Kinds = "configmaps,leases,secrets,services,endpoints,deployments,replicasets,pods,roles,rolebindings,"
         + "serviceaccounts,networkpolicies,poddisruptionbudgets";
 
     private static readonly string Home = ControlPlanes.Names[0];
 
-    private readonly ILookup<string, string> blocks = CodeBlock()
-        .Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
-        .ToLookup(block => block.Groups["language"].Value, block => block.Groups["code"].Value);
-
     private string[] before = [];
 
-    public string[] Scripts => [.. blocks["sh"]];
+    /// <summary>The steps for real clusters. The first one sets the variables that the others and the removal use.</summary>
+    public static string[] Steps => ManualPage.Hosting.BlocksUnder("With Redis Enterprise");
+
+    public static string Removal => Assert.Single(ManualPage.Hosting.BlocksUnder("Removal"));
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -49,9 +48,10 @@ internal sealed partial class Installation(ControlPlanes clusters, string page)
     /// <param name="lab">Runs the database shopdb, at addresses of this machine.</param>
     public async Task InstallAsync(DemoProgram lab)
     {
+        var patch = Assert.Single(ManualPage.Hosting.BlocksUnder("A database with another name", "yaml"));
         foreach (var overlay in (string[])["two-clusters", "remote-account"])
         {
-            await File.AppendAllTextAsync(PathOf($"k8s/overlays/{overlay}/kustomization.yaml"), Assert.Single(blocks["yaml"]), Ct);
+            await File.AppendAllTextAsync(PathOf($"k8s/overlays/{overlay}/kustomization.yaml"), patch, Ct);
         }
         // Faults need a running DemoApp pod, and the only node is the lab's.
         await File.AppendAllTextAsync(
@@ -76,12 +76,12 @@ internal sealed partial class Installation(ControlPlanes clusters, string page)
         await File.WriteAllLinesAsync(
             PathOf("k8s/overlays/two-clusters-faults/faults.env"),
             ControlPlanes.Names.Select((name, n) => $"Clusters__{n}__ReplicationAddress={name}"), Ct);
-        await RunAsync(WithFaults(string.Concat(blocks["sh"].SkipLast(1))));
+        await RunAsync(WithFaults(string.Concat(Steps)));
     }
 
     public Task ApplyAgainAsync() => clusters.KubectlAsync(Home, $"apply -k {PathOf("k8s/overlays/two-clusters-faults")}");
 
-    public Task RemoveAsync() => RunAsync(WithFaults(blocks["sh"].Last()));
+    public Task RemoveAsync() => RunAsync(WithFaults(Steps[0] + Removal));
 
     /// <summary>Starts the program as a kubelet would start the Deployment's pod: with its settings, Secrets and ServiceAccount.</summary>
     public async Task<DemoProgram> StartPodAsync(params IEnumerable<string> overrides)
@@ -119,9 +119,6 @@ internal sealed partial class Installation(ControlPlanes clusters, string page)
         string ReadSecret(string name, string key) =>
             Encoding.UTF8.GetString(Convert.FromBase64String($"{Find("Secret", name)["data"]![key]}"));
     }
-
-    [GeneratedRegex(@"(?ms)^```(?<language>\w+)\n(?<code>.*?)^```$")]
-    private static partial Regex CodeBlock();
 
     private static string WithFaults(string script) => Overlay().Replace(script, "$0-faults");
 

@@ -71,7 +71,7 @@ public sealed class RealClusterStoryTests
     {
         using var clusters = new ControlPlanes();
         await clusters.StartAsync();
-        var installation = new Installation(clusters, "hosting.md");
+        var installation = new Installation(clusters);
         await using var lab = await installation.StartLabAsync("shopdb");
         await installation.PrepareAsync();
         await installation.InstallAsync(lab);
