@@ -44,7 +44,9 @@ public sealed class RecoveryTests(SharedLab shared) : SharedLabTests(shared)
     {
         var ended = await Lab.EndedAsync(await Lab.BeginAsync("""{"kind":"scale","cluster":"demo-clustera","nodes":7}"""));
 
-        Assert.StartsWith("Failed: the operator rejects 7 nodes. spec.nodes is back at 3.", $"{ended["result"]}", StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Failed: the operator rejects 7 nodes, because the lab accepts only 3 or 5 nodes. spec.nodes is back at 3.",
+            $"{ended["result"]}", StringComparison.Ordinal);
         await Until.SeenAsync(
             "a valid spec", () => Lab.ClusterAsync(), cluster => $"{cluster["rec"]!["nodes"]} {cluster["rec"]!["specStatus"]}" == "3 Valid");
     }

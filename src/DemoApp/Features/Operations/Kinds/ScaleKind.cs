@@ -12,6 +12,8 @@ namespace DemoApp.Features.Operations.Kinds;
 /// <summary>Changes the number of nodes in a cluster. A cluster of five nodes tolerates two failures.</summary>
 internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 {
+    public const string LabSizes = "accepts only 3 or 5 nodes";
+
     /// <summary>The key of the mark that holds the previous node count.</summary>
     private const string Before = "nodes";
 
@@ -47,7 +49,8 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         var nodes = request.Nodes;
         if (nodes is < MinNodes or > MaxNodes || nodes % 2 == 0)
         {
-            throw OperationRefusedException.NotPossible($"nodes must be an odd number from {MinNodes} to {MaxNodes}.");
+            var inLab = world.IsLab ? $" The lab {LabSizes}." : "";
+            throw OperationRefusedException.NotPossible($"nodes must be an odd number from {MinNodes} to {MaxNodes}.{inLab}");
         }
 
         var cluster = world.Cluster(request.Cluster);
@@ -123,20 +126,30 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         };
         yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
         {
-            Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation),
+            Check = (world, _) => Check(world.Cluster(name), nodes, cluster.Rec?.Generation, world.IsLab),
             Obstacle = Obstacles.Pods(name),
         };
     }
 
     /// <param name="generation">The rec's generation before the patch.</param>
-    private static StepProgress Check(ClusterSnapshot cluster, int nodes, long? generation)
+    private static StepProgress Check(ClusterSnapshot cluster, int nodes, long? generation, bool isLab)
     {
+        if (cluster.Rec?.Generation > generation && cluster.Rec!.Nodes != nodes)
+        {
+            return StepProgress.Reverted("spec.nodes", cluster.Name);
+        }
+
         var quorum = Quorum.Of(cluster);
-        return cluster.Rec?.Generation > generation && cluster.Rec!.Nodes != nodes ? StepProgress.Reverted("spec.nodes", cluster.Name)
-            : quorum.Pods.Length == nodes && quorum.Ready == nodes ? StepProgress.Seen
-            : quorum.Pods.Length != nodes && cluster.Rec is { SpecStatus: "Invalid" } rec && rec.Nodes == nodes
-                ? StepProgress.Failed($"the operator rejects {nodes} nodes")
-            : StepProgress.Goes($"{quorum.Ready} of {nodes} ready");
+        if (quorum.Pods.Length == nodes && quorum.Ready == nodes)
+        {
+            return StepProgress.Seen;
+        }
+        if (quorum.Pods.Length != nodes && cluster.Rec is { SpecStatus: "Invalid" } rec && rec.Nodes == nodes)
+        {
+            var why = isLab && nodes > MaxLabNodes ? $", because the lab {LabSizes}" : "";
+            return StepProgress.Failed($"the operator rejects {nodes} nodes{why}");
+        }
+        return StepProgress.Goes($"{quorum.Ready} of {nodes} ready");
     }
 
     private static ImmutableArray<PlanLine> Plan(ClusterSnapshot cluster, int nodes, bool isFinal, ObservedState world)
@@ -144,7 +157,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         var now = cluster.Rec?.Nodes;
         if (world.IsLab && nodes > MaxLabNodes)
         {
-            return [PlanLine.Warning($"the lab's operator rejects more than {MaxLabNodes} nodes. The scale will fail, and change nothing.")];
+            return [PlanLine.Warning($"the lab {LabSizes}. The scale will fail, and change nothing.")];
         }
         if (now == nodes)
         {
@@ -163,5 +176,5 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 
 internal sealed record ScaleRequest(
     [Description(OperationField.Cluster)] string Cluster,
-    [Description("an odd number from 3 to 9.")] int Nodes,
+    [Description($"an odd number from 3 to 9. The lab {ScaleKind.LabSizes}.")] int Nodes,
     [Description(OperationField.Confirm)] string? Confirm = null) : OperationRequest, IConfirmable;

@@ -36,6 +36,25 @@ public sealed class ScaleKindTests
     public void Draft_ToASizeThatTheLabRejects_Warns(int nodes, bool isLab, bool warns) => Assert.Equal(
         warns, Draft(nodes, Of(Nodes(3)) with { IsLab = isLab, CanRemoveNodes = true }).Plan.Any(line => line.IsWarning));
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void RejectedSize_OnlyInTheLab_NamesTheLabsSizes(bool isLab)
+    {
+        var world = Of(Nodes(3)) with { IsLab = isLab };
+        var rejected = Of(Nodes(3) with { Rec = Nodes(3).Rec! with { Nodes = 7, SpecStatus = "Invalid" } }) with { IsLab = isLab };
+        var draft = Draft(7, world, "a");
+
+        string[] messages =
+        [
+            Assert.Throws<OperationRefusedException>(() => Draft(4, world)).Refusal.Detail,
+            string.Join(' ', draft.WillHappen),
+            $"{draft.Steps[1].Check!(rejected, true).Detail}",
+        ];
+
+        Assert.All(messages, message => Assert.Equal(isLab, message.Contains("accepts only 3 or 5 nodes", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Draft_ToFewerNodes_IsRefusedWhereTheOperatorRemovesNone()
     {

@@ -19,7 +19,7 @@ internal static class FaultCleanup
     {
         ExperimentName[] chosen =
             [.. marks.GetValueOrDefault(Mark(cluster), "").Split(' ').Select(ExperimentName.Parse).OfType<ExperimentName>()];
-        var command = cluster.Line(["delete", .. chosen.Select(name => $"{name}")]);
+        var command = chosen.Length == 0 ? null : cluster.Line(["delete", .. chosen.Select(name => $"{name}")]);
         return new(cluster.Name, "delete-faults", $"{cluster.Name}: delete faults", command)
         {
             IsIdle = chosen.Length == 0,

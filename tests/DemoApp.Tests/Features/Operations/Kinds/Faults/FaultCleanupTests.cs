@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Kinds.Faults;
+using Xunit;
+using static DemoApp.Tests.Features.Operations.Worlds;
+
+namespace DemoApp.Tests.Features.Operations.Kinds.Faults;
+
+public sealed class FaultCleanupTests
+{
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("networkchaos/slow", "kubectl --context a -n redis delete networkchaos/slow")]
+    public void Step_HasACommand_OnlyIfItHasAFaultToDelete(string faults, string? command) =>
+        Assert.Equal(command, FaultCleanup.Step(Cluster("a"), ImmutableDictionary<string, string>.Empty.Add("a/faults", faults)).Command);
+}
