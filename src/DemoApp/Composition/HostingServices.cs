@@ -43,6 +43,7 @@ internal static class HostingServices
         services.AddSingleton(Sessions);
         services.AddCookieProtection();
         services.AddOpenApiDocument();
+        services.ConfigureSwaggerGen(options => options.OperationFilter<RequestExamplesFilter>());
         return services;
     }
 

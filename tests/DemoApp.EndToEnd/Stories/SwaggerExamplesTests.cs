@@ -2,7 +2,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Running;
+using Microsoft.Playwright;
 using Xunit;
+using static Microsoft.Playwright.Assertions;
 
 namespace DemoApp.EndToEnd.Stories;
 
@@ -40,6 +42,66 @@ public sealed class SwaggerExamplesTests(SharedLab shared) : SharedLabTests(shar
             var cart = await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonNode>(Ct);
             Assert.Equal(product, $"{Assert.Single(cart!["lines"]!.AsArray())!["product"]}");
         }
+    }
+
+    [Fact]
+    public async Task Bodies_EachHaveAnExample() => Assert.Empty(
+        from path in (await GetDocumentAsync())["paths"]!.AsObject()
+        from call in path.Value!.AsObject()
+        let body = call.Value!["requestBody"]?["content"]!["application/json"]
+        where body is not null && (body["example"] ?? body["examples"]) is null
+        select $"{call.Key} {path.Key}");
+
+    [Fact]
+    public async Task Lesson_WithItsPrefilledIdAndBody_MayStart()
+    {
+        var call = (await GetDocumentAsync())["paths"]!["/api/v1/lessons/{id}"]!["post"]!;
+        var id = call["parameters"]!.AsArray().Single(parameter => $"{parameter!["name"]}" == "id")!["example"];
+
+        await Until.SeenAsync(
+            "a lesson that may start", () => SendExampleAsync($"/api/v1/lessons/{id}?validateOnly=true", call),
+            plan => (bool)plan["allowed"]!);
+    }
+
+    [Fact]
+    public async Task Stage_WithItsPrefilledBody_ReachesARehearsal()
+    {
+        var call = (await GetDocumentAsync())["paths"]!["/api/v1/operations/{id}/stage"]!["post"]!;
+        var id = await Lab.BeginAsync("""{"kind":"story","rehearsal":true,"pause":"next"}""");
+
+        var story = await SendExampleAsync($"/api/v1/operations/{id}/stage", call);
+
+        Assert.Equal(id, $"{story["id"]}");
+    }
+
+    [Fact]
+    public async Task Page_BeginsWithTheWalkthroughsTags_AndItsLinksShowTheirCallsInTheSameTab()
+    {
+        var address = $"{Lab.Address}swagger/index.html";
+        var page = await (await BrowsersAsync()).OpenAsync(address);
+
+        await Expect(page.Locator(".opblock-tag > a")).ToHaveTextAsync(
+            ["Operations", "Clusters", "Report", "Shop", "Drill", "Live", "Presenter", "Probes", "Strategies"]);
+        foreach (var (method, path) in new[] { ("POST", "/api/v1/operations"), ("GET", "/api/v1/clusters"), ("GET", "/api/v1/report") })
+        {
+            // Swagger UI animates the scroll, and the end of one animation would stop the next.
+            await page.GotoAsync(address);
+            await page.Locator(".info").GetByRole(AriaRole.Link, new() { Name = $"{method} {path}", Exact = true }).ClickAsync();
+
+            var call = page.Locator($".opblock-{method.ToLowerInvariant()}:has([data-path='{path}'])");
+            await Until.SeenAsync($"{path} at the top", async () => (await call.BoundingBoxAsync())!.Y, y => y is > -1 and < 20);
+        }
+    }
+
+    private async Task<JsonNode> SendExampleAsync(string path, JsonNode call)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, path)
+        {
+            Headers = { Authorization = new("Bearer", DemoProgram.Passcode) },
+            Content = JsonContent.Create(call["requestBody"]!["content"]!["application/json"]!["example"]),
+        };
+        using var response = await Lab.Http.SendAsync(request, Ct);
+        return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonNode>(Ct))!;
     }
 
     private static JsonObject GetExamples(JsonNode call) => call["requestBody"]!["content"]!["application/json"]!["examples"]!.AsObject();

@@ -68,6 +68,37 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     }
 
     [Fact]
+    public async Task Finding_ThatSwaggerPrefills_LacksOnlyAnOutage()
+    {
+        using var client = fixture.Program.Client();
+        var call = (await GetDocumentAsync())["paths"]!["/api/v1/findings"]!["post"]!;
+
+        using var response = await client.PostAsJsonAsync(
+            "/api/v1/findings", call["requestBody"]!["content"]!["application/json"]!["example"], Ct);
+
+        Assert.Equal("No outage", $"{(await response.Content.ReadFromJsonAsync<JsonNode>(Ct))!["title"]}");
+    }
+
+    [Fact]
+    public async Task Descriptions_DoNotAddressAssistants() =>
+        Assert.DoesNotMatch(@"(?i)ask the user|\b(get|list|plan|start|cancel|undo|submit)_[a-z]+", $"{await GetDocumentAsync()}");
+
+    [Fact]
+    public async Task Metrics_HaveASummaryOfWhatTheyReturn() => Assert.Equal(
+        "Returns the metrics, in the text format of Prometheus.",
+        $"{(await GetDocumentAsync())["paths"]!["/metrics"]!["get"]!["summary"]}");
+
+    [Theory]
+    [InlineData("timeLimit", @"^For break and story: [^:]* It must be set together with the field then\. For fault: [^.]*\.$")]
+    [InlineData("lesson", @"^For lesson: one of lose-one-pod, break-prepared, cut-the-link\.$")]
+    public async Task Field_OfAnOperation_SaysWhatItNeeds(string field, string description)
+    {
+        var fields = (await GetDocumentAsync())["components"]!["schemas"]!["OperationRequest"]!["properties"]!;
+
+        Assert.Matches(description, $"{fields[field]!["description"]}");
+    }
+
+    [Fact]
     public void CSharp_InTheManual_IsPartOfTheExample()
     {
         var source = Unindent(Read("examples/api-client/Program.cs") + Read("examples/api-client/Feed.cs"));
@@ -85,13 +116,18 @@ public sealed partial class ApiDocumentTests(ApiDocumentTests.HiddenCause fixtur
     [GeneratedRegex(@"(?m)^\| `([A-Z]+ /\S+)` \| (yes|no) \|")]
     private static partial Regex CallRow();
 
-    private async Task<Call[]> GetCallsAsync()
+    private async Task<JsonNode> GetDocumentAsync()
     {
         using var client = fixture.Program.Client();
-        var document = await client.GetFromJsonAsync<JsonNode>("/swagger/v1/swagger.json", Ct);
+        return (await client.GetFromJsonAsync<JsonNode>("/swagger/v1/swagger.json", Ct))!;
+    }
+
+    private async Task<Call[]> GetCallsAsync()
+    {
+        var document = await GetDocumentAsync();
         return
         [
-            .. from path in document!["paths"]!.AsObject()
+            .. from path in document["paths"]!.AsObject()
                from call in path.Value!.AsObject()
                let statuses = call.Value!["responses"]!.AsObject().Select(response => response.Key)
                select new Call(call.Key.ToUpperInvariant(), path.Key, call.Value!["security"] is JsonArray { Count: 1 }, [.. statuses]),

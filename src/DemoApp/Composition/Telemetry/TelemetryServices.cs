@@ -43,10 +43,10 @@ internal static class TelemetryServices
         .MapGet("/metrics", ScrapeAsync)
         .Produces<string>(200, "text/plain").WithTags("Probes").WithSummary("Returns the metrics, in the text format of Prometheus.");
 
-    /// <summary>In a hidden story only presenters get the operations' metrics, because they name the cause.</summary>
     private static async Task<IResult> ScrapeAsync(HttpContext http, PrometheusScraper scraper, HiddenStory story)
     {
         var text = await scraper.ScrapeAsync(http.RequestAborted);
+        // In a hidden story only presenters get the operations' metrics, because they name the cause.
         if (story.IsHiddenFrom(http.User))
         {
             text = string.Join('\n', text.Split('\n').Where(line => !line.Contains("demoapp_operations_", StringComparison.Ordinal)));

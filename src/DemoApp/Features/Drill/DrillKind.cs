@@ -17,7 +17,7 @@ internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
     public const string Id = "drill";
 
     public override string Description =>
-        "causes a hidden incident, and succeeds once someone has fixed it. Lab only. get_drill and /drill show the symptom.";
+        "causes a hidden incident, and succeeds once someone has fixed it. Lab only. The page /drill shows the symptom.";
 
     public override OperationSubject Subject => OperationSubject.Drill;
 
@@ -95,4 +95,4 @@ internal sealed record DrillKind() : OperationKind<DrillRequest>(Id)
 }
 
 internal sealed record DrillRequest(
-    [Description("its number, as get_drill lists it; the next unsolved one by default.")] int? Incident = null) : OperationRequest;
+    [Description("the incident's number; the next unsolved one by default.")] int? Incident = null) : OperationRequest;

@@ -15,12 +15,14 @@ internal static class OpenApiServices
             {
                 Title = "DemoApp",
                 Version = "v1",
+                // Swagger UI opens a Markdown link in a new tab, which is not authorized. So these are HTML links to its elements.
                 Description = """
                     The database outage you can click. To break a cluster:
 
                     1. Press **Authorize**, and enter the passcode that DemoApp printed.
-                    2. Send `{"kind":"break","cluster":"demo-clustera"}` to **POST /api/v1/operations**.
-                    3. Watch `health` in **GET /api/v1/clusters**. Then send `{"kind":"reset"}`, and read **GET /api/v1/report**.
+                    2. Open <a href="#operations-Operations-postOperations">POST /api/v1/operations</a>, and try out the example `break`.
+                    3. Watch `health` in <a href="#operations-Clusters-getClusters">GET /api/v1/clusters</a>.
+                    4. Send the example `reset`, and then read <a href="#operations-Report-getReport">GET /api/v1/report</a>.
                     """,
             });
             options.AddSecurityDefinition(CommonResponsesFilter.SecurityScheme, new OpenApiSecurityScheme
@@ -40,6 +42,7 @@ internal static class OpenApiServices
             options.SchemaFilter<NullabilityFilter>();
             options.OperationFilter<CommonResponsesFilter>();
             options.OperationFilter<ValidateOnlyFilter>();
+            options.DocumentFilter<TagOrderFilter>();
         })
         // This filter runs last, because those of the features add schemas.
         .PostConfigure<SwaggerGenOptions>(options => options.DocumentFilter<OpenResponsesFilter>());

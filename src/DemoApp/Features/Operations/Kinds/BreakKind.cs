@@ -13,6 +13,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 {
     public const string Id = "break";
     public const string Then = $"what starts at the timeLimit: {RepairKind.Id} or {FederateKind.Id}.";
+    public const string TimeLimitWithThen = $"{OperationField.TimeLimit} It must be set together with the field then.";
 
     private static readonly StepProgress WaitsForOperator = StepProgress.Waits("waiting for the operator");
 
@@ -182,7 +183,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 internal sealed record BreakRequest(
     [Description(OperationField.Clusters)] IReadOnlyList<string> Clusters,
     [Description(OperationField.Confirm)] string? Confirm = null,
-    [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
+    [DurationField(BreakKind.TimeLimitWithThen)] string? TimeLimit = null,
     [Description(BreakKind.Then)] string? Then = null) : OperationRequest, IConfirmable
 {
     /// <summary>The constructor parses it, so a <c>with</c> expression does not change it.</summary>

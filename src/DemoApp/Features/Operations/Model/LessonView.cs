@@ -5,7 +5,7 @@ using DemoApp.Platform.Files;
 namespace DemoApp.Features.Operations.Model;
 
 /// <summary>What a lesson tells the room, and what it has measured. It is stored with its operation, so every replica shows it.</summary>
-/// <param name="Id">It is lose-one-pod, break-prepared or cut-the-link.</param>
+/// <param name="Id">The lesson's id, such as lose-one-pod.</param>
 /// <param name="Title">Its name for people.</param>
 /// <param name="Cluster">The cluster that fails.</param>
 /// <param name="Headline">What the room is to see, and at the end what it has seen.</param>

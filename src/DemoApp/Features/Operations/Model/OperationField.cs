@@ -11,7 +11,7 @@ internal sealed record OperationField(string Name, PropertyInfo Property, string
 {
     public const string Cluster = "the cluster to act on.";
     public const string Clusters = "the clusters to act on.";
-    public const string Confirm = "the name from the plan's confirm field, needed for risky operations. Ask the user first.";
+    public const string Confirm = "the name from the plan's confirm field, needed for risky operations.";
     public const string TimeLimit = "ends the failure after this time, in seconds or as a duration such as PT2M.";
 
     public Type Type => Property.PropertyType;

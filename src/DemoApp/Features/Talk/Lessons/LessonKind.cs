@@ -131,6 +131,10 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
 }
 
 internal sealed record LessonRequest(
-    [Description("lose-one-pod, break-prepared or cut-the-link.")] string Lesson,
+    [LessonRequest.IdsDescription] string Lesson,
     [Description("the cluster that fails; by default that of the last outage, or else the first.")] string? Cluster = null)
-    : OperationRequest;
+    : OperationRequest
+{
+    [AttributeUsage(AttributeTargets.Parameter)]
+    internal sealed class IdsDescriptionAttribute() : DescriptionAttribute($"one of {LessonScript.Ids}.");
+}

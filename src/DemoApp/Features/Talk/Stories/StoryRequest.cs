@@ -10,7 +10,7 @@ internal sealed record StoryRequest(
     [Description("true to loop until it is cancelled.")] bool? Repeat = null,
     [Description("true to end with a checklist of what is ready for the stage.")] bool? Rehearsal = null,
     [Description(OperationField.Confirm)] string? Confirm = null,
-    [DurationField(OperationField.TimeLimit)] string? TimeLimit = null,
+    [DurationField(BreakKind.TimeLimitWithThen)] string? TimeLimit = null,
     [Description(BreakKind.Then)] string? Then = null) : OperationRequest, IConfirmable
 {
     private const string Press = "next";
