@@ -1,3 +1,4 @@
+using DemoApp.Features.Operations.Api;
 using DemoApp.Features.Operations.Model;
 using DemoApp.Features.Reports.Documents;
 using DemoApp.Features.Reports.Model;
@@ -15,7 +16,7 @@ internal static class ReportEndpoints
 {
     public static void MapReports(this IEndpointRouteBuilder app)
     {
-        var api = app.MapGroup("/api/v1").WithTags("Report").AddEndpointFilter(RefuseAsync).ProducesProblem(503);
+        var api = app.MapGroup("/api/v1").WithTags("Report").AddEndpointFilter(OperationEndpoints.RefusedAsync).ProducesProblem(503);
         api.MapGet("/report",
             (HttpContext http, ReportShelf shelf, RunBook runs, string? format) => AnswerAsync(http, shelf, runs, null, format))
             .WithSummary("Returns the current or last run as JSON, Markdown, HTML, CSV or XLSX, chosen by Accept or ?format=.")
@@ -39,18 +40,6 @@ internal static class ReportEndpoints
         app.MapGet("/report/{id}", (HttpContext http, ReportShelf shelf, RunBook runs, [FromServices] ReportOptions options, string id) =>
             PageAsync(http, shelf, runs, options, id)).ExcludeFromDescription();
         app.MapGet("/replay/{id?}", ReplayEndpoint.ShowAsync).ExcludeFromDescription();
-    }
-
-    private static async ValueTask<object?> RefuseAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
-    {
-        try
-        {
-            return await next(call);
-        }
-        catch (OperationRefusedException e)
-        {
-            return TypedResults.Problem(e.Refusal.Detail, statusCode: e.Refusal.Status, title: e.Refusal.Title);
-        }
     }
 
     private static async Task<IResult> AnswerAsync(HttpContext http, ReportShelf reports, RunBook runs, string? id, string? format)

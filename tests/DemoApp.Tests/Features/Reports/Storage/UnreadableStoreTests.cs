@@ -36,6 +36,7 @@ public sealed class UnreadableStoreTests : IClassFixture<RunningApplication>, ID
         using var response = await client.GetAsync(new Uri(path, UriKind.Relative), Ct);
 
         Assert.Equal(status, (int)response.StatusCode);
+        Assert.Equal(path.StartsWith("/api/", StringComparison.Ordinal), response.Headers.RetryAfter is not null);
         Assert.Contains(text, await response.Content.ReadAsStringAsync(Ct), StringComparison.Ordinal);
         Assert.Empty(program.Errors);
     }
