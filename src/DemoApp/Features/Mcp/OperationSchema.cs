@@ -52,10 +52,12 @@ internal static class OperationSchema
     {
         var type = Nullable.GetUnderlyingType(field.Type) ?? field.Type;
         var isList = type == typeof(IReadOnlyList<string>);
+        // An assistant could copy the name from the plan, but a person is meant to accept the risk.
+        var description = field.Name == "confirm" ? $"{field.Description} Ask the user first." : field.Description;
         var schema = new JsonObject
         {
             ["type"] = isList ? "array" : GetScalarType(type),
-            ["description"] = field.Description,
+            ["description"] = description,
         };
         if (isList)
         {

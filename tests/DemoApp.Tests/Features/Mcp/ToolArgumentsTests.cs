@@ -43,6 +43,15 @@ public sealed class ToolArgumentsTests(ToolArgumentsTests.AllTools fixture) : IC
         }
     }
 
+    [Fact]
+    public async Task Confirmation_IsLeftToTheUser()
+    {
+        await using var client = await Assistant.ConnectAsync(fixture.Program, presenter: true);
+        var fields = (await ReadSchemasAsync(client))["start_operation"]["properties"]!["operation"]!["properties"]!;
+
+        Assert.EndsWith("Ask the user first.", $"{fields["confirm"]!["description"]}", StringComparison.Ordinal);
+    }
+
     /// <param name="assert">Gets a call that takes the argument's JSON, or null to leave it out. The required ones change nothing.</param>
     private async Task ForEachArgumentAsync(Func<Func<string?, Task<(bool IsRefused, string Text)>>, string, bool, Task> assert)
     {
