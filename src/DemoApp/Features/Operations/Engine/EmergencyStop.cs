@@ -50,8 +50,12 @@ internal sealed partial class EmergencyStop(
         try
         {
             await records.DeleteAsync(Name, ct);
-            (lifted, seen) = (log.Stop?.Since, false);
-            log.Say(null);
+            // Without the lock, a report of the watch that is under way could set the stop again, and no later one would lift it.
+            lock (following)
+            {
+                (lifted, seen) = (log.Stop?.Since, false);
+                log.Say(null);
+            }
         }
         catch (ApiAnswerException) when (log.Stop is { Kept: false } && records.Find(Name) is null)
         {
