@@ -167,7 +167,7 @@ internal sealed class MatrixRun(TestLab lab, Scenario scenario, Perturbation? pe
         var mayFail = saboteur.StoppedIn is not null || perturbation is { HasPeer: true } or { Mishap: Mishap.Fails or Mishap.AllRepliesLost };
         // A lesson is never resumed, because no replica may continue into a failure without a person.
         mayFail |= scenario.Request is LessonRequest && perturbation?.Mishap is Mishap.ReplicaDies;
-        var mayBeLost = perturbation?.Mishap is Mishap.CallerLeaves or Mishap.ReplicaDies;
+        var mayBeLost = perturbation?.Mishap is Mishap.CallerLeaves or Mishap.ReplicaDies or Mishap.DiesAndPeerStops;
         var isRefused = start.Exception?.InnerException is OperationRefusedException;
         Assert.True(start.IsCompletedSuccessfully || mayBeLost || (isRefused && mayFail), $"The start failed. {start.Exception}");
         foreach (var view in saboteur.NewOperations(Replica).Where(_ => !mayFail))
