@@ -1,5 +1,4 @@
 using DemoApp.Lab.Tests.Database.Endpoint;
-using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -119,7 +118,7 @@ public sealed class OutOfMemoryTests
     [InlineData(2 << 20)]
     public async Task Write_ThatNeedsTheRoomOfExpiredKeys_IsAccepted_AndBothSitesAgree(int length)
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         await using var sites = await Sites.StartAsync(2, time: time);
         var db = await sites.ClientAsync(0);
         await db.ExecuteAsync("SET", "old", new byte[3 << 20], "PX", 10);
@@ -136,7 +135,7 @@ public sealed class OutOfMemoryTests
     [CiTier]
     public async Task Cache_TurnsOverThriceTheLimit_WhileThePeerIsCutOff_IsNeitherRefusedNorRestarted()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         await using var sites = await Sites.StartAsync(2, time: time);
         sites[0].Memory = Limit;
         sites.Link(0, 1).Cut();

@@ -1,7 +1,6 @@
 using DemoApp.Lab.Database.Commands.SortedSets;
 using DemoApp.Lab.Database.Scripts;
 using DemoApp.Lab.Tests.Database.Comparison;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Commands;
@@ -103,7 +102,7 @@ public sealed class ReadCommandsTests
     [Fact]
     public async Task KeyCounts_AsTimePasses_FollowTheExpiries()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         await using var sites = await Sites.StartAsync(1, time: time);
         using var client = new RespClient(sites[0].EndPoint);
         client.Ask("SET kept v ; SET short v PX 100 ; SADD long m ; PEXPIRE long 500 ; SET gone v PX 100 ; DEL gone");

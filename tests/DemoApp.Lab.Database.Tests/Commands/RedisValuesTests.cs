@@ -2,7 +2,6 @@ using DemoApp.Lab.Database.Commands;
 using DemoApp.Lab.Database.Endpoint;
 using DemoApp.Lab.Tests.Database.Comparison;
 using DemoApp.Lab.Tests.Database.Endpoint;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Commands;
@@ -151,7 +150,7 @@ public sealed class RedisValuesTests
     [Fact]
     public async Task Expiry_IsSeenAtOnce_ByReadsWritesAndWatch()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         await using var sites = await Sites.StartAsync(1, time: time);
         using var client = new RespClient(sites[0].EndPoint);
         client.Ask("SET lease me PX 100 ; RPUSH q a ; PEXPIRE q 100 ; SET kept 1 PX 100 ; PERSIST kept ; WATCH lease");
@@ -205,7 +204,7 @@ public sealed class RedisValuesTests
     public async Task Stop_DuringAScript_DoesNotWaitForIt()
     {
         // The clock stands still, so the script would never reach its time limit.
-        await using var sites = await Sites.StartAsync(1, time: new FakeTimeProvider());
+        await using var sites = await Sites.StartAsync(1, time: new TestClock());
         using RespClient client = new(sites[0].EndPoint), subscriber = new(sites[0].EndPoint);
         subscriber.Ask("SUBSCRIBE started");
         client.Send(["EVAL", "redis.call('PUBLISH', 'started', 1) local s = ('x'):rep(1e6) while true do s:upper() end", "0"]);

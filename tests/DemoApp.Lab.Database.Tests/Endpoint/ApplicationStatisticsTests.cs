@@ -110,7 +110,7 @@ public sealed partial class ApplicationStatisticsTests
     [Fact]
     public void Activity_BeginsAgain_AfterAPauseOrAnOutage()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         var statistics = new ApplicationStatistics(time);
         Assert.Contains("active_ms=0,idle_ms=0", SendAfter(1), StringComparison.Ordinal);
         Assert.Contains("active_ms=9000,idle_ms=0", SendAfter(9), StringComparison.Ordinal);

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using DemoApp.Lab.KubeApi;
 using DemoApp.Lab.KubeApi.Access.Identities;
 using DemoApp.Lab.KubeApi.Types;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Access;
@@ -11,7 +10,7 @@ namespace DemoApp.Lab.Tests.KubeApi.Access;
 public sealed class ServiceAccountTokensTests : IDisposable
 {
     private static readonly string[] ApiServer = [ServiceAccountTokens.Issuer];
-    private readonly FakeTimeProvider time = new(new(2026, 11, 25, 9, 0, 0, TimeSpan.Zero));
+    private readonly TestClock time = new(new(2026, 11, 25, 9, 0, 0, TimeSpan.Zero));
     private readonly ApiCluster cluster;
     private readonly ServiceAccountTokens tokens;
     private readonly JsonObject account;
@@ -94,7 +93,7 @@ public sealed class ServiceAccountTokensTests : IDisposable
             v/MJfP8JfgnM8ntnwBYBmkmn8IeDyP/aYO7iP6f6hQDBrjU9iMD1U4lvHQ==
             -----END PUBLIC KEY-----
             """;
-        var issued = new FakeTimeProvider(DateTimeOffset.FromUnixTimeSeconds(1798242167));
+        var issued = new TestClock(DateTimeOffset.FromUnixTimeSeconds(1798242167));
         var restarted = new ApiCluster(new(), new(), issued, cluster.Options with { ServiceAccountKey = publicKey });
         restarted.Store.Create(BuiltInTypes.ServiceAccounts, Named("default", "fc21b17d-2391-4844-936a-000000000003"));
         using var verifier = new ServiceAccountTokens(restarted);

@@ -1,6 +1,5 @@
 using DemoApp.Lab.KubeApi.Store;
 using DemoApp.Lab.KubeApi.Upkeep;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.KubeApi.Upkeep;
@@ -10,7 +9,7 @@ public sealed class DiskErrorRetryTests
     [Fact]
     public async Task Work_WhileTheDiskIsFull_IsDoneOnceThereIsRoom()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         var (isFull, tries, done) = (true, 0, false);
         var work = DiskErrorRetry.RunAsync(Work, time, TestContext.Current.CancellationToken);
         time.Advance(TimeSpan.FromSeconds(1));
@@ -31,5 +30,5 @@ public sealed class DiskErrorRetryTests
     public async Task Work_RefusedForAnotherReason_IsNotRepeated() =>
         await Assert.ThrowsAsync<ApiError>(
             () => DiskErrorRetry.RunAsync(
-                () => throw ApiError.BadRequest("no"), new FakeTimeProvider(), TestContext.Current.CancellationToken));
+                () => throw ApiError.BadRequest("no"), new TestClock(), TestContext.Current.CancellationToken));
 }

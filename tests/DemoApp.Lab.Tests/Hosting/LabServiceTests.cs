@@ -8,7 +8,6 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -117,7 +116,7 @@ public sealed class LabServiceTests : IDisposable
     [Fact]
     public async Task GivenServers_ThatNeverAnswer_DelayTheStartByTenSeconds()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         var builder = Builder(("Kubeconfig", SilentKubeconfig()));
         builder.Services.AddSingleton<TimeProvider>(time);
         builder.AddLab();
@@ -138,7 +137,7 @@ public sealed class LabServiceTests : IDisposable
     public async Task Host_StoppedWhileItWaitsForGivenServers_EndsWithoutAnError()
     {
         var builder = Builder(("Kubeconfig", SilentKubeconfig()));
-        builder.Services.AddSingleton<TimeProvider>(new FakeTimeProvider());
+        builder.Services.AddSingleton<TimeProvider>(new TestClock());
         builder.AddLab();
         using var host = builder.Build();
 

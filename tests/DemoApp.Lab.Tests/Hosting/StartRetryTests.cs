@@ -1,5 +1,4 @@
 using DemoApp.Lab.Hosting;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting;
@@ -11,7 +10,7 @@ public sealed class StartRetryTests
     [InlineData(100, false, 10)]
     public async Task Step_WhoseHandshakeFails_IsRetried_ButNotForEver(int failures, bool succeeds, int expectedAttempts)
     {
-        var (time, attempts) = (new FakeTimeProvider(), 0);
+        var (time, attempts) = (new TestClock(), 0);
 
         var start = StartRetry.RunAsync(
             () => ++attempts <= failures ? throw new HttpRequestException(HttpRequestError.HttpProtocolError) : Task.CompletedTask,

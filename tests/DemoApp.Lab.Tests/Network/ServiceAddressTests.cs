@@ -5,7 +5,6 @@ using DemoApp.Lab.Network;
 using DemoApp.Lab.Network.Faults;
 using DemoApp.Lab.Tests.Database;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -65,7 +64,7 @@ public sealed class ServiceAddressTests
     public async Task Client_GoneFromBackendThatNeverEnds_IsReleasedAfterAMinute()
     {
         var ct = TestContext.Current.CancellationToken;
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         using var backend = new TcpListener(IPAddress.Loopback, 0);
         backend.Start();
         await using var address = new ServiceAddress(new IPEndPoint(IPAddress.Loopback, 0), time, NullLogger.Instance);

@@ -6,7 +6,6 @@ using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Resources;
 using DemoApp.Kubernetes.Watches;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -14,7 +13,7 @@ namespace DemoApp.Tests.Kubernetes;
 /// <summary>What a watch requests after its stream has ended. The test writes the stream, because a server ends it only after 20 s.</summary>
 public sealed class WatchResumeTests : IAsyncLifetime
 {
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly CancellationTokenSource stop = new();
     private readonly Channel<(string Request, PipeWriter Stream)> requests = Channel.CreateUnbounded<(string, PipeWriter)>();
     private volatile WatchStatus status = new();

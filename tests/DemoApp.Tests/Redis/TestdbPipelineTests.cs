@@ -4,7 +4,6 @@ using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
 using DemoApp.Tests.Redis.Routes;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -137,7 +136,7 @@ public sealed class TestdbPipelineTests : IDisposable
     [Fact]
     public async Task Silence_WithTheDefaultDeadline_TimesOutAfterOneSecond()
     {
-        var clock = new FakeTimeProvider();
+        var clock = new TestClock();
         var options = new TestdbOptions { Sites = [new("site-a", $"127.0.0.1:{redis.Port}", null, null)] };
         var monitor = new TestdbMonitor(options, clock, NullLogger<TestdbMonitor>.Instance);
         using var sites = new TestdbSites(options, monitor, clock, NullLoggerFactory.Instance);

@@ -2,7 +2,6 @@ using DemoApp.Lab.Controllers.Events;
 using DemoApp.Lab.Tests.KubeApi;
 using k8s;
 using k8s.Models;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Controllers.Events;
@@ -16,7 +15,7 @@ public sealed class EventRecorderTests
         var ct = TestContext.Current.CancellationToken;
         await using var api = await RunningApi.StartAsync();
         using var client = api.Client();
-        var clock = new FakeTimeProvider(TimeProvider.System.GetUtcNow());
+        var clock = new TestClock(TimeProvider.System.GetUtcNow());
         var context = Contexts.Of(client, clock);
         using var events = context.Events;
         var about = new V1Pod

@@ -3,7 +3,6 @@ using DemoApp.Lab.Tests.Database;
 using DemoApp.Lab.Tests.KubeApi;
 using k8s;
 using k8s.Models;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Hosting.Apis;
@@ -94,10 +93,10 @@ public sealed class ClusterClaimTests : IAsyncLifetime
         Assert.False(claim.Held.IsCompleted);
     }
 
-    private static FakeTimeProvider Clock() => new(DateTimeOffset.UnixEpoch.AddYears(60));
+    private static TestClock Clock() => new(DateTimeOffset.UnixEpoch.AddYears(60));
 
     /// <summary>Advances the clock until the task has completed.</summary>
-    private static async Task PassAsync(Task what, FakeTimeProvider clock)
+    private static async Task PassAsync(Task what, TestClock clock)
     {
         await Until.TrueAsync("the end of the task", () =>
         {
@@ -115,7 +114,7 @@ public sealed class ClusterClaimTests : IAsyncLifetime
         return acquiring;
     }
 
-    private ClusterClaim Claim(string holder, FakeTimeProvider clock) => new(new(client, holder, clock), "kind-a", clock, log);
+    private ClusterClaim Claim(string holder, TestClock clock) => new(new(client, holder, clock), "kind-a", clock, log);
 
     private Task<V1Lease> LeaseAsync() => client.CoordinationV1.ReadNamespacedLeaseAsync(ClaimLease.Name, "redis", cancellationToken: Ct);
 

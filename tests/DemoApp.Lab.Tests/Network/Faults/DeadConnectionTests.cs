@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using DemoApp.Lab.Network.Faults;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Network.Faults;
@@ -101,7 +100,7 @@ public sealed class DeadConnectionTests
     [Fact]
     public async Task DeadSockets_AreReleased_ByCountAndByAge()
     {
-        var time = new FakeTimeProvider();
+        var time = new TestClock();
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         using var dead = new DeadSockets(time, maxCount: 2);

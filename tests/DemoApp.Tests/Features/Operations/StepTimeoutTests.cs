@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using DemoApp.Features.Operations.Model;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Operations;
@@ -8,7 +7,7 @@ namespace DemoApp.Tests.Features.Operations;
 public sealed class StepTimeoutTests
 {
     private static readonly StepTimeout Minute = new(TimeSpan.FromMinutes(1), "Calico does not run");
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly Channel<int> seen = Channel.CreateUnbounded<int>();
 
     [Fact]

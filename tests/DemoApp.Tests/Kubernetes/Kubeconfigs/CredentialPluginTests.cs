@@ -1,6 +1,5 @@
 using DemoApp.Kubernetes.Kubeconfigs;
 using DemoApp.Tests.Features.Shop;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes.Kubeconfigs;
@@ -15,7 +14,7 @@ public sealed class CredentialPluginTests : IDisposable
         """;
 
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
-    private readonly FakeTimeProvider time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
+    private readonly TestClock time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

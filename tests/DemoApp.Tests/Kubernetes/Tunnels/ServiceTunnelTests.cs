@@ -5,7 +5,6 @@ using System.Net.WebSockets;
 using System.Text;
 using DemoApp.Kubernetes;
 using DemoApp.Kubernetes.Tunnels;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes.Tunnels;
@@ -17,7 +16,7 @@ public sealed class ServiceTunnelTests
         + "\"/var/run/netns/cni-0770\": failed to connect to localhost:11069 inside namespace \"22b8\", "
         + "IPv4: dial tcp4 127.0.0.1:11069: connect: connection refused IPv6 dial tcp6";
 
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
 
     [Theory(Timeout = 60_000)]
     [InlineData(true)]

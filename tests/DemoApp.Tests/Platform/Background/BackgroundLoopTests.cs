@@ -1,6 +1,5 @@
 using DemoApp.Lab.Tests.Database;
 using DemoApp.Platform.Background;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Background;
@@ -30,7 +29,7 @@ public sealed class BackgroundLoopTests : IDisposable
     [Fact]
     public async Task Loop_ThatRanLongBeforeEachFailure_IsNotStale()
     {
-        var (clock, runs, isStale) = (new FakeTimeProvider(), 0, false);
+        var (clock, runs, isStale) = (new TestClock(), 0, false);
         var loop = new BackgroundLoop("the recorder", clock, log) { MarkStale = () => isStale = true };
 
         var running = loop.RunAsync(RunForAMinute, Ct);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using DemoApp.Lab.Tests.Database;
 using DemoApp.Platform.Background;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Platform.Background;
@@ -37,7 +36,7 @@ public sealed class RetryQueueTests : IDisposable
     [Fact]
     public async Task Item_ThatWaitsForItsRetry_HoldsUpNoNewOne_AndIsRetriedOnce()
     {
-        var (clock, attempts) = (new FakeTimeProvider(), new ConcurrentQueue<string>());
+        var (clock, attempts) = (new TestClock(), new ConcurrentQueue<string>());
         var queue = new RetryQueue<string>("saving", clock, log);
         Array.ForEach(["throws", "forbidden", "works", "works"], queue.Add);
         _ = queue.RunAsync(ProcessAsync, stop.Token);

@@ -4,7 +4,6 @@ using DemoApp.Platform.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 using OpenTelemetry;
 using OpenTelemetry.Trace;
 using Xunit;
@@ -20,7 +19,7 @@ public sealed class OtlpFailureLogTests
         builder.Logging.ClearProviders();
         await using var collector = builder.Build();
         await collector.StartAsync(TestContext.Current.CancellationToken);
-        var (logger, clock) = (new RecordingLogger(), new FakeTimeProvider());
+        var (logger, clock) = (new RecordingLogger(), new TestClock());
         using var listener = new OtlpFailureLog(logger, new ConfigurationBuilder().Build(), clock);
         using var source = new ActivitySource(nameof(OtlpFailureLogTests));
         using var traces = Sdk.CreateTracerProviderBuilder().AddSource(source.Name).AddOtlpExporter(options =>

@@ -1,6 +1,5 @@
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
@@ -56,7 +55,7 @@ public sealed class FirstAnswerTests
 
     private static async Task PlayAsync(int seed)
     {
-        var (random, clock, connections) = (new Random(seed), new FakeTimeProvider(), 0);
+        var (random, clock, connections) = (new Random(seed), new TestClock(), 0);
         var endings = random.GetItems(["refusal", "silence", "reset", "close"], random.Next(1, 4));
         var maxDelayMs = random.GetItems([1, 80, 700, 2900], 1)[0];
         using var stop = new CancellationTokenSource();

@@ -1,5 +1,4 @@
 using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
@@ -7,7 +6,7 @@ namespace DemoApp.Tests.Redis.Probing;
 public sealed class OutageBackoffTests
 {
     private static readonly TimeSpan Quickest = TimeSpan.FromMilliseconds(50);
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
 
     [Theory]
     [InlineData(10, 50)]

@@ -1,7 +1,6 @@
 using DemoApp.Redis;
 using DemoApp.Redis.Probing;
 using DemoApp.Tests.Features.Shop;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
@@ -10,7 +9,7 @@ namespace DemoApp.Tests.Redis.Probing;
 public sealed class ProbePaceTests : IDisposable
 {
     private static readonly TestdbOptions Options = new() { Sites = [] };
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly RedisServer redis = new();
 
     [Fact]

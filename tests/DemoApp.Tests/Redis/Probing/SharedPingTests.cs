@@ -1,7 +1,6 @@
 using DemoApp.Redis;
 using DemoApp.Redis.Connections;
 using DemoApp.Redis.Probing;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
@@ -10,7 +9,7 @@ public sealed class SharedPingTests
 {
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(3);
 
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly TestdbAccess access = new($"127.0.0.1:{FreePort.Next()}", AccessFiles.None);
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -1,6 +1,5 @@
 using DemoApp.Redis.Routes;
 using DemoApp.Tests.Features.Shop;
-using Microsoft.Extensions.Time.Testing;
 using StackExchange.Redis;
 using Xunit;
 
@@ -19,7 +18,7 @@ public sealed class ReplicationHeartbeatTests
         await using ConnectionMultiplexer from = await source.ConnectAsync(), to = await target.ConnectAsync();
         var links = await Task.WhenAll(
             ReplicationHeartbeat.Channels[..liveShards].Select(channel => from.GetSubscriber().SubscribeAsync(channel)));
-        var (clock, limit, ct) = (new FakeTimeProvider(), TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+        var (clock, limit, ct) = (new TestClock(), TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
 
         var heartbeat = new ReplicationHeartbeat(clock).ArrivesAsync(from.GetDatabase(), to.GetDatabase(), limit, ct);
         foreach (var link in links)

@@ -12,7 +12,6 @@ using k8s;
 using k8s.Models;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Operations.FailureMatrix;
@@ -49,7 +48,7 @@ internal sealed class TestLab : IAsyncDisposable
 
     public LabAddresses Addresses { get; }
 
-    public FakeTimeProvider Clock { get; } = new(TimeProvider.System.GetUtcNow());
+    public TestClock Clock { get; } = new(TimeProvider.System.GetUtcNow());
 
     /// <summary>The replica that was started last.</summary>
     public TestReplica Replica => replicas[^1];
