@@ -6,6 +6,7 @@ namespace DemoApp.Testing;
 internal sealed class RecordingClock(TimeSpan maxDelay) : TimeProvider
 {
     private readonly Channel<TimeSpan> delays = Channel.CreateUnbounded<TimeSpan>();
+    private readonly TestClock stopped = new();
     private TimeSpan lastTimer;
 
     public override long GetTimestamp() => 0;
@@ -13,8 +14,14 @@ internal sealed class RecordingClock(TimeSpan maxDelay) : TimeProvider
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         lastTimer = dueTime;
-        var isDelay = dueTime <= maxDelay && delays.Writer.TryWrite(dueTime);
-        return System.CreateTimer(callback, state, isDelay ? TimeSpan.Zero : Timeout.InfiniteTimeSpan, period);
+        if (dueTime == Timeout.InfiniteTimeSpan || dueTime > maxDelay)
+        {
+            // A timer of the system would fire once its owner changes it.
+            return stopped.CreateTimer(callback, state, dueTime, period);
+        }
+
+        delays.Writer.TryWrite(dueTime);
+        return System.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 
     /// <summary>Waits for the next delays, and returns them in milliseconds.</summary>
