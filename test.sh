@@ -29,6 +29,10 @@ configuration=Debug tier=Full
 slow_seconds=2
 # A test that takes longer counts as hung. One test may wait for repeated runs of demoapp test, or run all cells of a matrix scenario.
 max_seconds=1200
+# After a run has been silent for this long, which is more than any wait takes, the next one starts beside it.
+silent_seconds=150
+# The runs that were still going on when their turn to report came.
+late=()
 prefix=${DEMOAPP_TOOLS:-$PWD/.tools}
 # The pinned kubectl comes first. Its neighbours stay off the PATH, because they would hide the system's Python and redis-server.
 # Debian has nginx and HAProxy in /usr/sbin, which only root has on the PATH.
@@ -39,7 +43,12 @@ export KUBERC=off
 source tests/tools.sh
 
 finish() {
-  local tail=""
+  local tail="" name
+  for name in ${late[@]+"${late[@]}"}; do
+    echo "Waiting for $name"
+    until [ -s "$results/$name.exit" ]; do sleep 1; done
+    report "$name"
+  done
   [ "$skipped" = 0 ] || tail=", $skipped skipped"
   # The names come last, because a CI log may keep only its end.
   [ "$failed" = 0 ] || grep -hsE '\[FAIL\]|^ *not ok|^test\.sh: ' "$results"/*.log | cut -c 1-200 | head -n 20
@@ -105,8 +114,14 @@ archive() { # builds this machine's Linux archive for ArchiveTests from the libr
   esac
 }
 
+unfinished() { # log of a run -> the tests that have started and not ended
+  awk 'sub(/ \[STARTING\].*/, "") { running[$0] }
+    sub(/ \[FINISHED\].*/, "") { delete running[$0] }
+    END { for (test in running) print test }' "$1"
+}
+
 monitor() { # process id, name of the run -> prints its progress. xunit names a test that has run for max_seconds, but does not end it.
-  local log=$results/$2.log ticks=0 interval=60
+  local log=$results/$2.log ticks=0 interval=60 size last_size=0 silence=0
   [ "$tier" != Quick ] || interval=10
   while kill -0 "$1" 2>/dev/null; do
     # Ctrl-C does not reach a background job, so the runner is also ended once this script is gone.
@@ -114,6 +129,13 @@ monitor() { # process id, name of the run -> prints its progress. xunit names a 
       kill "$1"
       sleep 10
       kill -9 "$1" 2>/dev/null
+    fi
+    size=$(wc -c <"$log")
+    [ "$size" = "$last_size" ] || last_size=$size silence=0
+    if ((++silence == silent_seconds)); then
+      echo "  $2: no test has ended for $silent_seconds s. These still run:"
+      unfinished "$log"
+      touch "$results/$2.silent"
     fi
     ((++ticks % interval)) || echo "  $2: $(grep -cF '[FINISHED]' "$log") tests done after $ticks s, failures: $(grep -cF '[FAIL]' "$log")"
     sleep 1
@@ -136,10 +158,16 @@ run() { # name of the run (PROJECT or PROJECT-SUFFIX), options of xunit. "dotnet
   echo $? >"$results/$name.exit"
 }
 
+run_in_turn() { # as run, but a run that falls silent goes on in the background, so that a hung test keeps no other suite waiting
+  run "$@" &
+  local job=$!
+  while kill -0 "$job" 2>/dev/null && [ ! -e "$results/$1.silent" ]; do sleep 0.2; done
+}
+
 unit_tests() { # in two queues of about the same length, because one project at a time leaves a third of the CPU idle
-  { run "${units[0]}"; run "${units[1]}"; } &
+  { run_in_turn "${units[0]}"; run_in_turn "${units[1]}"; } &
   local queue=$! project
-  for project in "${units[@]:2}"; do run "$project"; done
+  for project in "${units[@]:2}"; do run_in_turn "$project"; done
   javascript
   wait "$queue"
   for project in "${units[@]}"; do report "$project"; done
@@ -170,6 +198,10 @@ totals() { # project -> the numbers of its passed, failed and skipped tests
 
 report() { # project
   local p f s code log
+  if [ -e "$results/$1.silent" ] && [ ! -s "$results/$1.exit" ]; then
+    late+=("$1")
+    return
+  fi
   read -r p f s < <(totals "$1")
   code=$(cat "$results/$1.exit")
   passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
@@ -255,7 +287,7 @@ prepare() { # function that installs the tools -> a Release build, so that the a
 stories_and_linters() { # at the same priority, because the tests leave no CPU idle
   tests/checks/run.sh >"$results/checks.log" 2>&1 &
   local linters=$!
-  tier=Ci run "$stories"
+  tier=Ci run_in_turn "$stories"
   report "$stories"
   checks "$linters"
 }
@@ -288,7 +320,7 @@ all() {
   fi
   stories_and_linters
   # Many of the long runs measure time, so they start after the linters have ended.
-  run "$stories-full" -trait Tier=Full
+  run_in_turn "$stories-full" -trait Tier=Full
   report "$stories-full"
   # One test stays out of the sample, because Wine 8 makes it hang now and then (CONTRIBUTING.md).
   windows DemoApp.Lab.Database.Tests -class '*.FailoverTests' -class '*.Files.*' -method- '*.Primary_KilledWhileClientsWrite*'
