@@ -13,13 +13,14 @@ internal static class Until
     /// <summary>Only guards against hangs, so it is far longer than a busy machine needs.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
+    private static readonly WaitLimits Limits = new(Timeout);
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(300);
 
     /// <summary>Returns the first observation for which the condition holds.</summary>
     [OverloadResolutionPriority(1)]
     public static Task<T> SeenAsync<T>(string what, Func<Task<T>> observe, Func<T, bool> holds, TimeSpan? timeout = null) =>
-        PollAsync(what, observe, holds, last => last, timeout ?? Timeout);
+        PollAsync(what, observe, holds, last => last, timeout);
 
     public static Task<T> SeenAsync<T>(string what, Func<T> observe, Func<T, bool> holds, TimeSpan? timeout = null) =>
         SeenAsync(what, () => Task.FromResult(observe()), holds, timeout);
@@ -28,7 +29,7 @@ internal static class Until
     public static Task TrueAsync(
         string what, Func<Task<bool>> holds, Func<object?>? seen = null, TimeSpan? timeout = null,
         [CallerArgumentExpression(nameof(holds))] string source = "") =>
-        PollAsync(what, holds, isTrue => isTrue, _ => seen is null ? $"false from {source}" : seen(), timeout ?? Timeout);
+        PollAsync(what, holds, isTrue => isTrue, _ => seen is null ? $"false from {source}" : seen(), timeout);
 
     public static Task TrueAsync(
         string what, Func<bool> holds, Func<object?>? seen = null, TimeSpan? timeout = null,
@@ -40,19 +41,23 @@ internal static class Until
     {
         try
         {
-            return await task.WaitAsync(timeout ?? Timeout, TestContext.Current.CancellationToken);
+            return await task.WaitAsync(timeout ?? Limits.Get(what), TestContext.Current.CancellationToken);
         }
         catch (TimeoutException) when (!task.IsFaulted)
         {
-            throw CreateFailure(what, timeout ?? Timeout, seen());
+            throw CreateFailure(what, timeout, seen());
         }
     }
 
-    private static FailException CreateFailure(string what, TimeSpan timeout, object? seen) =>
-        FailException.ForFailure($"Not seen within {timeout.TotalSeconds:0} s: {what}. Last seen: {Format(seen)}");
+    private static FailException CreateFailure(string what, TimeSpan? timeout, object? seen)
+    {
+        var test = TestContext.Current.Test?.TestDisplayName ?? "the setup of a class";
+        var problem = timeout is { } own ? WaitLimits.Describe(what, own) : Limits.RecordTimeout(what, test);
+        return FailException.ForFailure($"{problem} Last seen: {Format(seen)}");
+    }
 
     private static async Task<T> PollAsync<T>(
-        string what, Func<Task<T>> observe, Func<T, bool> holds, Func<T, object?> describe, TimeSpan timeout)
+        string what, Func<Task<T>> observe, Func<T, bool> holds, Func<T, object?> describe, TimeSpan? timeout)
     {
         var clock = Stopwatch.StartNew();
         while (true)
@@ -63,7 +68,7 @@ internal static class Until
             {
                 return last;
             }
-            if (clock.Elapsed > timeout)
+            if (clock.Elapsed > (timeout ?? Limits.Get(what)))
             {
                 throw CreateFailure(what, timeout, describe(last));
             }

@@ -29,7 +29,7 @@ public sealed class AccessTests(SharedLab shared, AccessTests.LimitedReplica lim
 
     private DemoProgram Replica => limited.Program;
 
-    public override ValueTask InitializeAsync() => limited.StartOnceAsync();
+    protected override ValueTask PrepareAsync() => limited.StartOnceAsync();
 
     [Fact]
     public async Task Role_WithoutOneRule_HasTheOneFeatureSayWhatIsMissing_AndDoesNothing()

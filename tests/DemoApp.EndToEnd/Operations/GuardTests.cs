@@ -24,7 +24,7 @@ public sealed class GuardTests(SharedLab shared) : SharedLabTests(shared)
 
         await Lab.DoAsync("""{"kind":"reset"}""");
         var next = await Lab.BeginAsync("""{"kind":"break","clusters":["demo-clustera"],"timeLimit":"PT10M","then":"repair"}""");
-        await Lab.OperationAsync(next, "ended", one => one.Status() == "succeeded");
+        await Lab.EndedAsync(next, "succeeded");
         await Lab.DoAsync("""{"kind":"repair","cluster":"demo-clustera"}""");
         await Lab.OperationAsync(next, "healed by a person", one => one["timeLimit"]!.Status() == "not needed");
     }
@@ -50,7 +50,7 @@ public sealed class GuardTests(SharedLab shared) : SharedLabTests(shared)
 
             Assert.Equal(id, await begun);
             Assert.Equal("cancelled", (await Lab.OperationAsync(id, "ended", one => one.Status() != "running")).Status());
-            await Lab.AskAsync("", "/stop", HttpMethod.Delete);
+            await Lab.LiftStopAsync();
             await cordon.LiftAsync();
             await Lab.DoAsync("""{"kind":"reset"}""");
         }
@@ -71,8 +71,7 @@ public sealed class GuardTests(SharedLab shared) : SharedLabTests(shared)
         await Lab.OperationAsync(one, "to be undone", view => view["undo"]?.GetValue<string>() == "route");
         var undone = await BegunAsync(Lab, "", $"/{one}/undo");
         await Lab.OperationAsync(one, "not to be undone again", view => view["undo"] is null);
-        Assert.Equal(
-            one, (await Lab.OperationAsync(undone, "undone", view => view.Status() == "succeeded"))["undoes"]!.GetValue<string>());
+        Assert.Equal(one, (await Lab.EndedAsync(undone, "succeeded"))["undoes"]!.GetValue<string>());
         Assert.Equal(
             "group", (await Lab.KubectlAsync("-n", "redis", "get", "configmap", "demoapp-route", "-o", "jsonpath={.data.service}")).Output);
 

@@ -234,7 +234,7 @@ public sealed class PlanPropertyTests(PlanPropertyTests.RecordedLab shared) : IC
 
         /// <summary>Tests call this, because a missing kubectl skips a test but fails a fixture.</summary>
         internal async Task<RecordedReplica> StartReplicaOnceAsync() =>
-            replica ??= await RecordedReplica.StartAsync(Program, ReplicaSettings);
+            replica ??= await FailedFixtures.GuardAsync(nameof(RecordedLab), () => RecordedReplica.StartAsync(Program, ReplicaSettings));
 
         public override async ValueTask DisposeAsync()
         {

@@ -14,7 +14,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
 
     private DemoProgram Replica { get; } = shared.Replica;
 
-    public override async ValueTask InitializeAsync()
+    protected override async ValueTask PrepareAsync()
     {
         await Replica.HealthyAsync();
         await BothAllowABreakAsync();
@@ -54,8 +54,8 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
         var one = await first.BeginAsync(BreakA);
         await Replica.OperationAsync(one, "followed", view => view["steps"]![1]!.Status() is "running" or "succeeded");
         Assert.Equal(HttpStatusCode.OK, (await Replica.AskAsync("", $"/{one}/cancel")).Status);
-        await first.OperationAsync(one, "cancelled", view => view.Status() == "cancelled");
-        await Replica.OperationAsync(one, "cancelled", view => view.Status() == "cancelled");
+        await first.EndedAsync(one, "cancelled");
+        await Replica.EndedAsync(one, "cancelled");
 
         // The cluster recovers all the same. A reset waits for that; its replica stops in good order, and another takes over.
         var reset = await first.BeginAsync(Requests.Reset);
@@ -95,7 +95,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
 
         await Replica.OperationAsync(id, "paused", one => one.Status() == "paused");
         await Replica.AskAsync("", $"/{id}/cancel");
-        await Lab.OperationAsync(id, "cancelled", one => one.Status() == "cancelled");
+        await Lab.EndedAsync(id, "cancelled");
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class ReplicaTests(ReplicaTests.LabWithReplica shared) : SharedLab
         await cordon.LiftAsync();
         foreach (var replica in new[] { Lab, Replica })
         {
-            await replica.OperationAsync(begun.Body.Id(), "ended", one => one.Status() == "succeeded");
+            await replica.EndedAsync(begun.Body.Id(), "succeeded");
             Assert.Equal([begun.Body.Id()], (await replica.OperationIdsAsync()).Except(before));
         }
     }

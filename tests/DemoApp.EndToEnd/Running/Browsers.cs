@@ -16,7 +16,9 @@ internal sealed class Browsers : IAsyncDisposable
 
     private Browsers(IPlaywright playwright, IBrowser browser) => (this.playwright, this.browser) = (playwright, browser);
 
-    public static async Task<Browsers> StartAsync()
+    public static Task<Browsers> StartAsync() => FailedFixtures.GuardAsync("Chromium", LaunchAsync);
+
+    private static async Task<Browsers> LaunchAsync()
     {
         var path = PathTools.Find(Names);
         Assertions.SetDefaultExpectTimeout((float)Until.Timeout.TotalMilliseconds);

@@ -16,6 +16,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
     private static int started;
     private readonly IProgramHost host;
     private readonly StreamWriter log;
+    private readonly string fixture;
 
     /// <param name="surroundings">Null for a program inside the test process.</param>
     private DemoProgram(string pace, IReadOnlyList<string> settings, IReadOnlyList<string>? surroundings, LabVariant? variant = null)
@@ -31,6 +32,7 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         ];
 
         var kind = surroundings is null ? "hosted" : "process";
+        fixture = string.Join(' ', [.. surroundings ?? [], $"DemoApp ({kind}, pace {pace})", .. settings, $"{variant}"]).TrimEnd();
         log = new StreamWriter(Repository.Output("logs", $"{Interlocked.Increment(ref started):000}-{kind}.log")) { AutoFlush = true };
         var context = TestContext.Current;
         log.WriteLine($"# {context.Test?.TestDisplayName ?? context.TestCollection?.TestCollectionDisplayName}");
@@ -100,11 +102,11 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         Http.BaseAddress = ShopAddress().IsMatch(Output) ? Address : null;
     }
 
-    public Task<DemoProgram> WhenHealthyAsync() => DisposeOnFailureAsync(async () =>
+    public Task<DemoProgram> WhenHealthyAsync() => DisposeOnFailureAsync(() => FailedFixtures.GuardAsync(fixture, async () =>
     {
         await BannerAsync();
         await HealthyAsync();
-    });
+    }));
 
     /// <summary>
     /// Waits until every API server answers, every rec runs and every page is served. The banner and <c>/readyz</c> promise none of that.
@@ -118,8 +120,11 @@ internal sealed partial class DemoProgram : IAsyncDisposable
         await StatusBecomesAsync("/sites/demo-clusterb", 200);
     }
 
-    public Task StatusBecomesAsync(string path, int status) =>
-        Until.SeenAsync($"{status} for {path}", () => StatusAsync(path), seen => seen == status);
+    public async Task StatusBecomesAsync(string path, int status)
+    {
+        var last = await Until.SeenAsync($"{status} for {path}", () => StatusAsync(path), seen => seen == status || HasExited);
+        Assert.True(last == status, $"The program has ended before {status} for {path}: {Output}");
+    }
 
     /// <summary>Waits until the timeline has seen healthy clusters. A report begins only from that state.</summary>
     public Task ReadyToReportAsync() => Until.SeenAsync(

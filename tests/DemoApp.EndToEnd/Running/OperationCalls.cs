@@ -28,19 +28,24 @@ internal static class OperationCalls
     }
 
     /// <summary>
-    /// Starts an operation, which must be accepted. Two refusals are retried: they follow from a probe that timed out, as any may on a
-    /// busy machine.
+    /// Starts an operation, which must be accepted. Three refusals are retried: they follow from a probe or a call to the API server
+    /// that timed out, as any may on a busy machine.
     /// </summary>
     /// <returns>Its id.</returns>
     public static async Task<string> BeginAsync(this DemoProgram program, string body, string query = "", string? key = null)
     {
         var begun = await Until.SeenAsync(
             $"{body} to be accepted", () => program.AskAsync(body, query, key: key),
-            answer => $"{answer.Body["title"]}" is not ("Cluster not reachable" or "Last healthy cluster"));
+            answer => $"{answer.Body["title"]}" is not ("Cluster not reachable" or "Home cluster not reachable" or "Last healthy cluster"));
         return begun.Status == HttpStatusCode.Accepted
             ? begun.Body.Id()
             : throw new InvalidOperationException($"{body} {query}: {(int)begun.Status} {begun.Body}");
     }
+
+    /// <summary>Lifts the emergency stop. A 503 says that the API server was too slow, and that the stop still holds.</summary>
+    public static Task LiftStopAsync(this DemoProgram program) => Until.SeenAsync(
+        "the stop to be lifted", () => program.AskAsync("", "/stop", HttpMethod.Delete),
+        answer => answer.Status != HttpStatusCode.ServiceUnavailable);
 
     /// <summary>Starts an operation and follows it to its end, which must be a good one.</summary>
     /// <returns>The statuses of its steps, by their names.</returns>

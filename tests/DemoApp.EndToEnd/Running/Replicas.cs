@@ -41,7 +41,7 @@ internal static class Replicas
     /// <summary>An operation as this program shows it, once it is as it should be.</summary>
     public static async Task<JsonNode> OperationAsync(this DemoProgram program, string id, string what, Func<JsonNode, bool> holds)
     {
-        var seen = await Until.SeenAsync($"operation {id} {what}", async () =>
+        var seen = await Until.SeenAsync($"an operation {what}", async () =>
         {
             using var answer = await program.Http.GetAsync($"{OperationCalls.Address}/{id}", TestContext.Current.CancellationToken);
             return answer.IsSuccessStatusCode ? JsonNode.Parse(await answer.Content.ReadAsStringAsync()) : null;
@@ -51,6 +51,14 @@ internal static class Replicas
 
     public static Task<JsonNode> EndedAsync(this DemoProgram program, string id) =>
         program.OperationAsync(id, "to end", one => one.Status() != "running");
+
+    /// <summary>Fails as soon as the operation has ended with another status.</summary>
+    public static async Task<JsonNode> EndedAsync(this DemoProgram program, string id, string status)
+    {
+        var ended = await program.OperationAsync(id, "to end", view => view.Status() is "succeeded" or "failed" or "cancelled");
+        Assert.True(ended.Status() == status, $"Expected {status}: {ended}");
+        return ended;
+    }
 
     /// <summary>Waits until the first cluster has an operation's last Event, and returns the reasons of all its Events.</summary>
     public static Task<string[]> EventReasonsAsync(this DemoProgram lab, string id) => Until.SeenAsync(

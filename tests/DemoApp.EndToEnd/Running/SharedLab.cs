@@ -6,6 +6,8 @@ namespace DemoApp.EndToEnd.Running;
 /// <summary>One program for many tests.</summary>
 public class SharedLab : IAsyncLifetime
 {
+    private static int count;
+    private readonly string name = $"Shared lab {Interlocked.Increment(ref count)}";
     private Browsers? browsers;
 
     internal DemoProgram Program { get; private set; } = null!;
@@ -28,11 +30,16 @@ public class SharedLab : IAsyncLifetime
 
     internal Task ClosePagesAsync() => browsers?.ClosePagesAsync() ?? Task.CompletedTask;
 
+    /// <summary>Fails the test at once if the lab could not be reset after an earlier one.</summary>
+    internal void ThrowIfBroken() => FailedFixtures.ThrowIfFailed(name);
+
     /// <summary>Undoes what a test did. Its operations, events, reports and keys stay.</summary>
-    internal async Task ResetAsync()
+    internal Task ResetAsync() => FailedFixtures.GuardAsync(name, UndoTestAsync);
+
+    private async Task UndoTestAsync()
     {
         await ClosePagesAsync();
-        await Program.AskAsync("", "/stop", HttpMethod.Delete);
+        await Program.LiftStopAsync();
 
         // This program learns only a moment later that another replica's reset has ended.
         var begun = await Until.SeenAsync(
@@ -54,13 +61,19 @@ public abstract class SharedLabTests(SharedLab shared) : IAsyncLifetime
 {
     private protected DemoProgram Lab => shared.Program;
 
-    public virtual ValueTask InitializeAsync() => ValueTask.CompletedTask;
+    public async ValueTask InitializeAsync()
+    {
+        shared.ThrowIfBroken();
+        await PrepareAsync();
+    }
 
     public virtual async ValueTask DisposeAsync()
     {
         await shared.ResetAsync();
         GC.SuppressFinalize(this);
     }
+
+    protected virtual ValueTask PrepareAsync() => ValueTask.CompletedTask;
 
     private protected Task<Browsers> BrowsersAsync() => shared.BrowsersAsync();
 }

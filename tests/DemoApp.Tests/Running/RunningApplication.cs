@@ -15,18 +15,15 @@ public sealed class RunningApplication : IAsyncLifetime
     private static readonly string[] Shops = ["/", "/sites/demo-clusterb"];
     private readonly string folder = Directory.CreateTempSubdirectory("demoapp-tests-").FullName;
     private readonly List<string> errors = [];
-    private readonly StartedProgram program;
+    private readonly string[] settings;
+    private StartedProgram? program;
 
     public RunningApplication()
         : this([])
     {
     }
 
-    internal RunningApplication(params string[] settings) => program = new(
-    [
-        "--applicationName=DemoApp", "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0", "--Lab:Pace=0.05",
-        $"--Lab:DataDirectory={Path.Combine(folder, "lab")}", $"--Presenter:Passcode={Passcode}", .. GenerousLimits.Arguments, .. settings,
-    ]);
+    internal RunningApplication(params string[] settings) => this.settings = settings;
 
     internal Uri Address { get; private set; } = null!;
 
@@ -51,19 +48,8 @@ public sealed class RunningApplication : IAsyncLifetime
         }
     }
 
-    public async ValueTask InitializeAsync()
-    {
-        Services = (await program.HostAsync()).Services;
-        Services.GetRequiredService<ILoggerFactory>().AddProvider(new ErrorNotes(errors));
-        var addresses = Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Select(one => new Uri(one)).ToArray();
-        (Address, Https) = (addresses.First(one => one.Scheme == "http"), addresses.FirstOrDefault(one => one.Scheme == "https"));
-        using var client = Client();
-        await Until.SeenAsync("both shops", async () =>
-        {
-            var answers = await Task.WhenAll(Shops.Select(page => client.GetAsync(new Uri(page, UriKind.Relative))));
-            return answers.Select(answer => (int)answer.StatusCode).ToArray();
-        }, statuses => statuses.All(status => status == 200));
-    }
+    public async ValueTask InitializeAsync() =>
+        await FailedFixtures.GuardAsync(string.Join(' ', [nameof(RunningApplication), .. settings]), StartAsync);
 
     /// <summary>Keeps no cookie, follows no redirect.</summary>
     internal HttpClient Client(bool presenter = false)
@@ -78,8 +64,41 @@ public sealed class RunningApplication : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await program.DisposeAsync();
+        await (program?.DisposeAsync() ?? ValueTask.CompletedTask);
         Directory.Delete(folder, recursive: true);
+    }
+
+    private async Task StartAsync()
+    {
+        program = new(
+        [
+            "--applicationName=DemoApp", "--Urls=http://127.0.0.1:0", "--Lab:KubernetesPort=0", "--Lab:TestdbPort=0", "--Lab:Pace=0.05",
+            $"--Lab:DataDirectory={Path.Combine(folder, "lab")}", $"--Presenter:Passcode={Passcode}", .. GenerousLimits.Arguments,
+            .. settings,
+        ]);
+        Services = (await program.HostAsync()).Services;
+        try
+        {
+            await ConnectAsync();
+        }
+        finally
+        {
+            // The errors of a program that has stopped, such as a disposed service, would hide why it did.
+            await program.ThrowIfStoppedAsync();
+        }
+    }
+
+    private async Task ConnectAsync()
+    {
+        Services.GetRequiredService<ILoggerFactory>().AddProvider(new ErrorNotes(errors));
+        var addresses = Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Select(one => new Uri(one)).ToArray();
+        (Address, Https) = (addresses.First(one => one.Scheme == "http"), addresses.FirstOrDefault(one => one.Scheme == "https"));
+        using var client = Client();
+        await Until.SeenAsync("both shops", async () =>
+        {
+            var answers = await Task.WhenAll(Shops.Select(page => client.GetAsync(new Uri(page, UriKind.Relative))));
+            return answers.Select(answer => (int)answer.StatusCode).ToArray();
+        }, statuses => statuses.All(status => status == 200));
     }
 
     private sealed class ErrorNotes(List<string> errors) : ILoggerProvider, ILogger

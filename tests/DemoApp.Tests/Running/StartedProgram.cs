@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using DemoApp.Lab.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -9,9 +11,12 @@ internal sealed class StartedProgram : IAsyncDisposable, IObserver<DiagnosticLis
 {
     /// <summary>Tests run beside each other: each is told of its own host only.</summary>
     private static readonly AsyncLocal<StartedProgram?> Current = new();
-    private readonly TaskCompletionSource<IHost> built = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly List<IDisposable> subscriptions = [];
+    private readonly ConcurrentBag<IDisposable> subscriptions = [];
+    private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task<int> main;
+    private IHost? host;
+    private IHostApplicationLifetime? lifetime;
+    private LabFailure? labFailure;
 
     public StartedProgram(string[] arguments)
     {
@@ -26,25 +31,30 @@ internal sealed class StartedProgram : IAsyncDisposable, IObserver<DiagnosticLis
     /// <summary>Once it listens.</summary>
     public async Task<IHost> HostAsync()
     {
-        if (await Task.WhenAny(built.Task, main) == main)
+        await Task.WhenAny(started.Task, main);
+        await ThrowIfStoppedAsync();
+        return host!;
+    }
+
+    /// <summary>A host whose lab has failed still counts as started, and is disposed a moment later.</summary>
+    public async Task ThrowIfStoppedAsync()
+    {
+        if (main.IsCompleted || lifetime is { ApplicationStopping.IsCancellationRequested: true })
         {
-            throw new InvalidOperationException($"The program ended with {await main}.");
+            var code = await main;
+            var why = labFailure?.Reason is { } reason ? $" Its lab could not run: {reason}" : "";
+            throw new InvalidOperationException($"The program ended with {code}.{why}");
         }
-        var host = await built.Task;
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var registered = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.Register(started.SetResult);
-        await await Task.WhenAny(started.Task, main);
-        return host;
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (built.Task.IsCompletedSuccessfully && !main.IsCompleted)
-        {
-            (await built.Task).Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
-        }
+        lifetime?.StopApplication();
         await main;
-        subscriptions.ForEach(subscription => subscription.Dispose());
+        foreach (var subscription in subscriptions)
+        {
+            subscription.Dispose();
+        }
     }
 
     void IObserver<DiagnosticListener>.OnNext(DiagnosticListener value)
@@ -58,9 +68,13 @@ internal sealed class StartedProgram : IAsyncDisposable, IObserver<DiagnosticLis
     void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> value)
     {
         // The lab builds hosts too, after the program's own.
-        if (Current.Value == this && value is { Key: "HostBuilt", Value: IHost host })
+        if (Current.Value == this && host is null && value is { Key: "HostBuilt", Value: IHost built })
         {
-            built.TrySetResult(host);
+            // Main waits for this call, so it cannot have disposed the services yet.
+            host = built;
+            lifetime = built.Services.GetRequiredService<IHostApplicationLifetime>();
+            labFailure = built.Services.GetService<LabFailure>();
+            lifetime.ApplicationStarted.Register(started.SetResult);
         }
     }
 

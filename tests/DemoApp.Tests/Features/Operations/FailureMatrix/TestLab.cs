@@ -64,14 +64,18 @@ internal sealed class TestLab : IAsyncDisposable
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     /// <param name="variant">Gets the replicas' clock.</param>
-    public static async Task<TestLab> StartAsync(
+    public static Task<TestLab> StartAsync(
         TargetKind kind = TargetKind.Lab, bool recordsRuns = false, Func<TimeProvider, LabVariant>? variant = null)
     {
-        var lab = new TestLab(variant) { Kind = kind, RecordsRuns = recordsRuns };
-        await lab.host.StartAsync(CancellationToken.None);
-        await lab.AddReplicaAsync();
-        await lab.UntilHealthyAsync();
-        return lab;
+        var name = $"{nameof(TestLab)} ({kind}, recordsRuns: {recordsRuns}) {variant?.Invoke(TimeProvider.System)}".TrimEnd();
+        return FailedFixtures.GuardAsync(name, async () =>
+        {
+            var lab = new TestLab(variant) { Kind = kind, RecordsRuns = recordsRuns };
+            await lab.host.StartAsync(CancellationToken.None);
+            await lab.AddReplicaAsync();
+            await lab.UntilHealthyAsync();
+            return lab;
+        });
     }
 
     /// <summary>Starts a replica. Without an interceptor, it waits until the replica has read the clusters and the records.</summary>
