@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using DemoApp.Platform.Targets;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,6 +20,7 @@ public sealed class ClusterTokenTests : IAsyncLifetime
     public async Task Tokens_OfTheClustersPeople_GiveWhatTheyMayThere_AndWrongOnesAreCountedAsPasscodes()
     {
         var (presenter, viewer) = (await TokenAsync("presenter"), await TokenAsync("viewer"));
+        Assert.Equal("presenter", await StopAsync(presenter));
         for (var n = 0; n < 15; n++)
         {
             Assert.Equal((HttpStatusCode.OK, true), await LiftAsync(presenter));
@@ -32,7 +34,15 @@ public sealed class ClusterTokenTests : IAsyncLifetime
         Assert.Equal((HttpStatusCode.TooManyRequests, false), await LiftAsync(viewer));
     }
 
-    /// <summary>Lifts the emergency stop, which there is not.</summary>
+    /// <summary>Sets the emergency stop, and returns the name that every page then shows.</summary>
+    private async Task<string?> StopAsync(string token)
+    {
+        using var client = program.Client();
+        using var response = await client.SendAsync(HttpMethod.Post, "/api/v1/operations/stop", null, ("Authorization", $"Bearer {token}"));
+        return (string?)JsonNode.Parse(await response.Content.ReadAsStringAsync())!["stop"]!["by"];
+    }
+
+    /// <summary>Lifts the emergency stop, also if there is none.</summary>
     private async Task<(HttpStatusCode Status, bool IsPresenter)> LiftAsync(string token)
     {
         using var client = program.Client();
