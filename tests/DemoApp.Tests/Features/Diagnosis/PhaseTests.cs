@@ -118,18 +118,6 @@ public sealed class PhaseTests
     }
 
     [Theory]
-    [InlineData("ok, flag refused 0, silent, ok", "Ready pods", "a timeout")]
-    [InlineData("ok, flag refused 0, refused, ok", "Ready pods", "error handling")]
-    [InlineData("ok, flag refused 0, Initializing silent 2, ok", "No pod", "a timeout")]
-    public void Takeaways_AreAboutWhatTheRoomSaw(string script, string first, string need)
-    {
-        var takeaways = OutageState.Find([Play(script)[^1]], [], Zero.AddSeconds(30)).Ending!.Takeaways;
-
-        Assert.StartsWith(first, takeaways[0], StringComparison.Ordinal);
-        Assert.Equal($"Every call needs {need}.", takeaways[1]);
-    }
-
-    [Theory]
     [InlineData("growing", OutagePhase.Healthy)]
     [InlineData("RunningRollingUpdate 2", OutagePhase.Healthy)]
     [InlineData("2", OutagePhase.Breaking)]

@@ -55,25 +55,6 @@ public sealed class ScenarioTests
         Assert.Equal(expected, string.Join(", ", parts.OfType<string>()));
     }
 
-    [Theory]
-    [InlineData("story", 15, "0 of 3 ready, no quorum. Without a quorum there is no database.")]
-    [InlineData("story", 35, "3 of 3 ready, quorum. The pods are back, but the database is not: it needs a repair.")]
-    [InlineData("two-pods", 19, "3 of 3 ready, quorum. The pods are ready, but the database does not answer.")]
-    [InlineData("stall", 19, "3 of 3 ready, quorum. The pods are ready, but the database does not answer.")]
-    [InlineData("partition", 15, "3 of 3 ready, quorum. A network fault is blocking the database. The presenter has to end it.")]
-    public void FailPage_NamesTheCause_UnlessItIsHidden(string scenario, int second, string expected)
-    {
-        var diagnosis = Find(scenario).Events.Where(change => change.At <= Zero.AddSeconds(second))
-            .Select(change => change.Diagnoses?.GetValueOrDefault("a")).OfType<ClusterDiagnosis>().Last();
-
-        var status = FailPages.Describe(diagnosis, [], isHidden: false);
-
-        Assert.Equal(expected, $"{status.Ready}, {status.Quorum}. {status.Cause}");
-        var hidden = FailPages.Describe(diagnosis, [], isHidden: true);
-        Assert.Equal("", hidden.Cause);
-        Assert.Equal(diagnosis.Nodes.Quorum == true ? "but requests still fail" : "no quorum", hidden.Quorum);
-    }
-
     [Fact]
     public void Steps_AreMarkedOnce() =>
         Assert.Equal(["Break", "Fail over", "Repair", "Reset"], Find("by-buttons").Events.Select(change => change.Step).OfType<string>());

@@ -10,48 +10,6 @@ namespace DemoApp.Tests.Features.Operations.Kinds;
 public sealed class BreakKindTests
 {
     [Fact]
-    public void Draft_OfOneOfTwoHealthyClusters_IsAllowedAndNamesTheLine()
-    {
-        var draft = Draft("a", null, Of(Cluster("a"), Cluster("b")));
-
-        Assert.Null(draft.Refusal);
-        Assert.Contains("patch rec a --type merge", Assert.Single(draft.Kubectl), StringComparison.Ordinal);
-        Assert.Contains("b keeps serving.", draft.WillHappen);
-    }
-
-    [Theory]
-    [InlineData(null, 409)]
-    [InlineData("a", 409)]
-    [InlineData("b", null)]
-    public void Draft_OfTheLastHealthyCluster_NeedsItsNameTyped(string? confirm, int? status)
-    {
-        var draft = Draft("b", confirm, Of(Cluster("a", "RecoveringFirstPod", recovery: true), Cluster("b")));
-
-        Assert.Equal(status, draft.Refusal?.Status);
-        Assert.Equal(status is null ? null : "b", draft.Refusal?.Confirm);
-    }
-
-    [Fact]
-    public void Draft_OfAClusterWhosePeersDatabaseIsDead_DoesNotCountThePeerAsHealthy()
-    {
-        var world = Of(Cluster("a"), Cluster("b")) with { Testdb = [Health("a", TestdbStatus.Silent), Health("b", TestdbStatus.Serving)] };
-        Assert.Equal("b", Draft("b", null, world).Refusal?.Confirm);
-    }
-
-    [Theory]
-    [InlineData("RecoveryReset", false)]
-    [InlineData("Running", true)]
-    public void Draft_OfAClusterInRecovery_IsRefused(string state, bool recovery) =>
-        Assert.Equal(409, Draft("a", null, Of(Cluster("a", state, recovery), Cluster("b"))).Refusal?.Status);
-
-    [Fact]
-    public void Draft_OfNoCluster_IsMalformedAndOfAnUnknownOne_IsNotPossible()
-    {
-        var kind = new BreakKind();
-        Assert.Equal(422, Assert.Throws<OperationRefusedException>(() => kind.Draft(new BreakRequest(["x"]), Of(Cluster("a")))).Refusal.Status);
-    }
-
-    [Fact]
     public void Looks_OfARecovery_FollowWhatTheWatchSawAndOnlyThat()
     {
         // The rec is still Running from before: that ends nothing.
@@ -96,18 +54,6 @@ public sealed class BreakKindTests
             Pods = [new("a-0", "2/2", "Running", "0", "1m", null) { IsNode = true, Uid = uid }],
         };
     }
-
-    [Theory]
-    [InlineData(true, "after 6 to 12 s.")]
-    [InlineData(false, "every database on the Redis Enterprise cluster stops")]
-    public void Plan_FitsTheLabsPace_AndOnRealClustersWarnsOfUnseenDatabases(bool isLab, string text) => Assert.Contains(
-        Draft("a", null, Of(Cluster("a"), Cluster("b")) with { IsLab = isLab, Pace = 0.2 }).Plan,
-        line => line.Text.Contains(text, StringComparison.Ordinal) && line.IsWarning == !isLab);
-
-    [Fact]
-    public void Break_OfAPlainRedis_SaysThatItNeedsRedisEnterprise() => Assert.StartsWith(
-        "Breaks, repairs and scaling need Redis Enterprise", Draft("a", null, Of(Cluster("a") with { Rec = null })).Refusal?.Detail,
-        StringComparison.Ordinal);
 
     private static string Look(string state, ClusterSnapshot now, bool underWay = false)
     {

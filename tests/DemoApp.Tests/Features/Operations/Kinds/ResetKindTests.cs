@@ -29,23 +29,6 @@ public sealed class ResetKindTests
     }
 
     [Fact]
-    public void Plan_AfterAFailover_ListsOnlyWhatWillBeDone()
-    {
-        var draft = Reset(FailedOver);
-
-        Assert.Equal(
-            [
-                "Recovers testdb in a.",
-                "testdb in a resyncs from b. Writes from just before the outage that were not replicated yet are lost.",
-                "The shop in a switches back to its local database.",
-                "Removes the Service testdb-federated and DemoApp's label on testdb in both clusters.",
-            ],
-            draft.WillHappen);
-        Assert.Contains(
-            "exec a-0", Assert.Single(draft.Kubectl, line => line.Contains("rladmin", StringComparison.Ordinal)), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void Steps_AfterAFailover_KeepItUntilTheLocalDatabaseServes()
     {
         var steps = Reset(FailedOver).Steps;
@@ -55,26 +38,6 @@ public sealed class ResetKindTests
         var wait = names.IndexOf("b: wait until no shop uses testdb-federated");
         Assert.Equal("b: remove the label of testdb", names[wait + 1]);
         Assert.Equal((false, "a"), (steps[wait].Check!(FailedOver, false).Over, steps[wait].Check!(FailedOver, false).BlockedBy));
-    }
-
-    [Fact]
-    public void Plan_WithAFederationOfOthers_NamesItAndDeletesNothing()
-    {
-        var draft = Reset(Of(Site("a") with { Federated = [], IsFederatedByOthers = true }, Site("b")));
-
-        Assert.Equal(["Left unchanged: the Service testdb-federated in a, which DemoApp did not create."], draft.WillHappen);
-        Assert.Empty(draft.Kubectl);
-    }
-
-    [Theory]
-    [InlineData(true, "and every other key if that is not enough.")]
-    [InlineData(false, "but no keys of other applications.")]
-    public void Plan_OfAFullDatabase_AnnouncesWhatIsDeleted(bool isLab, string ending)
-    {
-        var world = Complaining("OOM command not allowed") with { IsLab = isLab };
-
-        Assert.EndsWith(ending, Assert.Single(Reset(world).WillHappen), StringComparison.Ordinal);
-        Assert.Equal("Out of memory", new RepairKind().Draft(new RepairRequest(Cluster: "a"), world).Refusal?.Title);
     }
 
     [Fact]

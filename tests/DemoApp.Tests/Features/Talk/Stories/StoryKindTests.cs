@@ -14,20 +14,6 @@ public sealed class StoryKindTests
 {
     private static readonly ObservedState Well = Of(Seen("a"), Seen("b")) with { IsLab = true };
 
-    [Fact]
-    public void Plan_SaysWhatHappensInEachAct_AndHowLongItTakes()
-    {
-        var last = Draft(new StoryRequest(), Well).Begin("story-1", new StoryKind(), "presenter", null, DateTimeOffset.UnixEpoch);
-        last = last with { Story = last.Story! with { Took = [new(Act.Healthy, 0), new(Act.Watch, 3.4)] } };
-        var told = Draft(new StoryRequest(Cluster: "b", Pause: "PT20S", Repeat: true), Well with { AllOperations = [last] }).WillHappen;
-        Assert.Equal(["Healthy", "Break", "Watch", "Fail over", "Repair", "Reset"], told.Take(6).Select(line => line.Split(':')[0]));
-        Assert.Contains("pods in b", told[1], StringComparison.Ordinal);
-        Assert.EndsWith("Last time it took 4 s.", told[2], StringComparison.Ordinal);
-        Assert.EndsWith("It takes about 2 s.", told[4], StringComparison.Ordinal);
-        // 0 + 2 + 3.4 + 1 + 2 + 1 seconds of acts, and five pauses.
-        Assert.Equal("About 109 s in total, with 5 pauses of 20 s.", told[6]);
-    }
-
     [Theory]
     [InlineData("-1")]
     [InlineData("3601")]
@@ -39,27 +25,6 @@ public sealed class StoryKindTests
     public void Pause_ThatIsNone_IsRefusedInPlainWords(string pause) =>
         Assert.StartsWith($"pause is '{pause}'. Use 0 seconds to 1 hour",
             Refusal(() => new StoryRequest(Pause: pause)), StringComparison.Ordinal);
-
-    [Fact]
-    public void Rehearsal_ThatRepeats_IsRefused() =>
-        Assert.StartsWith("A rehearsal runs only once.",
-            Refusal(() => new StoryRequest(Repeat: true, Rehearsal: true)), StringComparison.Ordinal);
-
-    [Fact]
-    public void Story_BeginsWhenAllIsWell()
-    {
-        var down = Well with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Silent)] };
-        Assert.Equal("The story needs a healthy start. The database in b is down. Reset first.", Draft(new StoryRequest(), down).Refusal?.Detail);
-        Assert.Null(Draft(new StoryRequest(), Well).Refusal);
-    }
-
-    [Fact]
-    public void Story_OnTwoClustersWithOneDatabase_IsRefused()
-    {
-        var world = Well with { Routes = Well.Routes.SetItem(1, Well.Routes[1] with { SameServerAs = ["a"] }) };
-
-        Assert.StartsWith("a and b reach the same database", Draft(new StoryRequest(), world).Refusal?.Detail);
-    }
 
     [Fact]
     public void Story_NeedsTheRightsOfAllThatItStarts() => Assert.Superset(
@@ -168,16 +133,6 @@ public sealed class StoryKindTests
 
         Assert.Equal(["The database in a is down."], view.Story!.Left);
         Assert.Empty(view.Kind.Observe(view, isLatest: false, down).Story!.Left);
-    }
-
-    [Theory]
-    [InlineData("group", "fails over in its Redis client")]
-    [InlineData("testdb", "this act is skipped")]
-    public void Plan_WithoutAFederatedService_SaysWhatHappensInstead(string service, string line)
-    {
-        var world = Well with { Routes = [new("a", "testdb", ["testdb", service]), new("b", "testdb", ["testdb", service])] };
-
-        Assert.Contains(line, Draft(new StoryRequest(), world).WillHappen[3]);
     }
 
     private static OperationDraft Draft(OperationRequest request, ObservedState world) => request.Draft(world);

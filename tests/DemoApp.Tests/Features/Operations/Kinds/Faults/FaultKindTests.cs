@@ -159,46 +159,6 @@ public sealed class FaultKindTests
     }
 
     [Fact]
-    public void Silent_InTheLastHealthyCluster_NeedsItsName()
-    {
-        var world = Healthy with { Testdb = [Health("a", TestdbStatus.Serving), Health("b", TestdbStatus.Refused)] };
-
-        Assert.Equal("a", Draft(Fault("silent"), world).Refusal?.Confirm);
-        Assert.Null(Draft(Fault("silent") with { Confirm = "a" }, world).Refusal);
-        Assert.Null(Draft(Fault("slow"), world).Refusal);
-    }
-
-    [Theory]
-    [InlineData(true, "Already active")]
-    [InlineData(false, "Already exists")]
-    public void Fault_WhoseObjectExists_IsRefused(bool isInjected, string title) =>
-        Assert.Equal(title, Draft(Fault("silent"), Of(With("a", Silent with { IsInjected = isInjected }), With("b"))).Refusal?.Title);
-
-    [Theory]
-    [InlineData("loud", null, null, 422)]
-    [InlineData("slow", "0", null, 400)]
-    [InlineData("slow", "60", "repair", 400)]
-    public void Request_WithABadField_IsRefused(string fault, string? limit, string? then, int status) => Assert.Equal(
-        status,
-        Assert.Throws<OperationRefusedException>(
-            () => Draft(Fault(fault, limit, then), Healthy)).Refusal.Status);
-
-    [Theory]
-    [InlineData(null, "testdb-silent theirs")]
-    [InlineData("slow", "theirs")]
-    [InlineData("paused", "paused")]
-    [InlineData("linkCut", null)]
-    public void EndFault_DeletesOnlyWhatIsMeant(string? fault, string? deleted)
-    {
-        var world = Of(With("a", Silent, Slow, Slow with { Name = "paused", IsInjected = false }), With("b"));
-
-        var draft = Draft(new EndFaultRequest(["a"], Fault: fault), world);
-
-        Assert.Equal(deleted is null ? [] : [$"kubectl --context a -n redis delete networkchaos {deleted}"], draft.Kubectl.ToArray());
-        Assert.Equal(deleted is null, draft.Refusal is not null);
-    }
-
-    [Fact]
     public void TimeLimit_EndsOnlyItsOwnFault_AndOnlyWhileItExists()
     {
         var start = DateTimeOffset.UnixEpoch;

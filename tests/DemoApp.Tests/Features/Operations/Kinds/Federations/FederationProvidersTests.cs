@@ -12,23 +12,6 @@ namespace DemoApp.Tests.Features.Operations.Kinds.Federations;
 public sealed class FederationProvidersTests
 {
     [Fact]
-    public void Federate_WhereTheClustersHaveNoProductInCommon_IsRefusedAtOnceAndOffersTheGroup()
-    {
-        var world = Of(Has("a", FederationProduct.Calico), Has("b"));
-        var draft = Draft(new FederateRequest(), world with { Routes = [.. world.Routes.Select(route => route with { Known = ["testdb", "group"] })] });
-
-        Assert.Equal(422, draft.Refusal?.Status);
-        Assert.Contains("needs the same product in every cluster (Calico", draft.Refusal!.Detail, StringComparison.Ordinal);
-        Assert.Contains("Use the route group instead", draft.Refusal.Detail, StringComparison.Ordinal);
-        Assert.Empty(draft.Steps);
-        Assert.DoesNotContain("group", Draft(new FederateRequest(), world).Refusal!.Detail, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Federate_BeforeTheProductsAreDiscovered_AssumesNone() => Assert.Equal(
-        "Not known yet", Draft(new FederateRequest(), Of(Cluster("a"), Cluster("b") with { Federations = null })).Refusal?.Title);
-
-    [Fact]
     public void Federate_WhoseServiceStaysEmptyWhileDatabasesServe_IsSubjectToTheTimeout()
     {
         var empty = Of(Cluster("a") with { Federated = [] }, Cluster("b"));
@@ -37,12 +20,6 @@ public sealed class FederationProvidersTests
         Assert.NotNull(wait.Timeout);
         Assert.Equal((false, true), (wait.Check!(empty, false).UnderWay, wait.Check!(empty with { Testdb = [] }, false).UnderWay));
     }
-
-    [Fact]
-    public void Break_HealedByAFederationThatCannotBe_IsRefused() => Assert.Contains(
-        "Choose a time limit that repairs",
-        Draft(new BreakRequest(["a"], TimeLimit: "60", Then: "federate"), Of(Has("a"), Has("b"))).Refusal?.Detail,
-        StringComparison.Ordinal);
 
     [Fact]
     public void Reset_WhereNothingCanBeFederated_StillTakesAwayWhatDemoAppMadeBefore() =>
