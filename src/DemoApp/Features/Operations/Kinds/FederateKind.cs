@@ -85,13 +85,28 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     }
 
     /// <summary>Says why a shop does not fail over via the federated service. It completes "because …".</summary>
-    public static string WhyNot(string shop, ObservedState world) => world.Route(shop) switch
+    public static string WhyNot(string shop, ObservedState world)
     {
-        _ when FederationProviders.Of(world) is null => "the clusters have no federation product in common",
-        var route when route.Known.Contains(ClusterConfig.Federated) && FindFailure(shop, world) is not null => FailedReason,
-        { UsesPortForward: true } => "a port-forward cannot pass through a federated Service",
-        var route => $"{route.Section}:Federated is not set",
-    };
+        if (FederationProviders.Of(world) is null)
+        {
+            return "the clusters have no federation product in common";
+        }
+
+        var route = world.Route(shop);
+        if (!route.Known.Contains(ClusterConfig.Federated))
+        {
+            return route.UsesPortForward
+                ? "a port-forward cannot pass through a federated Service" : $"{route.Section}:Federated is not set";
+        }
+
+        if (FindFailure(shop, world) is not null)
+        {
+            return FailedReason;
+        }
+
+        return world.Clusters.FirstOrDefault(cluster => !cluster.Connected) is { } unreachable
+            ? $"the API server of {unreachable.Name} is unreachable" : "the clusters' federation products are not known yet";
+    }
 
     public override OperationVerbs Verbs(string clusters) =>
         new(StepNames.FailOver, $"Setting up the failover between {clusters}", $"Set up the failover between {clusters}");
