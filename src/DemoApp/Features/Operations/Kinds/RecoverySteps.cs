@@ -131,6 +131,7 @@ internal static class RecoverySteps
         { IsStartingPods: true } => null,
         _ when NodeLoss.IsInError(cluster) => NodeLoss.IsLost(cluster, world) ? null : NodeLoss.DescribeError(cluster, world),
         { SpecStatus: "Invalid" } => $"the operator rejects the spec of {cluster.Name} (see {NodeLoss.DescribeLine(cluster)})",
+        null when cluster.RecDenial is { } denial => $"DemoApp cannot see the rec of {cluster.Name}, because this is {denial.Sentence}",
         null => $"no RedisEnterpriseCluster was found in {cluster.Name}",
         { IsUp: false } when world.Answers(cluster.Name) => $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}",
         _ => null,
