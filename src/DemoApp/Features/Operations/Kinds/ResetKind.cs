@@ -97,7 +97,13 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             .. PlanLine.If(rerouted.Length > 0, RouteKind.SwitchBack(rerouted, world)),
             .. FederationRemoval.Plan(provider, world),
         ];
-        return plan.IsEmpty ? ["Nothing to do: every cluster is healthy, and every shop uses its local database."] : plan;
+        if (!plan.IsEmpty)
+        {
+            return plan;
+        }
+
+        return world.FindUnsettled() is { } unsettled
+            ? [$"Nothing to do. {unsettled}"] : ["Nothing to do: every cluster is healthy, and every shop uses its local database."];
     }
 
     private static IEnumerable<PlanLine> RepairPlan(ObservedState world)
