@@ -66,6 +66,12 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             IsIdle = !PlansRepair(cluster, world),
             IsConditional = CanRepair(cluster, world) && (!world.IsAvailable(cluster) || NodeLoss.IsInGrace(cluster, world)),
         };
+        if (DataSource.WaitsFor(cluster, world) is { } source)
+        {
+            // The source is down now, but serves by the time that this step runs.
+            recover = recover with { Command = DatabaseRecovery.Line(cluster, [world.Cluster(source)]) };
+        }
+
         return
         [
             FaultCleanup.Step(cluster, marks),
