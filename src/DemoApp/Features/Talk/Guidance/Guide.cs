@@ -129,9 +129,14 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return Offer($"{Wording.Database(cluster)} is out of memory. A reset frees it.", Reset);
         }
 
-        if (NodeLoss.IsLost(cluster, world) || NodeLoss.IsInError(cluster))
+        if (NodeLoss.IsLost(cluster, world))
         {
             return FailOverOr(Offer($"{name} does not come back by itself. A reset recovers the cluster and its database.", Reset));
+        }
+
+        if (NodeLoss.IsInError(cluster))
+        {
+            return FailOverOr(Offer($"{name} is in state Error. A reset tries to bring its database back.", Reset));
         }
 
         if (RepairKind.Rejection(cluster, world) is { } rejection)
