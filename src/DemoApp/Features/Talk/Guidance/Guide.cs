@@ -13,6 +13,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 {
     private const string CheckSetup = "Run the check in the tab Setup.";
     private const string ForThePods = "Waiting for the pods";
+    private const string ForTheDatabase = "Waiting for the database";
 
     private readonly string name = cluster.Name;
     private readonly ClusterDiagnosis diagnosis = world.Diagnose(cluster.Name);
@@ -144,6 +145,11 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return FailOverOr(new($"{rejection}. {CheckSetup}"));
         }
 
+        if (diagnosis is { OpenIncident.LostPods: > 0, Nodes.Quorum: true, Facts.LacksPods: false })
+        {
+            return Wait("The lost pods are back, so the database may return by itself.", ForTheDatabase, FailOver(), Repair, Reset);
+        }
+
         if (diagnosis.Nodes.Quorum == false || diagnosis.OpenIncident is { LostPods: > 0 })
         {
             return Wait(
@@ -158,7 +164,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
                 Repair));
         }
 
-        return FailOverOr(Wait("DemoApp has seen no cause, so the database may return by itself.", "Waiting for the database", Repair));
+        return FailOverOr(Wait("DemoApp has seen no cause, so the database may return by itself.", ForTheDatabase, Repair));
     }
 
     /// <summary>Attendees come first: while the shop can fail over, the remedy for its database is only an alternative.</summary>
