@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Own;
 using DemoApp.EndToEnd.Running;
@@ -18,8 +19,30 @@ public sealed class ScreenWalk : IAsyncDisposable
     /// <summary>Gives the stage its QR code. Nothing connects to it.</summary>
     public const string PublicAddress = "--Stage:Address=https://shop.example.com/";
 
+    /// <summary>A walk runs only if one of its scenes is to be recorded.</summary>
+    internal static readonly Dictionary<string, string[]> ScenesByWalk = new()
+    {
+        [nameof(Talk_WithAnAttendee_ReachesEachScene)] =
+        [
+            "start", "rehearsal", "checklist", "talk-healthy", "talk-break", "talk-watch", "talk-fail-over", "talk-repair",
+            "talk-takeaways", "talk-lesson-1", "talk-lesson-1-result", "talk-lesson-2", "talk-lesson-2-result", "talk-lesson-3",
+            "talk-lesson-3-result", "talk-questions",
+        ],
+        [nameof(Outages_AtADesk_ReachEachScene)] =
+        [
+            "desk-break", "desk-watch", "desk-fail-over", "desk-ending", "desk-lesson", "desk-lesson-result",
+            "network-fault", "network-fault-ending",
+        ],
+        [nameof(EmergencyStop_AndThenADrill_ReachTheirScenes)] = ["emergency-stop", "drill"],
+        [nameof(Break_ThatTimesOut_ReachesItsScene)] = ["desk-failed-operation"],
+        [nameof(Outage_InAnEmptyRoom_ReachesEachScene)] = ["empty-room-start", "empty-room-ending", "empty-room-lesson-result"],
+        [nameof(Outage_InOneOfFourClusters_ReachesItsScene)] = ["four-clusters-watch"],
+        [nameof(Outages_OfAPlainRedis_ReachTheirScenes)] = ["plain-redis-silent", "plain-redis-refused"],
+    };
+
     private static readonly string[] Lessons = ["Lose one pod", "Break it again, prepared", "Cut the link"];
 
+    private HashSet<string> pending = [];
     private DemoProgram lab = null!;
     private Browsers browsers = null!;
     private SceneRecorder recorder = null!;
@@ -30,24 +53,33 @@ public sealed class ScreenWalk : IAsyncDisposable
     [Fact]
     public async Task Talk_WithAnAttendee_ReachesEachScene()
     {
+        await SelectScenesAsync();
         await OpenWithAnAttendeeAsync();
         await RehearseAsync();
-        await TalkAsync();
-        browsers.AssertNoComplaints();
+        if (pending.Count > 0)
+        {
+            await TalkAsync();
+        }
+        AssertFinished();
     }
 
     [Fact]
     public async Task Outages_AtADesk_ReachEachScene()
     {
+        await SelectScenesAsync();
         await OpenWithAnAttendeeAsync("--Audience:Refresh=2");
         await BreakAtADeskAsync();
-        await CauseANetworkFaultAsync();
-        browsers.AssertNoComplaints();
+        if (pending.Count > 0)
+        {
+            await CauseANetworkFaultAsync();
+        }
+        AssertFinished();
     }
 
     [Fact]
     public async Task EmergencyStop_AndThenADrill_ReachTheirScenes()
     {
+        await SelectScenesAsync();
         await OpenAsync(await DemoProgram.StartAsync("0.05", PublicAddress));
         await Button("Emergency stop").ClickAsync();
         await Expect(Button("Lift the stop")).ToBeVisibleAsync();
@@ -61,24 +93,26 @@ public sealed class ScreenWalk : IAsyncDisposable
         // A drill chooses its cluster at random.
         await Expect(stage.Locator("#diagram [data-shop=Silent]")).ToBeAttachedAsync();
         await recorder.RecordAsync("drill");
-        browsers.AssertNoComplaints();
+        AssertFinished();
     }
 
     [Fact]
     public async Task Break_ThatTimesOut_ReachesItsScene()
     {
+        await SelectScenesAsync();
         await OpenAsync(await DemoProgram.StartAsync("0.05", PublicAddress, "--Operations:Deadline=00:00:08"));
         await using var cordon = await Cordon.CreateAsync(lab);
 
         await Browsers.PressAsync(console, "Break demo-clustera");
         await Expect(console.Locator("#guide .result:visible")).ToContainTextAsync("Failed: timed out");
         await RecordAsync("desk-failed-operation", shop: "Down");
-        browsers.AssertNoComplaints();
+        AssertFinished();
     }
 
     [Fact]
     public async Task Outage_InAnEmptyRoom_ReachesEachScene()
     {
+        await SelectScenesAsync();
         await OpenAsync(await DemoProgram.StartAsync("0.05"));
         await Expect(Button("Start the talk")).ToBeEnabledAsync();
         await recorder.RecordAsync("empty-room-start");
@@ -89,23 +123,25 @@ public sealed class ScreenWalk : IAsyncDisposable
         await RecordEndingAsync("empty-room-ending");
         await Browsers.PressAsync(console, $"Next: {Lessons[0]}");
         await RecordResultAsync("empty-room-lesson-result");
-        browsers.AssertNoComplaints();
+        AssertFinished();
     }
 
     [Fact]
     public async Task Outage_InOneOfFourClusters_ReachesItsScene()
     {
+        await SelectScenesAsync();
         await OpenAsync(await DemoProgram.StartAsync("0.05", "--Lab:Clusters=4"));
 
         await Browsers.PressAsync(console, "Break demo-clustera");
         await Expect(Filled).ToContainTextAsync("Fail over");
         await RecordAsync("four-clusters-watch", shop: "Silent");
-        browsers.AssertNoComplaints();
+        AssertFinished();
     }
 
     [Fact]
     public async Task Outages_OfAPlainRedis_ReachTheirScenes()
     {
+        await SelectScenesAsync();
         using var redis = new PlainRedis();
         await redis.StartAsync();
         var program = OwnSetup.Start("--redis", $"redis://{redis.Address}");
@@ -116,6 +152,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await RecordAsync("plain-redis-silent", shop: "Silent");
         await redis.SignalAsync("KILL");
         await RecordAsync("plain-redis-refused", shop: "Down");
+        Assert.Empty(pending);
     }
 
     public async ValueTask DisposeAsync()
@@ -124,12 +161,21 @@ public sealed class ScreenWalk : IAsyncDisposable
         await (lab?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
+    private async Task SelectScenesAsync([CallerMemberName] string walk = "") =>
+        pending = await SceneSelection.SelectOrSkipAsync(ScenesByWalk[walk]);
+
+    private void AssertFinished()
+    {
+        Assert.Empty(pending);
+        browsers.AssertNoComplaints();
+    }
+
     private async Task OpenAsync(DemoProgram program)
     {
         lab = program;
         await lab.ReadyToReportAsync();
         browsers = await Browsers.StartAsync();
-        recorder = new(browsers, lab);
+        recorder = new(browsers, lab, pending);
         console = await browsers.OpenAsync(lab.SignInLink, 1440, 900);
         stage = await browsers.OpenAsync($"{lab.Address}stage", 1280, 720);
     }

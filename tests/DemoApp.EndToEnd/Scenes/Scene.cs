@@ -44,6 +44,8 @@ internal sealed class Scene
     /// <summary>The folder of the committed scenes. The screens' texts are in its subfolders.</summary>
     public static string Folder { get; } = Path.Combine(Repository.Root, "tests", "scenes");
 
+    public static bool Exists(string name) => File.Exists(Path.Combine(Folder, $"{name}.json.br"));
+
     public static Scene Load(string name)
     {
         using var file = new BrotliStream(File.OpenRead(Path.Combine(Folder, $"{name}.json.br")), CompressionMode.Decompress);

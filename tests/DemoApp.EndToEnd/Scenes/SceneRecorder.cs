@@ -6,15 +6,18 @@ using DemoApp.EndToEnd.Running;
 namespace DemoApp.EndToEnd.Scenes;
 
 /// <summary>Records a scene: it opens each of the scene's screens, and keeps the program's response to each call that they make.</summary>
-internal sealed class SceneRecorder(Browsers browsers, DemoProgram program)
+/// <param name="pending">The scenes that are still to be recorded. The recorder removes each that it records, and ignores any other.</param>
+internal sealed class SceneRecorder(Browsers browsers, DemoProgram program, HashSet<string> pending)
 {
-    private static readonly string Folder =
-        Environment.GetEnvironmentVariable("SCENES") == "record" ? Scene.Folder : Repository.Output("scenes");
-
     private readonly ScenePlayer player = new(browsers, program);
 
     public async Task RecordAsync(string name)
     {
+        if (!pending.Remove(name))
+        {
+            return;
+        }
+
         var (scene, screens) = (new Scene(), Screens.All.Where(screen => screen.Scene == name).ToArray());
         // The snapshots come first, because some states last only seconds.
         foreach (var viewer in screens.Select(screen => screen.Page.Viewer).Distinct())
@@ -25,7 +28,7 @@ internal sealed class SceneRecorder(Browsers browsers, DemoProgram program)
         {
             await using var page = await player.OpenAsync(screen, scene, call => AskAsync(screen.Page.Viewer, call));
         }
-        scene.Save(Folder, name);
+        scene.Save(SceneSelection.Folder, name);
     }
 
     private async Task<CallResponse> AskAsync(Viewer viewer, Call call)

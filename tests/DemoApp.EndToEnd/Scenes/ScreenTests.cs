@@ -24,7 +24,8 @@ public sealed partial class ScreenTests(SceneFixture scenes)
         var faults = await FindFaultsAsync(page, screen, screen.Page.Windows.Ci);
 
         Assert.Multiple(
-            () => Assert.True(page.Unanswered.IsEmpty, $"The scene lacks {string.Join(", ", page.Unanswered)}. Run: {Scene.RecordCommand}"),
+            () => Assert.True(
+                page.Unanswered.IsEmpty, $"The scene lacks {string.Join(", ", page.Unanswered)}. Run: {Scene.RecordCommand} {screen.Scene}"),
             () => AssertCommitted(name, text),
             () => Assert.True(faults.Count == 0, string.Join('\n', faults)),
             scenes.Browsers.AssertNoComplaints);

@@ -65,6 +65,8 @@ internal static class Screens
         new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
     ];
 
+    public static IReadOnlyList<string> SceneNames { get; } = [.. All.Select(screen => screen.Scene).Distinct()];
+
     public static Screen Find(string name) => All.Single(screen => screen.Name == name);
 
     private static string ToFileName(string label) => label.ToLowerInvariant().Replace(' ', '-');
