@@ -14,6 +14,7 @@ public sealed class SceneFixture : IAsyncDisposable
     private readonly Dictionary<string, ContactSheet> sheets = [];
     private readonly TcpListener silentPort = new(IPAddress.Loopback, FreePort.Next());
     private Browsers? browsers;
+    private string? textWithHeader;
 
     internal Browsers Browsers => browsers!;
 
@@ -23,6 +24,17 @@ public sealed class SceneFixture : IAsyncDisposable
         await (await GetRendererAsync(screen.Scene)).Player.OpenAsync(screen, Scene.Load(screen.Scene));
 
     internal async Task<DemoProgram> GetLabAsync() => (await GetRendererAsync("lab")).Program;
+
+    /// <summary>Reads the page instead of its committed text, so that a change to the header fails only the test of that screen.</summary>
+    internal async Task<string> GetTextWithHeaderAsync()
+    {
+        if (textWithHeader is null)
+        {
+            await using var page = await OpenAsync(ScreenText.ScreenWithHeader);
+            textWithHeader = await ScreenText.ReadAsync(page.Page);
+        }
+        return textWithHeader;
+    }
 
     internal ContactSheet GetSheet(string name) => sheets.GetValueOrDefault(name) ?? (sheets[name] = new(name));
 

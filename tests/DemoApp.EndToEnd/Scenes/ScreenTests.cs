@@ -1,14 +1,12 @@
-using System.Text.RegularExpressions;
 using DemoApp.EndToEnd.Pages;
 using DemoApp.EndToEnd.Running;
-using Microsoft.Playwright;
 using Xunit;
 
 namespace DemoApp.EndToEnd.Scenes;
 
 /// <summary>Compares each screen's text with its file in tests/scenes, and checks its layout in each window size.</summary>
 [Collection(typeof(SceneDefinition))]
-public sealed partial class ScreenTests(SceneFixture scenes)
+public sealed class ScreenTests(SceneFixture scenes)
 {
     private const string AcceptCommand = "./test.sh --scenes accept";
 
@@ -20,7 +18,7 @@ public sealed partial class ScreenTests(SceneFixture scenes)
     {
         var screen = Screens.Find(name);
         await using var page = await scenes.OpenAsync(screen);
-        var text = await ReadTextAsync(page.Page);
+        var text = await ReadTextAsync(page, screen);
         var faults = await FindFaultsAsync(page, screen, screen.Page.Windows.Ci);
 
         Assert.Multiple(
@@ -44,14 +42,11 @@ public sealed partial class ScreenTests(SceneFixture scenes)
         Assert.True(faults.Count == 0, string.Join('\n', faults));
     }
 
-    /// <summary>Returns what a screen reader gets, and then the texts of each drawing, which a screen reader does not get.</summary>
-    private static async Task<string> ReadTextAsync(IPage page)
+    private async Task<string> ReadTextAsync(ScenePage page, Screen screen)
     {
-        var drawings = await page.Locator("svg:visible:has(text)").EvaluateAllAsync<string[]>(
-            "all => all.map(svg => Array.from(svg.querySelectorAll('text'), text => text.textContent).filter(Boolean).join(' | '))");
-        var accessible = TableCells().Replace(await page.Locator("body").AriaSnapshotAsync(), "");
-        string[] lines = [accessible, .. drawings.Select(texts => $"# drawn: {texts}"), ""];
-        return RenderedValues().Replace(string.Join('\n', lines), "…");
+        var text = await ScreenText.ReadAsync(page.Page);
+        var repeatsHeader = screen.Page.Path == PageKind.Console.Path && screen.Name != ScreenText.ScreenWithHeader;
+        return repeatsHeader ? ScreenText.ShortenHeader(text, await scenes.GetTextWithHeaderAsync()) : text;
     }
 
     private static void AssertCommitted(string name, string text)
@@ -85,13 +80,4 @@ public sealed partial class ScreenTests(SceneFixture scenes)
         }
         return faults;
     }
-
-    /// <summary>Matches what the rendering program puts into a page: its ports, its folder, and a fail page's times and trace id.</summary>
-    [GeneratedRegex(@"(?<=127\.0\.0\.1:)\d+|(?<=KUBECONFIG=)\S+kubeconfig"
-        + @"|\b[0-9a-f]{32}\b|[\d-]{10} [\d:]{8}(?= UTC)|(?<= for\n +- time: ).*")]
-    private static partial Regex RenderedValues();
-
-    /// <summary>The name of a row already has its cells in order.</summary>
-    [GeneratedRegex(@"\n *- '?(cell|columnheader|rowheader)\b.*(?<!:)(?=\n)")]
-    private static partial Regex TableCells();
 }
