@@ -1,23 +1,8 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview"
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events" [selected]
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   without - tab "Events"
+#   with - tab "Overview"
+#   with - tab "Events" [selected]
 - main:
   - region "Guide":
     - group "The guide's text":

@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -97,5 +78,58 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 2 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 · 16 s | 504 · 36 s | 200 | Database | serving | down · 16 s | silent · 1 min 3 s | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Break | Fail over | Repair | Reset | Pod kill
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   500 Error
+#   for 2 s
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   down for 2 s
+#   2 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   refused
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500 · 16 s
+#   504 · 36 s
+#   200
+#   Database
+#   serving
+#   down · 16 s
+#   silent · 1 min 3 s
+#   serving
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Break
+#   Fail over
+#   Repair
+#   Reset
+#   Pod kill

@@ -1,24 +1,7 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview"
-    - tab "Shop" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
+#   without - tab "Overview" [selected]
+#   with - tab "Overview"
+#   with - tab "Shop" [selected]
 - main:
   - region "Guide":
     - group "The guide's text":

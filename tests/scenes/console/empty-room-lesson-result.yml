@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -75,5 +56,27 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 3 s | 200 | Database | serving | down · 4 s | serving | −0:05 | 0:00 | 0:05
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | −0:05 | 0:00 | 0:05
+# drawn:
+#   All pods lost: demo-clustera
+#   Shop
+#   200
+#   500 · 3 s
+#   200
+#   Database
+#   serving
+#   down · 4 s
+#   serving
+#   −0:05
+#   0:00
+#   0:05
+# drawn:
+#   One pod lost: demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   serving
+#   serving
+#   −0:05
+#   0:00
+#   0:05

@@ -1,24 +1,5 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "Shop"
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
+#   with - tab "Shop"
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -117,5 +98,51 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: Cluster | Shop | Service (endpoints) | Database | Redis pods | Replication | demo-clustera | 504 | testdb (1) | needs repair | quorum | demo-clusterb | 200 OK | testdb (1) | serving | quorum | demo-clusterc | 200 OK | testdb (1) | serving | quorum | demo-clusterd | 200 OK | testdb (1) | serving | quorum | paused | active | active | active | no reply
-# drawn: demo-clustera | Shop | 200 | 500 · 6 s | 504 · 6 s | Database | serving | down · 6 s | silent · 6 s | −1:00 | −0:45 | −0:30 | −0:15 | now | Break
+# drawn:
+#   Cluster
+#   Shop
+#   Service (endpoints)
+#   Database
+#   Redis pods
+#   Replication
+#   demo-clustera
+#   504
+#   testdb (1)
+#   needs repair
+#   quorum
+#   demo-clusterb
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   demo-clusterc
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   demo-clusterd
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   paused
+#   active
+#   active
+#   active
+#   no reply
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500 · 6 s
+#   504 · 6 s
+#   Database
+#   serving
+#   down · 6 s
+#   silent · 6 s
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now
+#   Break

@@ -1,19 +1,10 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: REAL
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "Charts"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
+#   without - text: LAB
+#   without - group:
+#   without - button "Emergency stop"
+#   without - tab "kubectl"
+#   without - tab "Routes"
+#   with - text: REAL
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -75,5 +66,26 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: my-redis | Shop | 500 Error | for 2 s | Redis client | Database | down for 2 s | Your Redis server | refused
-# drawn: my-redis | Shop | 200 | 504 · 13 s | Database | serving | silent · 13 s | −1:00 | −0:45 | −0:30 | −0:15 | now
+# drawn:
+#   my-redis
+#   Shop
+#   500 Error
+#   for 2 s
+#   Redis client
+#   Database
+#   down for 2 s
+#   Your Redis server
+#   refused
+# drawn:
+#   my-redis
+#   Shop
+#   200
+#   504 · 13 s
+#   Database
+#   serving
+#   silent · 13 s
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now

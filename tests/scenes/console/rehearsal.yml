@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -91,5 +72,49 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 500 Error | for 3 s | Service | testdb | no endpoint | Database | down for 3 s | 0 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | 500 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now | Break
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   500 Error
+#   for 3 s
+#   Service
+#   testdb
+#   no endpoint
+#   Database
+#   down for 3 s
+#   0 of 3 pods
+#   no quorum
+#   Redis cluster (rec)
+#   RecoveryReset
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   refused
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500
+#   Database
+#   serving
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now
+#   Break

@@ -114,5 +114,45 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | lag 5 ms
-# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:45 | −0:30 | −0:15 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   lag 5 ms
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now

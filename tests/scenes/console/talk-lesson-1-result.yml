@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -68,5 +49,29 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | 0:00 | 0:15 | 0:30
+# drawn:
+#   All pods lost: demo-clustera
+#   Shop
+#   200
+#   500 · 10 s
+#   504 · 12 s
+#   200
+#   Database
+#   serving
+#   down · 11 s
+#   silent · 20 s
+#   serving
+#   0:00
+#   0:15
+#   0:30
+# drawn:
+#   One pod lost: demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   serving
+#   serving
+#   0:00
+#   0:15
+#   0:30

@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -97,5 +78,60 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 1 of 3 pods | no quorum | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 500 | 504 | 200 | 200 | Database | serving | down | silent · 20 s | serving | serving | −2:00 | −1:30 | −1:00 | −0:30 | now | Repair | Reset | Pod kill | Fail over | Break
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   via demo-clusterb
+#   Service
+#   testdb-federated
+#   2 endpoints
+#   Database
+#   down for 2 s
+#   1 of 3 pods
+#   no quorum
+#   Redis cluster (rec)
+#   RecoveryReset
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   failover
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500
+#   504
+#   200
+#   200
+#   Database
+#   serving
+#   down
+#   silent · 20 s
+#   serving
+#   serving
+#   −2:00
+#   −1:30
+#   −1:00
+#   −0:30
+#   now
+#   Repair
+#   Reset
+#   Pod kill
+#   Fail over
+#   Break

@@ -1,23 +1,4 @@
-- link "Skip to the content":
-  - /url: "#main"
-- banner:
-  - heading "DemoApp" [level=1]
-  - text: LAB
-  - group:
-    - button "Emergency stop"
-  - tablist "Views":
-    - tab "Overview" [selected]
-    - tab "kubectl"
-    - tab "Charts"
-    - tab "Routes"
-    - tab "Apps"
-    - tab "Events"
-    - tab "Setup"
-  - text: live via SignalR · 0.0 s
-  - status: Live
-  - link "Stage":
-    - /url: /stage
-  - button "More"
+# header: as in console/start
 - main:
   - region "Guide":
     - group "The guide's text":
@@ -64,4 +45,10 @@
       - option "every 5 s"
       - option "every 10 s"
       - option "every 30 s"
-# drawn: link cut | demo-clustera: 100 | demo-clusterb: 78 | 118 in both | 0:00 | 0:09
+# drawn:
+#   link cut
+#   demo-clustera: 100
+#   demo-clusterb: 78
+#   118 in both
+#   0:00
+#   0:09

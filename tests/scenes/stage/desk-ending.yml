@@ -23,5 +23,46 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | 500 | 504 · 36 s | 200 | Database | silent · 1 min 3 s | −2:00 | −1:00 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb-federated
+#   2 endpoints
+#   Database
+#   repaired, serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   resynced
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500
+#   504 · 36 s
+#   200
+#   Database
+#   silent · 1 min 3 s
+#   −2:00
+#   −1:00
+#   now

@@ -15,5 +15,33 @@
     - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 5 s, then down for 0.8 s, then serving for 7 s."
 - contentinfo:
   - strong: "Next: Break it again, prepared"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 16 s | 504 · 36 s | 200 | Database | serving | down · 16 s | silent · 1 min 3 s | 0:00 | 0:15 | 0:30 | 0:45 | 1:00 | 1:15
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | 0:00 | 0:15 | 0:30 | 0:45 | 1:00 | 1:15
+# drawn:
+#   All pods lost: demo-clustera
+#   Shop
+#   200
+#   500 · 16 s
+#   504 · 36 s
+#   200
+#   Database
+#   serving
+#   down · 16 s
+#   silent · 1 min 3 s
+#   0:00
+#   0:15
+#   0:30
+#   0:45
+#   1:00
+#   1:15
+# drawn:
+#   One pod lost: demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   serving
+#   0:00
+#   0:15
+#   0:30
+#   0:45
+#   1:00
+#   1:15

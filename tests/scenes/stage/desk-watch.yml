@@ -23,5 +23,47 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent, needs repair | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | no response
-# drawn: demo-clustera | Shop | 200 | 500 · 16 s | Database | serving | down · 16 s | −1:00 | −0:30 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   504 Timeout
+#   for 2 s
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   silent, needs repair
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   no response
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   500 · 16 s
+#   Database
+#   serving
+#   down · 16 s
+#   −1:00
+#   −0:30
+#   now

@@ -17,5 +17,43 @@
       - img "QR code of the form's address"
     - strong: Your finding
     - code: shop.example.com /drill
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 504 Timeout | for 3 s | Service | testdb | Database | silent | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | unknown | no response
-# drawn: demo-clusterb | Shop | 200 | Database | serving | −1:00 | −0:30 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   504 Timeout
+#   for 3 s
+#   Service
+#   testdb
+#   Database
+#   silent
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   unknown
+#   no response
+# drawn:
+#   demo-clusterb
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:30
+#   now

@@ -21,5 +21,42 @@
     - list:
       - listitem:
         - code: "--room"
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb-federated | 2 endpoints | Database | repaired, serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | resynced
-# drawn: demo-clustera | Shop | 200 | Database | −1:00 | −0:30 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb-federated
+#   2 endpoints
+#   Database
+#   repaired, serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   resynced
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   −1:00
+#   −0:30
+#   now

@@ -15,5 +15,27 @@
     - listitem: "Database in demo-clustera, over 12 s: serving for 7 s, then down for 0.3 s, then serving for 1 s."
 - contentinfo:
   - strong: "Next: Break it again, prepared"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 3 s | 200 | Database | serving | down · 4 s | serving | −0:05 | 0:00 | 0:05
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | −0:05 | 0:00 | 0:05
+# drawn:
+#   All pods lost: demo-clustera
+#   Shop
+#   200
+#   500 · 3 s
+#   200
+#   Database
+#   serving
+#   down · 4 s
+#   serving
+#   −0:05
+#   0:00
+#   0:05
+# drawn:
+#   One pod lost: demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   serving
+#   serving
+#   −0:05
+#   0:00
+#   0:05

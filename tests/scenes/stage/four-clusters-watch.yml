@@ -23,5 +23,44 @@
     - list:
       - listitem:
         - code: "--room"
-# drawn: Cluster | Shop | Service (endpoints) | Database | Redis pods | Replication | demo-clustera | 504 | testdb (1) | needs repair | quorum | demo-clusterb | 200 OK | testdb (1) | serving | quorum | demo-clusterc | 200 OK | testdb (1) | serving | quorum | demo-clusterd | 200 OK | testdb (1) | serving | quorum | paused | active | active | active | no reply
-# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:30 | now
+# drawn:
+#   Cluster
+#   Shop
+#   Service (endpoints)
+#   Database
+#   Redis pods
+#   Replication
+#   demo-clustera
+#   504
+#   testdb (1)
+#   needs repair
+#   quorum
+#   demo-clusterb
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   demo-clusterc
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   demo-clusterd
+#   200 OK
+#   testdb (1)
+#   serving
+#   quorum
+#   paused
+#   active
+#   active
+#   active
+#   no reply
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:30
+#   now

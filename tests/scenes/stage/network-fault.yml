@@ -22,5 +22,48 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 504 Timeout | for 2 s | Service | testdb | 1 endpoint | Database | silent for 2 s | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active | network partition
-# drawn: demo-clustera | Shop | 504 · 36 s | 200 | 200 | Database | silent · 1 min 3 s | serving | −2:00 | −1:00 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   504 Timeout
+#   for 2 s
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   silent for 2 s
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   active
+#   network partition
+# drawn:
+#   demo-clustera
+#   Shop
+#   504 · 36 s
+#   200
+#   200
+#   Database
+#   silent · 1 min 3 s
+#   serving
+#   −2:00
+#   −1:00
+#   now

@@ -20,5 +20,24 @@
     - list:
       - listitem:
         - code: "--room"
-# drawn: my-redis | Shop | 500 Error | for 2 s | Redis client | Database | down for 2 s | Your Redis server | refused
-# drawn: my-redis | Shop | 200 | 504 | Database | serving | silent | −1:00 | −0:30 | now
+# drawn:
+#   my-redis
+#   Shop
+#   500 Error
+#   for 2 s
+#   Redis client
+#   Database
+#   down for 2 s
+#   Your Redis server
+#   refused
+# drawn:
+#   my-redis
+#   Shop
+#   200
+#   504
+#   Database
+#   serving
+#   silent
+#   −1:00
+#   −0:30
+#   now

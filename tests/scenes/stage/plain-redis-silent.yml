@@ -19,5 +19,22 @@
     - list:
       - listitem:
         - code: "--room"
-# drawn: my-redis | Shop | 504 Timeout | for 2 s | Redis client | Database | silent for 2 s | Your Redis server | no response
-# drawn: my-redis | Shop | 200 | Database | serving | −1:00 | −0:30 | now
+# drawn:
+#   my-redis
+#   Shop
+#   504 Timeout
+#   for 2 s
+#   Redis client
+#   Database
+#   silent for 2 s
+#   Your Redis server
+#   no response
+# drawn:
+#   my-redis
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:30
+#   now

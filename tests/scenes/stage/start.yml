@@ -18,5 +18,44 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods | quorum | Redis cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 pods | quorum | Redis cluster (rec) | Running | Active- | Active | replication | lag 5 ms
-# drawn: demo-clustera | Shop | 200 | Database | −1:00 | −0:45 | −0:30 | −0:15 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods
+#   quorum
+#   Redis cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 pods
+#   quorum
+#   Redis cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   lag 5 ms
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   −1:00
+#   −0:45
+#   −0:30
+#   −0:15
+#   now

@@ -18,5 +18,45 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 500 Error | for 2 s | Service | testdb | 1 endpoint | Database | down for 2 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | refused
-# drawn: demo-clustera | Shop | 200 | Database | serving | −1:00 | −0:30 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   500 Error
+#   for 2 s
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   down for 2 s
+#   0 of 3 Redis pods ready
+#   no quorum (needs 2)
+#   Redis cluster (rec)
+#   RecoveryReset
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   refused
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   −1:00
+#   −0:30
+#   now

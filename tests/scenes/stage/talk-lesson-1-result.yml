@@ -16,5 +16,29 @@
 - contentinfo:
   - text: ← Takeaways
   - strong: "Next: Break it again, prepared →"
-# drawn: All pods lost: demo-clustera | Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30
-# drawn: One pod lost: demo-clustera | Shop | 200 | 200 | Database | serving | serving | 0:00 | 0:15 | 0:30
+# drawn:
+#   All pods lost: demo-clustera
+#   Shop
+#   200
+#   500 · 10 s
+#   504 · 12 s
+#   200
+#   Database
+#   serving
+#   down · 11 s
+#   silent · 20 s
+#   serving
+#   0:00
+#   0:15
+#   0:30
+# drawn:
+#   One pod lost: demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   serving
+#   serving
+#   0:00
+#   0:15
+#   0:30

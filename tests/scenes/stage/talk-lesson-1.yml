@@ -17,5 +17,44 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 2 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | active
-# drawn: demo-clustera | Shop | 200 | 200 | Database | silent | −2:00 | −1:00 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   2 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   active
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   200
+#   Database
+#   silent
+#   −2:00
+#   −1:00
+#   now

@@ -16,5 +16,28 @@
 - contentinfo:
   - text: ← Takeaways
   - strong: "Next: Cut the link →"
-# drawn: Unprepared: demo-clustera | Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30
-# drawn: Prepared: demo-clustera | Shop | 200 | Database | serving | down · 10 s | 0:00 | 0:15 | 0:30
+# drawn:
+#   Unprepared: demo-clustera
+#   Shop
+#   200
+#   500 · 10 s
+#   504 · 12 s
+#   200
+#   Database
+#   serving
+#   down · 11 s
+#   silent · 20 s
+#   serving
+#   0:00
+#   0:15
+#   0:30
+# drawn:
+#   Prepared: demo-clustera
+#   Shop
+#   200
+#   Database
+#   serving
+#   down · 10 s
+#   0:00
+#   0:15
+#   0:30

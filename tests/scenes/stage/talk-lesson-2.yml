@@ -17,5 +17,47 @@
       - img "QR code of the shop's address"
     - strong: Open the shop
     - code: shop.example.com
-# drawn: A | demo-clustera | Shop | 200 OK | via demo-clusterb | Service | testdb-federated | 2 endpoints | Database | down for 2 s | 0 of 3 Redis pods ready | no quorum (needs 2) | Redis cluster (rec) | RecoveryReset | B | demo-clusterb | Shop | 200 OK | Service | testdb | 1 endpoint | Database | serving | 3 of 3 Redis pods ready | quorum | Redis Enterprise cluster (rec) | Running | Active- | Active | replication | paused | failover
-# drawn: demo-clustera | Shop | 200 | 200 | 200 | Database | silent | −2:00 | −1:00 | now
+# drawn:
+#   A
+#   demo-clustera
+#   Shop
+#   200 OK
+#   via demo-clusterb
+#   Service
+#   testdb-federated
+#   2 endpoints
+#   Database
+#   down for 2 s
+#   0 of 3 Redis pods ready
+#   no quorum (needs 2)
+#   Redis cluster (rec)
+#   RecoveryReset
+#   B
+#   demo-clusterb
+#   Shop
+#   200 OK
+#   Service
+#   testdb
+#   1 endpoint
+#   Database
+#   serving
+#   3 of 3 Redis pods ready
+#   quorum
+#   Redis Enterprise cluster (rec)
+#   Running
+#   Active-
+#   Active
+#   replication
+#   paused
+#   failover
+# drawn:
+#   demo-clustera
+#   Shop
+#   200
+#   200
+#   200
+#   Database
+#   silent
+#   −2:00
+#   −1:00
+#   now

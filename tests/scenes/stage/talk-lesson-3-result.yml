@@ -11,4 +11,10 @@
     - listitem: While the link was cut, the counts reached 100 in demo-clustera and 78 in demo-clusterb. At the end, there were 118 in both.
 - contentinfo:
   - strong: Takeaways →
-# drawn: link cut | demo-clustera: 100 | demo-clusterb: 78 | 118 in both | 0:00 | 0:09
+# drawn:
+#   link cut
+#   demo-clustera: 100
+#   demo-clusterb: 78
+#   118 in both
+#   0:00
+#   0:09

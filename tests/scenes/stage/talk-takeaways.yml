@@ -16,4 +16,21 @@
     - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
 - contentinfo:
   - strong: "Next: Lose one pod →"
-# drawn: Shop | 200 | 500 · 10 s | 504 · 12 s | 200 | Database | serving | down · 11 s | silent · 20 s | serving | 0:00 | 0:15 | 0:30 | Break | Fail over | Repair | Reset
+# drawn:
+#   Shop
+#   200
+#   500 · 10 s
+#   504 · 12 s
+#   200
+#   Database
+#   serving
+#   down · 11 s
+#   silent · 20 s
+#   serving
+#   0:00
+#   0:15
+#   0:30
+#   Break
+#   Fail over
+#   Repair
+#   Reset
