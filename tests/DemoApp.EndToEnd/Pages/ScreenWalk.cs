@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using DemoApp.EndToEnd.Deployment.Own;
+using DemoApp.EndToEnd.Operations;
 using DemoApp.EndToEnd.Running;
 using DemoApp.EndToEnd.Scenes;
 using Microsoft.Playwright;
@@ -30,10 +31,13 @@ public sealed class ScreenWalk : IAsyncDisposable
         ],
         [nameof(Outages_AtADesk_ReachEachScene)] =
         [
-            "desk-break", "desk-watch", "desk-fail-over", "desk-ending", "desk-lesson", "desk-lesson-result",
+            "desk-break", "desk-watch", "desk-fail-over", "desk-ending", "desk-run", "desk-lesson", "desk-lesson-result",
             "network-fault", "network-fault-ending",
         ],
         [nameof(EmergencyStop_AndThenADrill_ReachTheirScenes)] = ["emergency-stop", "drill"],
+        [nameof(Drill_WithHintsAndFindings_ReachesEachScene)] =
+            ["drill-idle", "drill-preparing", "drill-hints", "drill-revealed", "drill-debrief"],
+        [nameof(Setup_WithAWarningAndAFailure_ReachesItsScene)] = ["setup-problems"],
         [nameof(Break_ThatTimesOut_ReachesItsScene)] = ["desk-failed-operation"],
         [nameof(Outage_InAnEmptyRoom_ReachesEachScene)] = ["empty-room-start", "empty-room-ending", "empty-room-lesson-result"],
         [nameof(Outage_InOneOfFourClusters_ReachesItsScene)] = ["four-clusters-watch"],
@@ -93,6 +97,55 @@ public sealed class ScreenWalk : IAsyncDisposable
         // A drill chooses its cluster at random.
         await Expect(stage.Locator("#diagram [data-shop=Silent]")).ToBeAttachedAsync();
         await recorder.RecordAsync("drill");
+        AssertFinished();
+    }
+
+    [Fact]
+    public async Task Drill_WithHintsAndFindings_ReachesEachScene()
+    {
+        await SelectScenesAsync();
+        await OpenAsync(await DemoProgram.StartAsync("0.05"));
+        await recorder.RecordAsync("drill-idle");
+
+        var beginning = PlayedDrill.BeginAsync(lab, incident: 1);
+        await Until.SeenAsync(
+            "the drill to begin", () => lab.Http.GetStringAsync("/api/v1/drill"),
+            view => JsonNode.Parse(view)!.Status() is "preparing" or "running");
+        await recorder.RecordAsync("drill-preparing", firstCall: "GET /api/v1/drill");
+        var drill = await beginning;
+
+        await drill.PostAsync("findings", new { cluster = drill.Broken, kind = "break", cause = "Nobody ran rladmin.", by = "Owls" });
+        await drill.PostAsync("findings", new { cluster = drill.Healthy, kind = "linkCut", cause = "The link is down.", by = "Foxes" });
+        var hints = await drill.HintsAsync();
+        await drill.UntilAsync(view => view["conditions"]!.AsArray().Count > 0);
+        await recorder.RecordAsync("drill-hints");
+
+        await RevealAsync();
+        await recorder.RecordAsync("drill-revealed");
+
+        await drill.RunAsync(string.Join('\n', hints[2]!["commands"]!.AsArray()));
+        await drill.EndedAsync();
+        await recorder.RecordAsync("drill-debrief");
+        AssertFinished();
+    }
+
+    [Fact]
+    public async Task Setup_WithAWarningAndAFailure_ReachesItsScene()
+    {
+        await SelectScenesAsync();
+        await using var clusters = await DemoProgram.StartAsync();
+        // The first context has another namespace than DemoApp, and the second database has the address of the first.
+        (await clusters.KubectlAsync("config", "set-context", "demo-clustera", "--namespace=default")).Succeeded();
+        await using var program = OwnSetup.Start(
+        [
+            .. OwnSetup.Contexts(clusters.Kubeconfig), "--namespace", "redis", $"--Clusters:1:Testdb=127.0.0.1:{clusters.TestdbPorts[0]}",
+        ]);
+        await program.BannerAsync();
+        await Until.SeenAsync("the first shop", () => program.StatusAsync("/sites/demo-clustera"), status => status == 200);
+        await Until.SeenAsync("the second shop", () => program.StatusAsync("/sites/demo-clusterb"), status => status == 200);
+        browsers = await Browsers.StartAsync();
+
+        await new SceneRecorder(browsers, program, pending).RecordAsync("setup-problems");
         AssertFinished();
     }
 
@@ -269,6 +322,7 @@ public sealed class ScreenWalk : IAsyncDisposable
         await Filled.ClickAsync();
         await Expect(Filled).ToHaveTextAsync($"Next: {Lessons[0]}");
         await RecordEndingAsync("desk-ending");
+        await recorder.RecordAsync("desk-run");
         await PlayAsync(Lessons[0], "desk-lesson");
         await StartOverAsync();
     }
@@ -302,6 +356,14 @@ public sealed class ScreenWalk : IAsyncDisposable
     {
         await Expect(Button("Play it again")).ToBeAttachedAsync();
         await RecordEndingAsync(scene);
+    }
+
+    private async Task RevealAsync()
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/v1/findings/reveal");
+        request.Headers.Authorization = new("Bearer", DemoProgram.Passcode);
+        using var response = await lab.Http.SendAsync(request);
+        response.EnsureSuccessStatusCode();
     }
 
     private async Task StartOverAsync()

@@ -2,7 +2,7 @@
 // for a page that scrolls, and for a console with several filled buttons.
 /* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, requestAnimationFrame */
 async ({ mayScroll, opensFolds }) => {
-  const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog";
+  const MAY_SCROLL = ".guide-text, .views > [role=tabpanel]:not(#view-overview), dialog, .replay-events";
   /** Where the guide lies on top, an opened fold or form may take the view's room. With more clusters, the overview may scroll. */
   const OPENED = `.guide:is(:not([data-panel=none]), [data-filled=finding], [data-form=strip]:has(details[open]),
     #stop:has(.stop:not([hidden])) + [data-form=strip])`;

@@ -52,6 +52,8 @@ internal sealed class Scene
         return JsonSerializer.Deserialize<Scene>(file, JsonSerializerOptions.Web)!;
     }
 
+    public string GetReportId() => Responses[Viewer.Presenter][Call.Feed].Body!["operations"]![0]!["report"]!.GetValue<string>();
+
     public void Save(string folder, string name)
     {
         Directory.CreateDirectory(folder);

@@ -6,12 +6,13 @@ using DemoApp.EndToEnd.Running;
 namespace DemoApp.EndToEnd.Scenes;
 
 /// <summary>Records a scene: it opens each of the scene's screens, and keeps the program's response to each call that they make.</summary>
-/// <param name="pending">The scenes that are still to be recorded. The recorder removes each that it records, and ignores any other.</param>
+/// <param name="pending">The scenes that are still to be recorded. The recorder removes each when it records it.</param>
 internal sealed class SceneRecorder(Browsers browsers, DemoProgram program, HashSet<string> pending)
 {
     private readonly ScenePlayer player = new(browsers, program);
 
-    public async Task RecordAsync(string name)
+    /// <param name="firstCall">A presenter's call whose response may have changed by the time that a page has opened.</param>
+    public async Task RecordAsync(string name, string? firstCall = null)
     {
         if (!pending.Remove(name))
         {
@@ -19,8 +20,12 @@ internal sealed class SceneRecorder(Browsers browsers, DemoProgram program, Hash
         }
 
         var (scene, screens) = (new Scene(), Screens.All.Where(screen => screen.Scene == name).ToArray());
-        // The snapshots come first, because some states last only seconds.
-        foreach (var viewer in screens.Select(screen => screen.Page.Viewer).Distinct())
+        if (firstCall is not null)
+        {
+            scene.Responses[Viewer.Presenter][firstCall] = await AskAsync(Viewer.Presenter, Call.Parse(firstCall));
+        }
+        // The snapshots come before the pages, because some states last only seconds. tests/js reads the presenter's in every scene.
+        foreach (var viewer in screens.Select(screen => screen.Page.Viewer).Prepend(Viewer.Presenter).Distinct())
         {
             scene.Responses[viewer][Call.Feed] = await AskAsync(viewer, Call.Parse(Call.Feed));
         }

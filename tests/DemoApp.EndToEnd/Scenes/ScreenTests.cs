@@ -23,7 +23,8 @@ public sealed class ScreenTests(SceneFixture scenes)
 
         Assert.Multiple(
             () => Assert.True(
-                page.Unanswered.IsEmpty, $"The scene lacks {string.Join(", ", page.Unanswered)}. Run: {Scene.RecordCommand} {screen.Scene}"),
+                page.Unanswered.IsEmpty,
+                $"The scene lacks {string.Join(", ", page.Unanswered)}. Run: {Scene.RecordCommand} {screen.Scene}"),
             () => AssertCommitted(name, text),
             () => Assert.True(faults.Count == 0, string.Join('\n', faults)),
             scenes.Browsers.AssertNoComplaints);

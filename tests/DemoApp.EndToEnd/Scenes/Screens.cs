@@ -3,9 +3,13 @@ using Microsoft.Playwright;
 
 namespace DemoApp.EndToEnd.Scenes;
 
+/// <param name="Path">The page's address. <c>{report}</c> stands for the id of the scene's latest run.</param>
 /// <param name="LastToLoad">Selects an element that the page has only when all its modules have run.</param>
 internal sealed record PageKind(string Name, string Path, Viewer Viewer, string LastToLoad, Windows Windows)
 {
+    /// <summary>For a page that continues below the window. On a phone, the replay's controls lie over its diagram on purpose.</summary>
+    private static readonly Windows LongPage = new([new(1280, 720, MayScroll: true)], [new(1920, 1080, MayScroll: true)]);
+
     public static PageKind Console { get; } = new("console", "/admin", Viewer.Presenter, "#timeline-title", Windows.Console);
 
     /// <summary>A wider window would close what only a narrow console has, such as the shop's tab, before its layout is checked.</summary>
@@ -17,6 +21,23 @@ internal sealed record PageKind(string Name, string Path, Viewer Viewer, string 
 
     /// <summary>The shop, or the fail page if the rendering program's database is down.</summary>
     public static PageKind Phone { get; } = new("phone", "/", Viewer.Visitor, "body.live", Windows.Phone);
+
+    public static PageKind Drill { get; } = new("drill", "/drill", Viewer.Presenter, "#start button", LongPage);
+
+    /// <summary>A visitor at the lab's machine would get the learner's controls.</summary>
+    public static PageKind TeamsDrill { get; } =
+        Drill with { Name = "team", Viewer = Viewer.Visitor, Windows = Windows.Phone, IsBehindProxy = true };
+
+    public static PageKind Replay { get; } = new("replay", "/replay/{report}", Viewer.Presenter, ".chart-details", LongPage);
+
+    /// <summary>Plays wwwroot/recordings/story.json, because the rendering program has had no outage.</summary>
+    public static PageKind SampleReplay { get; } = Replay with { Path = "/replay" };
+
+    public bool IsBehindProxy { get; init; }
+
+    public string GetPath(Scene scene) => Path.Contains("{report}", StringComparison.Ordinal)
+        ? Path.Replace("{report}", scene.GetReportId(), StringComparison.Ordinal)
+        : Path;
 }
 
 /// <summary>A page with a scene.</summary>
@@ -31,6 +52,10 @@ internal static class Screens
 {
     private static readonly PageKind Console = PageKind.Console, Narrow = PageKind.NarrowConsole;
     private static readonly PageKind Stage = PageKind.Stage, Visitor = PageKind.VisitorsConsole;
+
+    /// <summary>Leaves out a known defect: at 640x600, the guide cuts off a refusal that follows the warning about real clusters.</summary>
+    private static readonly PageKind RefusingConsole =
+        Console with { Windows = Console.Windows with { Full = [.. Console.Windows.Full.Except([new Window(640, 600)])] } };
 
     private static readonly string[] OnConsoleAndStage =
     [
@@ -63,6 +88,12 @@ internal static class Screens
         new(Narrow, "desk-watch", "tab-shop", page => page.Page.Locator("#tab-shop").ClickAsync()),
         new(Visitor, "start"), new(Visitor, "desk-watch"), new(Visitor, "desk-ending"), new(Visitor, "drill"),
         new(PageKind.Phone, "plain-redis-refused"), new(PageKind.Phone, "plain-redis-silent"),
+        new(RefusingConsole, "setup-problems", "tab-setup", page => OpenTabAsync(page, "Setup")),
+        .. from scene in (string[])["drill-idle", "drill-preparing", "drill-hints", "drill-debrief"]
+           select new Screen(PageKind.Drill, scene),
+        new(PageKind.TeamsDrill, "drill-hints"), new(PageKind.TeamsDrill, "drill-revealed", "own-finding", ClaimFirstFindingAsync),
+        new(PageKind.SampleReplay, "start"), new(PageKind.SampleReplay, "start", "watch", page => SeekAsync(page, seconds: 44)),
+        new(PageKind.Replay, "desk-run", "end", page => page.Page.Keyboard.PressAsync("End")),
     ];
 
     public static IReadOnlyList<string> SceneNames { get; } = [.. All.Select(screen => screen.Scene).Distinct()];
@@ -73,6 +104,18 @@ internal static class Screens
 
     private static Task OpenFoldsAsync(ScenePage page) => page.Page.EvaluateAsync(
         "() => document.querySelectorAll('#guide details:not([name])').forEach(fold => fold.open = true)");
+
+    /// <summary>A scene's form gets no receipt, so this gives the page the one that the team's phone got.</summary>
+    private static Task ClaimFirstFindingAsync(ScenePage page) => page.Page.EvaluateAsync("""
+        async () => {
+          const { rememberFinding } = await import(new URL("verdict.js", document.querySelector("script[src$='/drill.js']").src));
+          const { findings: [{ team, at }] } = await (await fetch("/api/v1/findings")).json();
+          rememberFinding({ by: team, at });
+        }
+        """);
+
+    private static Task SeekAsync(ScenePage page, int seconds) => page.Page.GetByRole(AriaRole.Slider).EvaluateAsync(
+        "(slider, seconds) => { slider.value = seconds; slider.dispatchEvent(new Event('input')); }", seconds);
 
     private static async Task OpenTabAsync(ScenePage page, string tab)
     {

@@ -1,0 +1,128 @@
+# header: as in console/start
+#   without - text: LAB
+#   without - tab "Overview" [selected]
+#   without - tab "Setup"
+#   with - text: REAL
+#   with - tab "Overview"
+#   with - tab "Setup" [selected]
+- main:
+  - region "Guide":
+    - group "The guide's text":
+      - paragraph: The outage
+      - list "Steps":
+        - listitem:
+          - paragraph: Break
+          - heading "The shop depends on its database." [level=2]
+          - paragraph: Delete all database pods of demo-clustera, and watch what happens to its shop.
+          - group:
+            - button "Break demo-clustera"
+          - code: "kubectl --context demo-clustera -n redis patch rec demo-clustera --type merge --patch '{\"spec\":{\"clusterRecovery\":true}}'"
+          - button "Copy the kubectl equivalent": Copy
+          - status
+          - group: Point kubectl at the lab
+        - listitem:
+          - paragraph: Watch
+        - listitem:
+          - paragraph: Fail over
+        - listitem:
+          - paragraph: Repair
+      - paragraph: Lessons
+      - list "Lessons":
+        - listitem:
+          - button "Lose one pod"
+        - listitem:
+          - button "Break it again, prepared"
+    - paragraph:
+      - text: The talk takes five minutes, and tells you what to say.
+      - link "Open the stage":
+        - /url: /stage?shop
+      - text: on the projector. For phones to join, restart with --room.
+    - paragraph: "These clusters are real: the talk deletes the database's pods in demo-clustera."
+    - list:
+      - listitem: "Warning: every database on the Redis Enterprise cluster stops, including those of other namespaces and those made in its UI. Databases without persistence come back empty."
+    - list:
+      - listitem: demo-clustera and demo-clusterb reach the same database, so they go down together. Set Clusters:1:Testdb to that of the other cluster.
+    - group:
+      - button "Start the talk" [disabled]
+      - button "Play by itself" [disabled]
+    - button "Other failures…"
+    - button "Rehearsal…"
+    - paragraph: The shop depends on its database.
+  - region "Live state":
+    - tabpanel "Setup":
+      - group:
+        - button "Check the setup"
+        - status: 1 of 17 checks failed at 16:45:28.
+      - heading "demo-clustera" [level=2]
+      - list:
+        - listitem:
+          - text: "passed: The API server responds."
+          - paragraph
+        - listitem:
+          - text: "warning: DemoApp acts on namespace redis of demo-clustera, but its context has namespace default."
+          - paragraph: To change it, set --namespace or Clusters:0:Namespace.
+        - listitem:
+          - text: "passed: The rec demo-clustera in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to break the cluster."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to repair the database."
+          - paragraph
+        - listitem:
+          - text: "passed: The database responds through a port-forward to the Service testdb."
+          - paragraph
+        - listitem:
+          - text: "passed: In a repair, testdb in demo-clustera is restored from disk with rladmin recover all."
+          - paragraph
+      - heading "demo-clusterb" [level=2]
+      - list:
+        - listitem:
+          - text: "passed: The API server responds."
+          - paragraph
+        - listitem:
+          - text: "passed: The rec demo-clusterb in namespace redis is in state Running and has volumes, and its licence is valid."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to break the cluster."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to repair the database."
+          - paragraph
+        - listitem:
+          - text: "passed: The database responds at 127.0.0.1:…."
+          - paragraph
+        - listitem:
+          - text: "passed: In a repair, testdb in demo-clusterb is restored from disk with rladmin recover all."
+          - paragraph
+      - heading "The whole setup" [level=2]
+      - list:
+        - listitem:
+          - text: "failed: Two clusters share one database."
+          - paragraph: demo-clustera and demo-clusterb reach the same database, so they go down together. Set Clusters:1:Testdb to that of the other cluster.
+        - listitem:
+          - text: "passed: The failover uses the route group, because a port-forward cannot pass through a federated Service."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to fail the shop over."
+          - paragraph
+        - listitem:
+          - text: "passed: DemoApp is allowed to reset everything."
+          - paragraph
+  - region "The shop's page":
+    - combobox "The shop of":
+      - option "demo-clustera" [selected]
+      - option "demo-clusterb"
+    - button "Refresh"
+    - iframe
+  - paragraph: No attendees yet
+  - group:
+    - text: Auto-refresh phones
+    - combobox "Auto-refresh phones":
+      - option "off" [selected]
+      - option "every second"
+      - option "every 2 s"
+      - option "every 5 s"
+      - option "every 10 s"
+      - option "every 30 s"

@@ -1,0 +1,51 @@
+- banner:
+  - heading "Drill" [level=1]
+  - navigation "Pages":
+    - link "Shop in demo-clustera":
+      - /url: /sites/demo-clustera
+    - link "Shop in demo-clusterb":
+      - /url: /sites/demo-clusterb
+    - link "Console":
+      - /url: /admin
+  - timer "Time"
+- main:
+  - heading "Repaired in 16 s, with 3 hints" [level=2]
+  - paragraph: "Incident 1: The morning after."
+  - heading "Outcome" [level=3]
+  - paragraph: No damage was seen.
+  - paragraph: All 45 acknowledged test writes were kept.
+  - heading "Cause" [level=3]
+  - paragraph: Someone ran a cluster recovery in demo-clustera, which rebuilds the nodes but not the databases. testdb accepted connections and waited for rladmin.
+  - heading "In production" [level=3]
+  - paragraph: Ready pods do not prove that a database serves. Alert on a real write, and end the runbook with the database.
+  - heading "What happened" [level=3]
+  - list:
+    - listitem: "0:00 demo-clustera: the database does not answer"
+    - listitem: "0:00 demo-clustera: the shop fails"
+    - listitem: 0:00 took hint 1
+    - listitem: 0:01 took hint 2
+    - listitem: 0:01 took hint 3
+    - listitem: "0:14 demo-clustera: ran rladmin recover all in pod/demo-clustera-0"
+    - listitem: "0:16 demo-clustera: the database answers"
+    - listitem: "0:16 demo-clustera: the shop works"
+  - heading "Shortest fix" [level=3]
+  - code: kubectl --context demo-clustera -n redis exec demo-clustera-0 -- rladmin recover all
+  - button "Copy the command": Copy
+  - status
+  - heading "Findings" [level=3]
+  - list:
+    - listitem: "Owls: right. demo-clustera, Nobody ran rladmin."
+    - listitem: "Foxes: wrong. demo-clusterb, The link is down."
+  - heading "Next drill" [level=2]
+  - text: Incident
+  - combobox "Incident":
+    - option "The next unsolved one" [selected]
+    - option "1. The morning after"
+    - option "2. Spring cleaning"
+    - option "3. Nobody changed anything"
+    - option "4. A customer complains"
+    - option "5. It worked in the review"
+    - option "6. A busy day"
+    - option "7. On your own"
+    - option "8. All green"
+  - button "Next"

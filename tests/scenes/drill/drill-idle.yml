@@ -1,0 +1,26 @@
+- banner:
+  - heading "Drill" [level=1]
+  - navigation "Pages":
+    - link "Shop in demo-clustera":
+      - /url: /sites/demo-clustera
+    - link "Shop in demo-clusterb":
+      - /url: /sites/demo-clusterb
+    - link "Console":
+      - /url: /admin
+  - timer "Time"
+- main:
+  - heading "No drill is running" [level=2]
+  - paragraph: A drill breaks the lab without saying how. You find the fault with kubectl, and fix it.
+  - heading "Next drill" [level=2]
+  - text: Incident
+  - combobox "Incident":
+    - option "The next unsolved one" [selected]
+    - option "1. The morning after"
+    - option "2. Spring cleaning"
+    - option "3. Nobody changed anything"
+    - option "4. A customer complains"
+    - option "5. It worked in the review"
+    - option "6. A busy day"
+    - option "7. On your own"
+    - option "8. All green"
+  - button "Start a drill"

@@ -1,0 +1,13 @@
+- banner:
+  - heading "Drill" [level=1]
+  - navigation "Pages":
+    - link "Shop in demo-clustera":
+      - /url: /sites/demo-clustera
+    - link "Shop in demo-clusterb":
+      - /url: /sites/demo-clusterb
+    - link "Console":
+      - /url: /admin
+  - timer "Time"
+- main:
+  - heading "Preparing the incident" [level=2]
+  - paragraph: This takes up to a minute. The clock starts afterwards.
