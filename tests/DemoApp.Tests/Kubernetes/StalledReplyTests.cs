@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using DemoApp.Kubernetes;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Kubernetes;
@@ -12,7 +11,7 @@ public sealed class StalledReplyTests : IDisposable
 {
     private readonly string kubeconfig = Path.GetTempFileName();
     private readonly TcpListener server = new(IPAddress.Loopback, 0);
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly TaskCompletionSource hasHeaders = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ClusterApi api;
 

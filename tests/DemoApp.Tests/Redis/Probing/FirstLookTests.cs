@@ -1,6 +1,5 @@
 using DemoApp.Redis;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Redis.Probing;
@@ -38,7 +37,7 @@ public sealed class FirstLookTests
     public async Task Route_ThatIsReadLate_AfterALongStartOfTheLab_StillHasTimeToConnect()
     {
         // The site is never started, so the route stays unconnected.
-        var (clock, options) = (new FakeTimeProvider(), new TestdbOptions { Sites = [new("a", "a:6379", "f:6379", null)] });
+        var (clock, options) = (new TestClock(), new TestdbOptions { Sites = [new("a", "a:6379", "f:6379", null)] });
         var monitor = new TestdbMonitor(options, clock, NullLogger<TestdbMonitor>.Instance);
         await using var site = new TestdbSite(options.Sites[0], options, monitor, clock, NullLoggerFactory.Instance);
         site.ExpectRoute();

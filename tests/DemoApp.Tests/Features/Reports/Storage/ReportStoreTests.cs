@@ -5,7 +5,6 @@ using DemoApp.Lab.Tests.Database;
 using DemoApp.Platform.Files;
 using DemoApp.Tests.Features.Reports.Documents;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Storage;
@@ -14,7 +13,7 @@ public sealed class ReportStoreTests : IDisposable
 {
     private static readonly CancellationToken Ct = TestContext.Current.CancellationToken;
     private readonly string folder = Directory.CreateTempSubdirectory("reports-").FullName;
-    private readonly FakeTimeProvider clock = new();
+    private readonly TestClock clock = new();
     private readonly LogLines log = new();
 
     [Fact]

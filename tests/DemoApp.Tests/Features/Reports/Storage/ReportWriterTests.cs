@@ -14,7 +14,6 @@ using DemoApp.Tests.Features.Reports.Runs;
 using DemoApp.Tests.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Tests.Features.Reports.Storage;
@@ -24,7 +23,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
 {
     private static readonly string[] Outage = ["0 see a b", "2 see a b", "3 start break a", "4 see a!silent b", "8 see a b", "10 see a b"];
 
-    private readonly FakeTimeProvider clock = new(RunPlay.Zero.AddSeconds(10));
+    private readonly TestClock clock = new(RunPlay.Zero.AddSeconds(10));
     private readonly LogLines log = new();
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -135,7 +134,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     [InlineData(3.1, 1)]
     public void Run_RightAfterAnOutage_HasOnlyTheErrorsThatBeganAfterItsBreak(double began, int errors)
     {
-        var time = new FakeTimeProvider(RunPlay.Zero.AddSeconds(3.9));
+        var time = new TestClock(RunPlay.Zero.AddSeconds(3.9));
         var (runs, seconds, tallies) = (Create<RunBook>(), new SecondLog(), Create<RequestTallies>(time));
         PlayOutage(runs, lines: 4);
         tallies.All[0].Count(504, TimeSpan.FromSeconds(3.9 - began), "testdb");
@@ -186,7 +185,7 @@ public sealed class ReportWriterTests(RunningApplication program) : IClassFixtur
     /// <param name="second">The registry's clock stands still there, so that no replica seems dead on a busy machine.</param>
     private async Task<ReportWriter> StartAsync(RunBook runs, ReportStore store, KeepReports keep, int second = 0)
     {
-        var replicas = Create<ReplicaRegistry>(new ReportOptions { Keep = keep }, new FakeTimeProvider(RunPlay.Zero.AddSeconds(second)));
+        var replicas = Create<ReplicaRegistry>(new ReportOptions { Keep = keep }, new TestClock(RunPlay.Zero.AddSeconds(second)));
         var writer = Create<ReportWriter>(runs, store, replicas, clock, new Logger<ReportWriter>(log));
         await writer.StartAsync(Ct);
         return writer;
