@@ -9,7 +9,8 @@
 #   ./test.sh Operations      all tiers of one area: the folders of that name in the unit test projects, or js
 #   ./test.sh EndToEnd/Pages  the end-to-end tests of one folder
 #   ./test.sh --ci Shop       one area without its long runs
-#   ./test.sh --scenes accept rewrites the screens' texts in tests/scenes; with "record", it first records their scenes again
+#   ./test.sh --scenes accept rewrites the screens' texts in tests/scenes
+#   ./test.sh --scenes record first records the scenes that no longer fit the API, or those named after it, or "all"
 # test-output/ keeps the logs of the programs under test, and each result with its time as trx.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -328,15 +329,15 @@ all() {
   finish
 }
 
-scenes() { # "accept" or "record" -> rewrites tests/scenes, and draws the contact sheets
+scenes() { # "accept", or "record" and the names of scenes -> rewrites tests/scenes, and draws the contact sheets
   case ${1:-} in
     accept | record) ;;
-    *) echo "test.sh: write --scenes accept, or --scenes record"; exit 2 ;;
+    *) echo "test.sh: write --scenes accept, or --scenes record [all | SCENE...]"; exit 2 ;;
   esac
   build "tests/$stories" || { fail "the build failed"; finish; }
   if [ "$1" = record ]; then
     conda_tools
-    SCENES=record run "$stories-walk" -class '*.ScreenWalk'
+    SCENES=record SCENE_NAMES="${*:2}" run "$stories-walk" -class '*.ScreenWalk'
     report "$stories-walk"
     [ "$failed" = 0 ] || finish
   fi
