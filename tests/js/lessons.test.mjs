@@ -75,5 +75,7 @@ test("EndingFigures_LeadWithTheDowntime_AndCountOnlyWhatAttendeesDid", () => {
     endingFigures({ ...report, ...change }, { cluster: "a", beganAt: iso(10) })?.map(({ text, label }) => `${text} ${label}`);
   assert.deepEqual(figures(), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed", "4 writes lost, 1 still missing"]);
   assert.deepEqual(figures({ writes: null, sites: [{ site: "a", requests: { total: 0 } }] }), ["1 min 24 s shop downtime"]);
+  const unchecked = { writes: { total: 3, lost: 0, notHere: 0 }, headline: { ...report.headline, writesLost: null } };
+  assert.deepEqual(figures(unchecked), ["1 min 24 s shop downtime", "1,200 of 2,000 requests failed"]);
   assert.equal(figures({ endedAt: iso(9) }), undefined);
 });

@@ -19,7 +19,8 @@ export function endingFigures(report, { cluster, beganAt }, namesCluster = false
   const figures = [{ text: downtimeOf(report, site), label: namesCluster ? `shop downtime in ${cluster}` : "shop downtime" }];
   if (total > 0) figures.push({ text: `${count(refused500 + silent504)} of ${count(total)}`, label: "requests failed" });
   // An outage can also lose earlier writes, so their total covers a longer time than that of the requests, and is not shown.
-  if (writes?.total) {
+  const areChecked = report.headline?.writesLost !== null;
+  if (writes?.total && areChecked) {
     const missing = writes.notHere > 0 ? `, ${count(writes.notHere)} still missing` : "";
     figures.push({ text: count(writes.lost), label: `${writes.lost === 1 ? "write" : "writes"} lost${missing}` });
   }
