@@ -17,6 +17,9 @@ internal sealed class TestClock(DateTimeOffset start) : TimeProvider
 
     public DateTimeOffset Start => start;
 
+    /// <summary>Each read adds this much, so that every wait has a length. Such a step runs no timer.</summary>
+    public TimeSpan StepPerRead { get; init; }
+
     public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.Utc;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -25,6 +28,7 @@ internal sealed class TestClock(DateTimeOffset start) : TimeProvider
     {
         lock (gate)
         {
+            elapsed += StepPerRead;
             return start + elapsed;
         }
     }

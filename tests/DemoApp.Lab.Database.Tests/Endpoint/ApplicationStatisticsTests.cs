@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.RegularExpressions;
 using DemoApp.Lab.Database;
 using DemoApp.Lab.Database.Endpoint;
-using Microsoft.Extensions.Time.Testing;
 using Xunit;
 
 namespace DemoApp.Lab.Tests.Database.Endpoint;
@@ -18,7 +17,7 @@ public sealed partial class ApplicationStatisticsTests
     public async Task Applications_ThatAskedASilentDatabase_AreReportedAfterwards_EachByItsName()
     {
         // The clock advances whenever it is read, so every wait has a length.
-        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(1) };
+        var time = new TestClock { StepPerRead = TimeSpan.FromMilliseconds(1) };
         await using var sites = await Sites.StartAsync(1, time: time);
         var site = sites[0];
         using var known = await RawClient.ConnectAsync(site);
