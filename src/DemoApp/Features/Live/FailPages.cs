@@ -33,7 +33,8 @@ internal static class FailPages
 
     private static string FindCause(ClusterDiagnosis diagnosis, IEnumerable<OperationView> operations)
     {
-        var areAllReady = diagnosis.Nodes.Ready == diagnosis.Nodes.Total;
+        var arePodsKnown = diagnosis.Nodes.Quorum is not null;
+        var areAllReady = arePodsKnown && diagnosis.Nodes.Ready == diagnosis.Nodes.Total;
         var isBeingRepaired = operations.Any(operation =>
             operation is { Kind: RepairKind, Status: OperationStatus.Running } && operation.Clusters.Contains(diagnosis.Facts.Name));
         return diagnosis switch
@@ -41,6 +42,7 @@ internal static class FailPages
             { Facts.IsDatabaseDown: false } or { Facts.HasAccessProblem: true } => "",
             _ when isBeingRepaired => "The database is being repaired.",
             { Phase: ClusterPhase.Faulted } => "A network fault is blocking the database. The presenter has to end it.",
+            { Phase: ClusterPhase.AwaitingRepair } when !arePodsKnown => "The database needs a repair.",
             { Phase: ClusterPhase.AwaitingRepair } =>
                 $"The pods are {(areAllReady ? "back" : "coming back")}, but the database is not: it needs a repair.",
             { Nodes.Quorum: false } => "Without a quorum there is no database.",

@@ -163,9 +163,12 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         {
             return [$"Nothing to do: {cluster.Name} already has {nodes} nodes."];
         }
+
+        var from = now is null ? "" : $"from {now} ";
+        var database = world.Serves(cluster.Name) ? $" {cluster.Database} keeps serving." : "";
         return
         [
-            $"Scales {cluster.Name} {(now is null ? "" : $"from {now} ")}to {nodes} nodes. {cluster.Database} keeps serving.",
+            $"Scales {cluster.Name} {from}to {nodes} nodes.{database}",
             $"Afterwards, {nodes / 2} of {nodes} nodes may fail without a loss of quorum.",
             .. PlanLine.If(isFinal, PlanLine.Warning(
                 "this is final and cannot be undone, not even by a reset. Redis Enterprise for Kubernetes cannot remove nodes, and "

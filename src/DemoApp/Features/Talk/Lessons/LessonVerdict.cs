@@ -62,7 +62,7 @@ internal static class LessonVerdict
                 .. writes.Select(shop => Count($"writes.{shop.Name}", shop.Count, $"writes in {shop.Name}")),
                 Downtime("shopDowntimeSeconds", downtime, "shop downtime") with { IsMain = false },
                 Count("commonTotal", atEnd.CommonTotal, "visits in each database") with { IsMain = true },
-                Count("writesLost", missing, missing == 0 ? "visits lost" : "visits lost or still missing") with { IsMain = true },
+                Count("writesLost", missing, LabelMissing(missing)) with { IsMain = true },
             ],
             Timelines = [new(view.Title, measured.Run.Report, view.Cluster)],
         };
@@ -82,6 +82,13 @@ internal static class LessonVerdict
 
         return [.. samples.Select(sample => sample with { IsCut = sample.IsCut && sample.Seconds <= last.Seconds })];
     }
+
+    private static string LabelMissing(long missing) => missing switch
+    {
+        0 => "visits lost",
+        1 => "visit lost or still missing",
+        _ => "visits lost or still missing",
+    };
 
     private static string? FindProblem(string cluster, VisitCounts apart, long missing, long downtime)
     {
