@@ -1349,6 +1349,7 @@ export interface components {
             status: string;
         };
         RecordedRec: {
+            createdAt?: string | null;
             isRecoveryRequested: boolean;
             name: string;
             state?: string | null;
@@ -1395,6 +1396,7 @@ export interface components {
             start: components["schemas"]["ClusterStart"][];
             status: string;
             waits?: (components["schemas"]["OutageWaits"] | (never | null)) | null;
+            writeCoverage?: (components["schemas"]["WriteCoverage"] | (never | null)) | null;
             writes?: (components["schemas"]["WritesReport"] | (never | null)) | null;
         };
         ReportSummary: {
@@ -1727,6 +1729,11 @@ export interface components {
             late: number;
             lost: number;
             notHere: number;
+        };
+        WriteCoverage: {
+            checked: number;
+            total: number;
+            readonly unchecked: number;
         };
         WritesAnswer: {
             acknowledged: number;
@@ -3689,6 +3696,14 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
         };
     };
     getReports: {
@@ -3709,6 +3724,14 @@ export interface operations {
                 };
             };
             429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            503: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3771,6 +3794,14 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemDetails"];
                 };
             };
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
         };
     };
     getReportsDownload: {
@@ -3811,6 +3842,14 @@ export interface operations {
                 };
             };
             429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemDetails"];
+                };
+            };
+            503: {
                 headers: {
                     [name: string]: unknown;
                 };
