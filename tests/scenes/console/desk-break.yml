@@ -37,8 +37,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -72,8 +73,8 @@
             - row "demo-clustera-1 2/2 Terminating 0 20s":
             - row "demo-clustera-2 2/2 Terminating 0 20s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 16 s, then 500 for 3 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 16 s, then down for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -116,7 +117,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis Enterprise cluster (rec)
+#   Redis cluster (rec)
 #   Running
 #   Active-
 #   Active

@@ -36,8 +36,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 10 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod. Replication: paused."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 10 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveringFirstPod."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -69,8 +70,8 @@
           - rowgroup:
             - row "demo-clustera-0 0/2 Pending 0 10s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 8 s, then 500 for 9 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 8 s, then down for 9 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 8 s, then 500 for 9 s."
+        - listitem: "Database in demo-clustera: serving for at least 8 s, then down for 9 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -113,7 +114,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis Enterprise cluster (rec)
+#   Redis cluster
 #   Running
 #   Active-
 #   Active

@@ -25,8 +25,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has 1 endpoint. Database: down for 2 s. 2 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -60,8 +61,8 @@
             - row "demo-clustera-1 2/2 Running 0 95s":
             - row "demo-clustera-2 2/2 Running 0 94s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for at least 13 s, then 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for at least 13 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 13 s, then 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: serving for at least 13 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -128,8 +129,5 @@
 #   −1:00
 #   −0:30
 #   now
-#   Break
-#   Fail over
-#   Repair
 #   Reset
 #   Pod kill

@@ -35,11 +35,11 @@
         - listitem: 4 s shop downtime, all pods lost
         - listitem: 1 s shop downtime, one pod lost
       - list:
-        - listitem: "Shop in demo-clustera, over 12 s: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
-        - listitem: "Database in demo-clustera, over 12 s: serving for at least 5 s, then down for 4 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 3 s, then 200 for 3 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 4 s, then serving for 1 s."
       - list:
-        - listitem: "Shop in demo-clustera, over 12 s: 200 for 8 s, then 500 for 0.3 s, then 200 for 1 s."
-        - listitem: "Database in demo-clustera, over 12 s: serving for 7 s, then down for 0.3 s, then serving for 1 s."
+        - listitem: "Shop in demo-clustera: 200 for 8 s, then 500 for 0.3 s, then 200 for 1 s."
+        - listitem: "Database in demo-clustera: serving for 7 s, then down for 0.3 s, then serving for 1 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -86,8 +86,8 @@
             - row "demo-clustera-1 2/2 Running 0 12s":
             - row "demo-clustera-2 2/2 Running 0 11s":
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 15 s, then down for 6 s, then silent for 6 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
+        - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 6 s."
   - paragraph: No attendees yet
   - group:
     - text: Auto-refresh phones

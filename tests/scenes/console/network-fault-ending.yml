@@ -35,8 +35,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: active."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -70,8 +71,8 @@
             - row "demo-clustera-1 2/2 Running 0 2m3s":
             - row "demo-clustera-2 2/2 Running 0 2m2s":
       - list:
-        - listitem: "Shop in demo-clustera, over 17 s: 200 for 18 s, then 504 for 7 s, then 200 for 2 s."
-        - listitem: "Database in demo-clustera, over 17 s: serving for 19 s, then silent for 5 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for 18 s, then 504 for 7 s, then 200 for 2 s."
+        - listitem: "Database in demo-clustera: serving for 19 s, then silent for 5 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

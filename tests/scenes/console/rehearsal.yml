@@ -26,8 +26,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset. Replication: paused."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 500 Error via testdb. The Service has no endpoint. Database: down for 3 s. 0 of 3 pods ready, no quorum. Redis Enterprise cluster (rec): RecoveryReset."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -54,8 +55,8 @@
       - paragraph: "$ kubectl get pods # only the database's pods"
       - paragraph: No pods.
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 28 s, then 500 for 2 s."
-        - listitem: "Database in demo-clustera, over 1 min: serving for at least 28 s, then down for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 28 s, then 500 for 2 s."
+        - listitem: "Database in demo-clustera: serving for at least 28 s, then down for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -98,7 +99,7 @@
 #   serving
 #   3 of 3 pods ready
 #   quorum
-#   Redis Enterprise cluster (rec)
+#   Redis cluster (rec)
 #   Running
 #   Active-
 #   Active

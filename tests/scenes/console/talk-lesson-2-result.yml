@@ -27,11 +27,11 @@
         - listitem: 23 s shop downtime, unprepared
         - listitem: 0 s shop downtime, prepared
       - list:
-        - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-        - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
       - list:
-        - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 18 s."
-        - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 10 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 18 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 10 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

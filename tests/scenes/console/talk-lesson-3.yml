@@ -24,8 +24,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: link cut."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: 62 visits. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: link cut."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -59,8 +60,8 @@
             - row "demo-clustera-1 2/2 Running 0 18s":
             - row "demo-clustera-2 2/2 Running 0 17s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 39 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 10 s, then serving for 13 s."
+        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 12 s, then 200 for 29 s, then 500 for 0.2 s, then 200 for 39 s."
+        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 20 s, then serving for 20 s, then down for 0.2 s, then serving for 14 s, then down for 10 s, then serving for 13 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]
@@ -129,8 +130,4 @@
 #   −1:00
 #   −0:30
 #   now
-#   Fail over
-#   Break
-#   Repair
-#   Reset
 #   Start fault

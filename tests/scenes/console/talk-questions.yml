@@ -24,8 +24,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 2 ms."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: lag 2 ms."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -52,8 +53,8 @@
           - listitem: 12 of 22 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-        - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+        - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

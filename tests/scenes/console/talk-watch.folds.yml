@@ -61,18 +61,24 @@
             - text: "Its Service has no endpoint: 500."
           - paragraph:
             - strong: "Watch:"
-            - text: "Kubernetes is bringing the pods back. The Service has an endpoint again, but nothing answers: 504."
+            - text: "Kubernetes is bringing the pods back. [While it refuses: The database refuses every connection, so the shop fails at once.] [While it is silent: The Service has an endpoint again, but nothing answers: 504.]"
           - paragraph:
             - strong: "Watch:"
             - text: Every pod is green.
             - strong: The pods are back, but the database is not.
-            - text: The shop's probe times out, so its
+            - text: "[While it is silent: The shop's probe times out, so its"
             - strong: circuit breaker
-            - text: is open, and nobody waits for the 504.
+            - text: is open, and nobody waits for the 504.]
           - paragraph:
             - strong: "Fail over:"
             - strong: Another cluster has had the data all along.
-            - text: Nobody restarted anything, and your cart is still there. The broken database is still out.
+            - text: "[With Calico: Calico puts the clusters' endpoints in"
+            - strong: one federated Service
+            - text: ", and the shop connects to that.] [With another federation: The shop connects to a federated Service, which is"
+            - strong: one name for the clusters' databases
+            - text: ".] [On the route group: The shop's"
+            - strong: Redis client
+            - text: knows each cluster's database, and fails over by itself.] Nobody restarted anything, and your cart is still there. The broken database is still out.
           - paragraph:
             - strong: "Repair:"
             - text: The operator restores the cluster, but
@@ -100,8 +106,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+        - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: paused."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -135,8 +142,8 @@
             - row "demo-clustera-1 2/2 Running 0 8s":
             - row "demo-clustera-2 2/2 Running 0 8s":
       - list:
-        - listitem: "Shop in demo-clustera, over 2 min: 200 for 18 s, then 500 for 10 s, then 504 for 4 s."
-        - listitem: "Database in demo-clustera, over 2 min: serving for 16 s, then down for 11 s, then silent for 3 s."
+        - listitem: "Shop in demo-clustera: 200 for 18 s, then 500 for 10 s, then 504 for 4 s."
+        - listitem: "Database in demo-clustera: serving for 16 s, then down for 11 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

@@ -12,8 +12,9 @@
   - heading "The shop in demo-clustera times out with 504." [level=2]
   - paragraph: Find the fault with kubectl, and fix it.
   - list:
-    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: paused."
   - heading "Solved once every check passes" [level=3]
   - code: demo-clustera
   - list:

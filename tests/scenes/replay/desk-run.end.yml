@@ -8,12 +8,13 @@
   - status: 0:12 of 0:12
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "History and requests":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 11 s, then 500 for 7 s, then 504 for 1 s, then 200 for 2 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 11 s, then down for 7 s, then silent for 3 s, then down for 0.2 s, then serving for 0.4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 11 s, then 500 for 7 s, then 504 for 1 s, then 200 for 2 s."
+    - listitem: "Database in demo-clustera: serving for at least 11 s, then down for 7 s, then silent for 3 s, then down for 0.2 s, then serving for 0.4 s."
   - paragraph: "Last 5 s: 1 got the shop · 1 got 504"
 - region "Playback":
   - button "Play again"

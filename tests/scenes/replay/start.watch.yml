@@ -8,12 +8,13 @@
   - status: 0:44 of 1:10
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: paused."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+    - listitem: "demo-clustera: the shop returns 504 Timeout via testdb. The Service has 1 endpoint. Database: silent, needs repair. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: paused."
 - region "History and requests":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 17 s, then 500 for 14 s, then 504 for 27 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 17 s, then down for 14 s, then silent for 27 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 17 s, then 500 for 14 s, then 504 for 27 s."
+    - listitem: "Database in demo-clustera: serving for at least 17 s, then down for 14 s, then silent for 27 s."
   - paragraph: "Last 5 s: 47 got 504"
 - region "Playback":
   - button "Play"

@@ -8,12 +8,13 @@
   - status: −0:15 of 1:10
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 84 ms."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: lag 1 ms."
 - region "History and requests":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: not observed yet."
-    - listitem: "Database in demo-clustera, over 1 min: not observed yet."
+    - listitem: "Shop in demo-clustera: not observed yet."
+    - listitem: "Database in demo-clustera: not observed yet."
   - paragraph: No requests in the last 5 s
 - region "Playback":
   - button "Play"

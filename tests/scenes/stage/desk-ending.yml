@@ -6,8 +6,9 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
@@ -15,8 +16,8 @@
     - listitem: this shop via testdb-federated
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 200 for at least 16 s, then 500 for 16 s, then 504 for 36 s, then 200 for 33 s."
-    - listitem: "Database in demo-clustera, over 2 min: serving for at least 16 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 5 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 16 s, then 500 for 16 s, then 504 for 36 s, then 200 for 33 s."
+    - listitem: "Database in demo-clustera: serving for at least 16 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 5 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":

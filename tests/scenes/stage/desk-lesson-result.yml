@@ -8,11 +8,11 @@
     - listitem: 53 s shop downtime, all pods lost
     - listitem: 1 s shop downtime, one pod lost
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
-    - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
+    - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 5 s, then 500 for 0.7 s, then 200 for 8 s."
-    - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 5 s, then down for 0.8 s, then serving for 7 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 0.7 s, then 200 for 8 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 0.8 s, then serving for 7 s."
 - contentinfo:
   - strong: "Next: Break it again, prepared"
 # drawn:

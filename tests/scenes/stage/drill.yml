@@ -5,12 +5,13 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-    - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
-    - listitem: "Database in demo-clusterb, over 1 min: serving for at least 20 s, then down for 6 s, then silent for 3 s."
+    - listitem: "Shop in demo-clusterb: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
+    - listitem: "Database in demo-clusterb: serving for at least 20 s, then down for 6 s, then silent for 3 s."
   - paragraph: No attendees yet
   - figure "Your finding shop.example.com /drill":
     - button "QR code of the form's address":

@@ -6,12 +6,13 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 11 s, then 500 for 3 s, then 200 for 5 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 11 s, then down for 4 s, then serving for 4 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 11 s, then 500 for 3 s, then 200 for 5 s."
+    - listitem: "Database in demo-clustera: serving for at least 11 s, then down for 4 s, then serving for 4 s."
   - paragraph: No attendees yet
   - 'figure "Phones cannot reach this address: 127.0.0.1 :33083 Restart with --room"':
     - strong:

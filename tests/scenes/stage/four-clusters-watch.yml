@@ -12,8 +12,8 @@
     - listitem: "demo-clusterd: the shop returns 200 OK via testdb, served by the database in demo-clusterd. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 1 min: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
-    - listitem: "Database in demo-clustera, over 1 min: serving for at least 15 s, then down for 6 s, then silent for 6 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 15 s, then 500 for 6 s, then 504 for 6 s."
+    - listitem: "Database in demo-clustera: serving for at least 15 s, then down for 6 s, then silent for 6 s."
   - paragraph: No attendees yet
   - 'figure "Phones cannot reach this address: 127.0.0.1 :37795 Restart with --room"':
     - strong:

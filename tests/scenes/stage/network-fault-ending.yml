@@ -5,8 +5,9 @@
   - status
 - main:
   - list:
-    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
+    - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+    - listitem: "Replication between demo-clustera and demo-clusterb: active."
 - region "Apps connected to the database":
   - paragraph: Applications demo-clustera
   - list:
@@ -14,8 +15,8 @@
     - listitem: this shop recovered in 0.0 s
 - region "History and attendees":
   - list:
-    - listitem: "Shop in demo-clustera, over 2 min: 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 18 s, then 504 for 7 s, then 200 for 4 s."
-    - listitem: "Database in demo-clustera, over 2 min: down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 19 s, then silent for 5 s, then serving for 4 s."
+    - listitem: "Shop in demo-clustera: 500 for 16 s, then 504 for 36 s, then 200 for 51 s, then 500 for 0.7 s, then 200 for 18 s, then 504 for 7 s, then 200 for 4 s."
+    - listitem: "Database in demo-clustera: down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 24 s, then down for 0.8 s, then serving for 19 s, then silent for 5 s, then serving for 4 s."
   - paragraph: 1 attendee sees the shop
   - figure "Open the shop shop.example.com":
     - button "QR code of the shop's address":

@@ -9,8 +9,8 @@
     - listitem: "my-redis: the shop returns 500 Error via Redis client. Database: down for 2 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis, over 1 min: 200 for at least 13 s, then 504 for 13 s, then 500 for 1 s."
-    - listitem: "Database in my-redis, over 1 min: serving for at least 13 s, then silent for 13 s, then down for 0.0 s, then silent for 0.0 s, then down for 2 s."
+    - listitem: "Shop in my-redis: 200 for at least 13 s, then 504 for 13 s, then 500 for 1 s."
+    - listitem: "Database in my-redis: serving for at least 13 s, then silent for 13 s, then down for 0.0 s, then silent for 0.0 s, then down for 2 s."
   - paragraph: 1 has not refreshed
   - 'figure "Phones cannot reach this address: 127.0.0.1 :36951 Restart with --room"':
     - strong:

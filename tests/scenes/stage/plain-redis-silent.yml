@@ -8,8 +8,8 @@
     - listitem: "my-redis: the shop returns 504 Timeout via Redis client. Database: silent for 2 s."
 - region "History and attendees":
   - list:
-    - listitem: "Shop in my-redis, over 1 min: 200 for at least 13 s, then 504 for 2 s."
-    - listitem: "Database in my-redis, over 1 min: serving for at least 13 s, then silent for 2 s."
+    - listitem: "Shop in my-redis: 200 for at least 13 s, then 504 for 2 s."
+    - listitem: "Database in my-redis: serving for at least 13 s, then silent for 2 s."
   - paragraph: No attendees yet
   - 'figure "Phones cannot reach this address: 127.0.0.1 :36951 Restart with --room"':
     - strong:

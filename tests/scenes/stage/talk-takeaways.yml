@@ -12,8 +12,8 @@
     - listitem: 12 of 22 requests failed
     - listitem: 0 writes lost
   - list:
-    - listitem: "Shop in demo-clustera, over 49 s: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
-    - listitem: "Database in demo-clustera, over 49 s: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
+    - listitem: "Shop in demo-clustera: 200 for at least 5 s, then 500 for 10 s, then 504 for 12 s, then 200 for 21 s."
+    - listitem: "Database in demo-clustera: serving for at least 5 s, then down for 11 s, then silent for 20 s, then serving for 12 s."
 - contentinfo:
   - strong: "Next: Lose one pod →"
 # drawn:

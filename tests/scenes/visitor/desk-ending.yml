@@ -49,8 +49,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: resynced."
-        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: lag 1 ms."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb-federated, served by the database in demo-clustera and demo-clusterb. The Service has 2 endpoints. Database: repaired, serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 200 OK via testdb, served by the database in demo-clusterb. The Service has 1 endpoint. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: resynced."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -71,8 +72,8 @@
           - listitem: 26 of 40 requests failed
           - listitem: 0 writes lost
       - list:
-        - listitem: "Shop in demo-clustera, over 1 min 28 s: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
-        - listitem: "Database in demo-clustera, over 1 min 28 s: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
+        - listitem: "Shop in demo-clustera: 200 for at least 6 s, then 500 for 16 s, then 504 for 36 s, then 200 for 30 s."
+        - listitem: "Database in demo-clustera: serving for at least 6 s, then down for 16 s, then silent for 1 min 3 s, then down for 0.1 s, then serving for 2 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera" [selected]

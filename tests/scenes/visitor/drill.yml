@@ -47,8 +47,9 @@
   - region "Live state":
     - tabpanel "Overview":
       - list:
-        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: active."
-        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 3 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running. Replication: unknown."
+        - listitem: "demo-clustera: the shop returns 200 OK via testdb, served by the database in demo-clustera. Database: serving. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "demo-clusterb: the shop returns 504 Timeout via testdb. Database: silent for 3 s. 3 of 3 pods ready, quorum. Redis Enterprise cluster (rec): Running."
+        - listitem: "Replication between demo-clustera and demo-clusterb: unknown."
       - group "demo-clustera":
         - link "Open shop":
           - /url: /sites/demo-clustera
@@ -76,8 +77,8 @@
             - row "demo-clusterb-1 2/2 Running 0 8s":
             - row "demo-clusterb-2 2/2 Running 0 7s":
       - list:
-        - listitem: "Shop in demo-clusterb, over 1 min: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
-        - listitem: "Database in demo-clusterb, over 1 min: serving for at least 20 s, then down for 6 s, then silent for 3 s."
+        - listitem: "Shop in demo-clusterb: 200 for at least 21 s, then 500 for 6 s, then 504 for 3 s."
+        - listitem: "Database in demo-clusterb: serving for at least 20 s, then down for 6 s, then silent for 3 s."
   - region "The shop's page":
     - combobox "The shop of":
       - option "demo-clustera"
