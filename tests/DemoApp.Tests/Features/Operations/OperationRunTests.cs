@@ -63,6 +63,33 @@ public sealed class OperationRunTests
             Succeeds(lane, name) with { Rollback = (_, _) => Task.FromResult<string?>(name) };
     }
 
+    [Theory]
+    [InlineData(true, "patch: failed, no reply. The request may have taken effect")]
+    [InlineData(false, "patch: failed, no reply.")]
+    public async Task Step_WhoseCallFails_SaysWhetherItMayHaveTakenEffect(bool isReplyLost, string report)
+    {
+        var error = new ApiAnswerException("no reply.") { IsReplyLost = isReplyLost };
+
+        var (reports, _) = await RunAsync(new OperationStep("a", "patch", "patch") { Act = (_, _) => throw error });
+
+        Assert.Equal(report, Assert.Single(reports));
+    }
+
+    [Theory]
+    [InlineData(null, "wait: failed, no controller runs")]
+    [InlineData("waiting for a pod", "wait: failed, timed out after 0 s, waiting for a pod")]
+    public async Task Step_ThatTimesOut_NamesItsObstacle_IfItSeesOne(string? obstacle, string report)
+    {
+        var (reports, _) = await RunAsync(new OperationStep("a", "wait", "wait")
+        {
+            Check = (_, _) => StepProgress.Waits(),
+            Obstacle = _ => obstacle,
+            Timeout = new(TimeSpan.Zero, "no controller runs"),
+        });
+
+        Assert.Equal(report, Assert.Single(reports));
+    }
+
     private static OperationStep Succeeds(string lane, string name) =>
         new(lane, name, name) { Act = (_, _) => Task.FromResult(StepProgress.Done("done")) };
 
