@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using DemoApp.Features.Operations.Kinds;
+using DemoApp.Features.Operations.Kinds.Federations;
+using DemoApp.Features.Operations.Model;
+using DemoApp.Tests.ResultTables;
+using Xunit;
+
+namespace DemoApp.Tests.Features.Operations.Kinds;
+
+/// <summary>Covers checks, undos and results, which the tables of plans lack. A state is a row of <see cref="Situation"/>.</summary>
+public sealed class KindEdgeCaseTests
+{
+    private static readonly ImmutableDictionary<string, string> Empty = ImmutableDictionary<string, string>.Empty;
+
+    [Theory]
+    [InlineData("succeeded=break", "a", true)]
+    [InlineData("succeeded=break", "b", false)]
+    [InlineData("succeeded=break, succeeded=route", "a", true)]
+    [InlineData("succeeded=break, succeeded=reset", "a", false)]
+    public void Break_IsUnhealed_UntilALaterOperationConcernsItsDatabase(string row, string cluster, bool isUnhealed) =>
+        Assert.Equal(isUnhealed, new BreakKind().FindUnhealedBreak(Play(row).AllOperations, cluster).HasValue);
+
+    [Theory]
+    [InlineData("flag")]
+    [InlineData("no-rec")]
+    public void Break_WhoseRecIsNotBack_IsUndoneByAReset(string row) =>
+        Assert.IsType<ResetRequest>(Undo(new BreakRequest(["a"]), Empty, row));
+
+    [Fact]
+    public void Route_WithoutARecordedService_GoesBackToTheLocalDatabase() =>
+        Assert.Equal(new RouteRequest("testdb", "a"), Undo(new RouteRequest("group", "a"), Empty, "route=group"));
+
+    [Fact]
+    public void Scale_WithoutThePreviousSize_CannotBeUndone()
+    {
+        var refused = Assert.Throws<OperationRefusedException>(() => Undo(new ScaleRequest("a", 5), Empty, "ok"));
+
+        Assert.Equal("The previous number of nodes is not known.", refused.Refusal.Detail);
+    }
+
+    [Fact]
+    public void Scale_ToFewerNodes_IsUndoneEvenWhereNodesCannotBeRemoved() =>
+        Assert.Equal(new ScaleRequest("a", 5), Undo(new ScaleRequest("a", 3), Empty.Add("nodes", "5"), "real"));
+
+    [Theory]
+    [InlineData("ok", "seen")]
+    [InlineData("state=RecoveryReset", "it is in state RecoveryReset")]
+    [InlineData("flag", "waiting for the operator")]
+    [InlineData("state=unset refused", "waiting for the operator")]
+    [InlineData("no-rec", "left unchanged: no RedisEnterpriseCluster was found in a")]
+    public void Reset_WaitingForTheRec_SaysWhatItSees(string row, string detail)
+    {
+        var step = new ResetRequest().Draft(Play("ok")).Steps.Single(found => found is { Lane: "a", Id: "rec-Running" });
+
+        Assert.Equal(detail, step.Check!(Play(row), false).Detail);
+    }
+
+    [Theory]
+    [InlineData("ok", false)]
+    [InlineData("federated", false)]
+    [InlineData("federated-alone", true)]
+    public void Federation_WithOnlyTheLocalEndpoint_NamesTheObstacle(string row, bool hasObstacle)
+    {
+        var step = FederationSteps.WaitForEndpoint("a", "Calico", "the endpoints");
+
+        Assert.Equal(hasObstacle, step.Obstacle!(Play(row)) is not null);
+    }
+
+    [Fact]
+    public void Federation_WithOnlyTheLocalEndpoint_SaysSoInItsResult()
+    {
+        var view = Begin(new FederateRequest(["a"]));
+        var localOnly = view.Steps[0] with { Facts = FederationSteps.LocalOnly.Of("a") };
+        var finished = view with { Status = OperationStatus.Succeeded, Steps = view.Steps.SetItem(0, localOnly) };
+
+        Assert.Equal(
+            "Failover set up in 3 s. The shop in a has only its own database, until another one serves.",
+            new FederateKind().Result(finished, "3 s"));
+    }
+
+    [Theory]
+    [InlineData("ok", "seen")]
+    [InlineData("federated", "waiting for Calico")]
+    [InlineData("federated-by-others", "the Service stays")]
+    public void Removal_OfAFederation_WaitsOnlyForItsOwnService(string row, string detail)
+    {
+        var step = FederationSteps.WaitUntilGone(Play("federated").Cluster("a"), "Calico");
+
+        Assert.Equal(detail, step.Check!(Play(row), false).Detail);
+    }
+
+    [Theory]
+    [InlineData("fault=slow", "The fault testdb-slow is active in a.")]
+    [InlineData("fault=slow pending", "The fault testdb-slow still exists in a.")]
+    [InlineData("fault=slow pending foreign=theirs", "")]
+    public void Drift_NamesAFault_ThatIsActiveOrItsOwn(string row, string obstacles) =>
+        Assert.Equal(obstacles, string.Join(" ", StateDrift.Obstacles(Play(row)).ToArray()));
+
+    private static ObservedState Play(string row) => Situation.Play(row).World;
+
+    private static OperationView Begin(OperationRequest request) =>
+        request.Draft(Play("ok")).Begin("1", request.Kind, "anna", undoes: null, Situation.Start);
+
+    private static OperationRequest Undo(OperationRequest request, ImmutableDictionary<string, string> marks, string row) =>
+        request.Kind.Undo(Begin(request), new OperationOrigin(request, marks, Empty), Play(row));
+}
