@@ -22,6 +22,17 @@ public sealed class RetryAfterHandlerTests
         Assert.Equal(requests == 1 ? status : HttpStatusCode.OK, answer.StatusCode);
     }
 
+    [Theory]
+    [InlineData(29, 29)]
+    [InlineData(3600, 30)]
+    public void Wait_IsCapped(int askedSeconds, int expectedSeconds)
+    {
+        using var response = new HttpResponseMessage(HttpStatusCode.TooManyRequests);
+        response.Headers.RetryAfter = new(TimeSpan.FromSeconds(askedSeconds));
+
+        Assert.Equal(TimeSpan.FromSeconds(expectedSeconds), RetryAfterHandler.WaitOf(response));
+    }
+
     /// <summary>Busy for two requests.</summary>
     private sealed class Busy(HttpStatusCode status, int? after) : HttpMessageHandler
     {

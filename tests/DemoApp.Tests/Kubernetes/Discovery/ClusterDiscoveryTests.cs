@@ -26,6 +26,28 @@ public sealed class ClusterDiscoveryTests
     }
 
     [Theory]
+    [InlineData("a", "east", null, "a")]
+    [InlineData("a b", "b", null, "b")]
+    [InlineData("a b", "b", "a", "a")]
+    [InlineData("a", "a", "missing", null)]
+    public void Rec_IsTheConfiguredOne_OrTheOnlyOne_OrNamedAfterTheCluster(string found, string name, string? configured, string? chosen)
+    {
+        var entry = new ClusterSettings("Clusters:0") { Name = name, Rec = configured };
+        ImmutableArray<FoundRec> recs = [.. found.Split(' ').Select(rec => new FoundRec(rec, "redis"))];
+
+        Assert.Equal(chosen, ClusterDiscovery.ChooseRec(entry, recs, [])?.Rec);
+    }
+
+    [Fact]
+    public void ConfiguredRedbAndName_AreKept()
+    {
+        var entry = new ClusterSettings("Clusters:0") { Discover = true, Name = "east", Rec = "rec", Redb = "orders", Database = "cart" };
+
+        Assert.Equal("orders", ClusterDiscovery.ChooseDatabase(entry, [new("cart", true)], [])?.Redb);
+        Assert.Equal("east", ClusterDiscovery.ChooseNames([entry])[0].Name);
+    }
+
+    [Theory]
     [InlineData("cart", "cart")]
     [InlineData("testdb", null)]
     public void ChosenDatabase_TakesItsPasswordFromKubernetes_OnlyIfAResourceDescribesIt(string database, string? redb)

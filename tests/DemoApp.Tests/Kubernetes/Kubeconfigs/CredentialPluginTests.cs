@@ -76,6 +76,22 @@ public sealed class CredentialPluginTests : IDisposable
         Assert.Equal("ABC", (await process.RunAsync(Ct)).Token);
     }
 
+    [Theory]
+    [InlineData("echo denied >&2; exit 3", "the credential plugin sh exited with code 3: denied")]
+    [InlineData("echo '{}'", "the credential plugin sh returned no status.token")]
+    [CiTier]
+    public async Task Plugin_ThatGivesNoToken_FailsWithTheReason(string script, string message)
+    {
+        await File.WriteAllTextAsync(PathOf("plugin.sh"), script, Ct);
+        var text = new KubeconfigText(
+            $"users: [{{name: u, user: {{exec: {{command: sh, args: ['{PathOf("plugin.sh")}']}}}}}}]", folder.FullName);
+        var process = new PluginProcess(text.Users["u"].Plugin!, folder.FullName, null, time);
+
+        var error = await Assert.ThrowsAsync<HttpRequestException>(() => process.RunAsync(Ct));
+
+        Assert.Equal(message, error.Message);
+    }
+
     public void Dispose() => folder.Delete(recursive: true);
 
     private static async Task<string?> TokenAsync(CredentialPlugin plugin) => (await plugin.GetAuthenticationHeaderAsync(Ct)).Parameter;

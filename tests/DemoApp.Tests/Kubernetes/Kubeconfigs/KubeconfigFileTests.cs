@@ -59,6 +59,60 @@ public sealed class KubeconfigFileTests : IDisposable
         why, Assert.Throws<KubeConfigException>(() => Read("server: https://one.example", "token: x", context)).Message, StringComparison.Ordinal);
 
     [Fact]
+    public void Cluster_WithoutAServer_IsRefused()
+    {
+        var error = Assert.Throws<KubeConfigException>(() => Read("tls-server-name: one.example", "token: x"));
+
+        Assert.EndsWith("the cluster c has no server", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void AuthorityFile_WithoutACertificate_IsRefused()
+    {
+        File.WriteAllText(Path.Combine(folder.FullName, "ca.pem"), "plain text");
+
+        var error = Assert.Throws<KubeConfigException>(() => Read("server: https://one.example, certificate-authority: ca.pem", ""));
+
+        Assert.EndsWith("certificate-authority has no certificate", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Context_WithoutAUser_IsAnonymous()
+    {
+        var file = Path.Combine(folder.FullName, "config");
+        File.WriteAllText(file, """
+            contexts: [{name: a, context: {cluster: c}}]
+            clusters: [{name: c, cluster: {server: https://one.example}}]
+            """);
+
+        var configuration = KubeconfigFile.Read(file, "a").Read;
+
+        Assert.Null(configuration.AccessToken);
+        Assert.Null(configuration.TokenProvider);
+    }
+
+    [Fact]
+    public void Token_ComesFromThePlugin_OrElseFromTheTokenFile()
+    {
+        var withFile = Read("server: https://one.example", "token: x, tokenFile: token").Read;
+        var withPlugin = Read("server: https://one.example", "tokenFile: token, exec: {command: login, provideClusterInfo: true}").Read;
+
+        Assert.IsType<TokenFile>(withFile.TokenProvider);
+        Assert.Null(withFile.AccessToken);
+        Assert.IsType<CredentialPlugin>(withPlugin.TokenProvider).Dispose();
+    }
+
+    [Fact]
+    public void PluginConfig_KeepsItsBooleans()
+    {
+        var text = Text("""
+            clusters: [{name: c, cluster: {extensions: [{name: client.authentication.k8s.io/exec, extension: {cache: true, zone: eu}}]}}]
+            """, "/");
+
+        Assert.Equal("""{"cache":true,"zone":"eu"}""", text.Clusters["c"].PluginConfig?.ToJsonString());
+    }
+
+    [Fact]
     public async Task Plugin_ThatAsksForIt_IsToldOfTheCluster()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The plugin is a shell script.");

@@ -122,6 +122,8 @@ public sealed class ServiceTunnelTests
         clock.Advance(TimeSpan.FromSeconds(2));
         await Until.SeenAsync("the delay", () => tunnel.Delay, delay => delay == "the port-forward to rec-0 is slow to open");
         Assert.Equal((null, null), (tunnel.Error, tunnel.Refusal));
+        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
+        Assert.NotNull(tunnel.Delay);
         if (anotherOpens)
         {
             await ConnectAsync(tunnel, ct);
@@ -130,6 +132,26 @@ public sealed class ServiceTunnelTests
         slow.SetException(new ApiAnswerException("it did not open"));
 
         Assert.Equal((error, null), await first);
+    }
+
+    [Theory(Timeout = 60_000)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Problem_StaysWithItsPod_AndIsNotInheritedByTheNextOfThatName(bool isRefusal)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var tunnel = new ServiceTunnel((_, _) => throw new ApiAnswerException("no") { NotFound = isRefusal }, clock);
+        tunnel.SetPods([new("rec-0", 11069)]);
+        _ = tunnel.RunAsync(ct);
+        await ConnectAsync(tunnel, ct);
+
+        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
+        Assert.NotNull(isRefusal ? tunnel.Refusal : tunnel.Error);
+
+        tunnel.SetPods([new("rec-1", 11069)]);
+        tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
+        Assert.Null(tunnel.Refusal);
+        Assert.Null(tunnel.Error);
     }
 
     /// <returns>What the tunnel says once it has closed the connection.</returns>
