@@ -52,6 +52,14 @@ public sealed class FindingComparisonTests
         Samples.Report(events: [Recovery, Found("demo-clustera", "break") with { Causes = [new("killPods", "demo-clustera")] }]),
         "wrong", "Actual cause: deleted database pods in demo-clustera)");
 
+    [Theory]
+    [InlineData("a", null, "incomplete")]
+    [InlineData("a", "break", "unverified")]
+    [InlineData("b", null, "wrong")]
+    [InlineData("b", "break", "wrong")]
+    public void Finding_WithoutAKnownCause_IsJudgedByTheFirstSymptom(string cluster, string? kind, string verdict) =>
+        Assert.Equal(new Judgement(cluster == "a", IsKind: null, verdict), FindingComparison.Judge(cluster, kind, [], firstBroken: "a"));
+
     private static void Expect(Report report, string verdict, string words)
     {
         var found = FindingComparison.Of(report).Events.Single(seen => seen.Kind == EventKind.Finding);

@@ -29,4 +29,15 @@ public sealed class FindingQuotaTests
 
         Assert.Null(quota.TryTake("run", Phone, "Team 2"));
     }
+
+    [Fact]
+    public void Outage_WithTheMaximumOfFindings_RefusesEverybody()
+    {
+        for (var n = 0; n < FindingQuota.MaxPerRun; n++)
+        {
+            Assert.Null(quota.TryTake("run", IPAddress.Parse($"192.0.2.{10 + (n % 10)}"), $"Team {n}"));
+        }
+
+        Assert.Equal("This outage already has 1000 findings.", quota.TryTake("run", Phone, "Team 1")?.Detail);
+    }
 }
