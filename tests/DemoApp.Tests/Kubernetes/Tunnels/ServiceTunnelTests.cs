@@ -123,7 +123,7 @@ public sealed class ServiceTunnelTests
         await Until.SeenAsync("the delay", () => tunnel.Delay, delay => delay == "the port-forward to rec-0 is slow to open");
         Assert.Equal((null, null), (tunnel.Error, tunnel.Refusal));
         tunnel.SetPods([new("rec-0", 11069), new("rec-1", 11069)]);
-        Assert.NotNull(tunnel.Delay);
+        Assert.Equal("the port-forward to rec-0 is slow to open", tunnel.Delay);
         if (anotherOpens)
         {
             await ConnectAsync(tunnel, ct);
