@@ -42,6 +42,17 @@ public sealed class OperationResultTests
         "Failed: timed out after 2 seconds. Try again, or use the kubectl line.",
         View("break", "failed", 2, ("succeeded", null), ("skipped", "timed out after 2 seconds")).Result);
 
+    [Theory]
+    [InlineData("waiting for a pod", null, "Failed: waiting for a pod.")]
+    [InlineData("Check the link.", null, "Failed: Check the link.")]
+    [InlineData("waiting for a pod", "a did not respond", "Failed: waiting for a pod. The rollback is being retried: a did not respond.")]
+    public void Failure_OfABlockedStep_EndsItsSentence_AndGivesNoAdvice(string detail, string? rollbackError, string result)
+    {
+        var blocked = new OperationStepView("a step", StepStatus.Failed, detail, null) { Facts = StepFacts.Blocked.Of(true) };
+
+        Assert.Equal(result, (View("break", "failed", 2) with { Steps = [blocked], RollbackError = rollbackError }).Result);
+    }
+
     [Fact]
     public void OneThatRuns_HasNoResultYet()
     {

@@ -127,7 +127,7 @@ internal abstract record OperationKind(string Name)
     {
         OperationStatus.Cancelled =>
             $"Cancelled after {time}. {view.Cancellation?.Rollback ?? "The cluster finishes what it has started"}.",
-        not OperationStatus.Succeeded when StepFacts.Blocked.In(view).Any() => $"Failed: {view.FailureReason}",
+        not OperationStatus.Succeeded when StepFacts.Blocked.In(view).Any() => $"Failed: {view.FailureReason}.",
         not OperationStatus.Succeeded => $"Failed: {view.FailureReason}. {Advice}",
         _ when StepFacts.LeftUnchanged.In(view).Distinct().ToArray() is [_, ..] left =>
             $"{PartialSuccess(time)} Left unchanged: {string.Join("; ", left)}.",
