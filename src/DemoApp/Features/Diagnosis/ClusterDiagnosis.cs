@@ -32,8 +32,7 @@ internal sealed record ClusterDiagnosis(
     internal ClusterIncident? OpenIncident => Incident is { EndedAt: null } ? Incident : null;
 
     /// <summary>Whether it can take over from another cluster. A missing pod or a slow network does not prevent that.</summary>
-    internal bool IsAvailable =>
-        Facts.IsDatabaseServing && Facts.IsCurrent && (!Facts.HasKubernetes || Facts.Rec is { IsUp: true, IsRecovering: false });
+    internal bool IsAvailable => Facts.IsDatabaseServing && Facts.IsCurrent && IsRecReadyOrNotNeeded;
 
     /// <summary>Whether a story, a lesson or a drill may begin. A rollout leaves a cluster Healthy between two pods.</summary>
     internal bool IsSettled => Phase == ClusterPhase.Healthy && !Facts.IsUpdating;
@@ -45,6 +44,8 @@ internal sealed record ClusterDiagnosis(
 
     private bool IsFailing => Phase is not (ClusterPhase.Healthy or ClusterPhase.Unknown);
 
+    private bool IsRecReadyOrNotNeeded => Facts.IsRecReady || !Facts.HasKubernetes;
+
     /// <summary>Adds an observation to what is known. Adding the same one again changes nothing.</summary>
     /// <param name="previous">Null for the first observation.</param>
     public static ClusterDiagnosis Next(ClusterDiagnosis? previous, ClusterFacts facts, DateTimeOffset now)
@@ -52,6 +53,8 @@ internal sealed record ClusterDiagnosis(
         var isUnrepaired = ClusterPhases.IsUnrepaired(previous is { IsUnrepaired: true }, facts);
         var phase = ClusterPhases.Find(facts, isUnrepaired);
         var nodes = NodesView.From(facts);
+        var hasLostNodesNow = isUnrepaired || facts.HasQuorum == false || facts.Rec is { IsUp: false };
+        var isDownSinceLoss = previous is { HasLostNodes: true } && !facts.IsDatabaseServing;
         var next = new ClusterDiagnosis(phase, nodes, facts.Shop, Projections.RepairNeedOf(phase, facts), previous?.Incident)
         {
             Facts = facts,
@@ -59,11 +62,10 @@ internal sealed record ClusterDiagnosis(
             Endpoints = facts is { Endpoints: 0, Shop: TestdbStatus.Serving } ? null : facts.Endpoints,
             History = previous?.History ?? ClusterHistory.Unknown,
             IsUnrepaired = isUnrepaired,
-            HasLostNodes = isUnrepaired || facts is { HasQuorum: false } or { Rec.IsUp: false }
-                || (previous is { HasLostNodes: true } && !facts.IsDatabaseServing),
+            HasLostNodes = hasLostNodesNow || isDownSinceLoss,
             ReadyWhenHealthy = phase == ClusterPhase.Healthy ? nodes.Ready : previous?.ReadyWhenHealthy,
         };
-        return next.With(next.FollowIncident(now));
+        return next.WithIncident(next.FollowIncident(now));
     }
 
     /// <summary>One slow reply is no outage, and the first probes after a start may fail although the database serves.</summary>
@@ -74,11 +76,17 @@ internal sealed record ClusterDiagnosis(
     {
         if (earlier.EndedAt is not null)
         {
-            return Incident is null ? With(earlier) : this;
+            return Incident is null ? WithIncident(earlier) : this;
         }
-        var isTakenOver = Incident?.BeganAt <= earlier.BeganAt;
-        var goesOn = IsFailing && !HasBeenHealthy && (OpenIncident is not null || IsInOutage(now) || !Facts.IsDatabaseDown);
-        return goesOn && !isTakenOver ? With(earlier.Add(this)) : this;
+
+        var isAlreadyResumed = Incident?.BeganAt <= earlier.BeganAt;
+        if (isAlreadyResumed || HasBeenHealthy || !IsFailing)
+        {
+            return this;
+        }
+
+        var mayBeStarting = OpenIncident is null && Facts.IsDatabaseDown && !IsInOutage(now);
+        return mayBeStarting ? this : WithIncident(earlier.Add(this));
     }
 
     /// <summary>Diagnoses the cluster from its present symptoms alone, for callers from whom the cause is hidden.</summary>
@@ -86,25 +94,39 @@ internal sealed record ClusterDiagnosis(
     {
         var symptoms = Facts.WithoutCause();
         var began = Incident?.BeganAt ?? default;
-        return Next(null, symptoms, began).Resume(ClusterIncident.Begin(symptoms, began), DateTimeOffset.MaxValue) with { Failure = null };
+        var diagnosis = Next(null, symptoms, began).Resume(ClusterIncident.Begin(symptoms, began), DateTimeOffset.MaxValue);
+        return diagnosis with { Failure = null };
     }
 
     /// <summary>An incident begins when the cluster leaves Healthy, and ends when it serves and nothing is seen to be wrong.</summary>
     private ClusterIncident? FollowIncident(DateTimeOffset now)
     {
-        if (!IsFailing)
+        if (OpenIncident is { } open)
         {
-            return Facts.IsDatabaseServing ? OpenIncident?.End(Nodes, now) ?? Incident : Incident;
+            if (IsFailing)
+            {
+                return open.Add(this);
+            }
+            return Facts.IsDatabaseServing ? open.End(Nodes, now) : open;
         }
+
         // The start of DemoApp or of its lab is no incident, so until the cluster has been healthy, a cause must be known.
-        var hasCause = InRecovery || !Facts.Faults.IsEmpty || (IsUnrepaired && IsInOutage(now));
-        if (OpenIncident is null && !HasBeenHealthy && !hasCause)
+        if (IsFailing && (HasBeenHealthy || HasKnownCause(now)))
         {
-            return Incident;
+            return ClusterIncident.Begin(Facts, now, ReadyWhenHealthy).Add(this);
         }
-        return (OpenIncident ?? ClusterIncident.Begin(Facts, now, ReadyWhenHealthy)).Add(this);
+        return Incident;
     }
 
-    private ClusterDiagnosis With(ClusterIncident? incident) =>
-        this with { Incident = incident, Failure = incident is { EndedAt: null } ? Projections.FailureOf(this, incident) : null };
+    private bool HasKnownCause(DateTimeOffset now)
+    {
+        var isLeftUnrepaired = IsUnrepaired && IsInOutage(now);
+        return InRecovery || isLeftUnrepaired || !Facts.Faults.IsEmpty;
+    }
+
+    private ClusterDiagnosis WithIncident(ClusterIncident? incident)
+    {
+        var failure = incident is { EndedAt: null } ? Projections.FailureOf(this, incident) : null;
+        return this with { Incident = incident, Failure = failure };
+    }
 }

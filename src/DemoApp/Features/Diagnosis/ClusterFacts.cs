@@ -47,20 +47,37 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
 
     public bool IsRerouted => Route != TestdbRoute.Own;
 
+    public bool IsRecReady => Rec is { IsUp: true, IsRecovering: false };
+
     public bool IsRecoveryRequested => Rec is { IsRecovering: true };
 
     /// <summary>The operator may clear the recovery's flag before the rec has left Initializing.</summary>
     public bool IsOperatorStartingPods => Rec is { IsStartingPods: true };
 
     /// <summary>Null while the pods cannot be seen, or the database serves on pods that DemoApp does not recognize.</summary>
-    public bool? HasQuorum => ArePodsVisible && Quorum.Size > 0 && !(Quorum.Pods.IsEmpty && IsDatabaseServing) ? Quorum.IsReached : null;
+    public bool? HasQuorum
+    {
+        get
+        {
+            if (!ArePodsVisible || Quorum.Size == 0)
+            {
+                return null;
+            }
+
+            var servesOnUnknownPods = Quorum.Pods.IsEmpty && IsDatabaseServing;
+            return servesOnUnknownPods ? null : Quorum.IsReached;
+        }
+    }
 
     public bool IsUpdating => Quorum.IsRollingOut || Rec?.State == RecSnapshot.RollingUpdate;
 
     public bool LacksPods => HasQuorum is not null && Quorum.Ready < Quorum.Desired;
 
     /// <summary>Whether rladmin could help: the database is down in a cluster that runs.</summary>
-    public bool CanBeRepaired => IsDatabaseDown && Rec is { IsUp: true, IsRecovering: false } && HasQuorum != false && !HasAccessProblem;
+    public bool CanBeRepaired => IsDatabaseDown && IsClusterRunning && !HasAccessProblem;
+
+    /// <summary>A quorum that cannot be seen does not count as lost.</summary>
+    private bool IsClusterRunning => IsRecReady && HasQuorum != false;
 
     public ClusterFacts WithoutCause() => this with
     {
@@ -71,13 +88,16 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
         WasLeftBroken = false,
     };
 
-    public static ClusterFacts From(ClusterSnapshot cluster, TestdbHealth? database, string route, TestdbStatus shop) =>
-        new(cluster.Name, cluster.Rec, Quorum.Of(cluster), database?.Status ?? TestdbStatus.Unknown, route, shop)
+    public static ClusterFacts From(ClusterSnapshot cluster, TestdbHealth? database, string route, TestdbStatus shop)
+    {
+        var isPlainRedis = !cluster.HasKubernetes;
+        var arePodsCurrent = cluster.Connected && cluster.Stale.All(stale => stale.Resource != "pods");
+        return new(cluster.Name, cluster.Rec, Quorum.Of(cluster), database?.Status ?? TestdbStatus.Unknown, route, shop)
         {
             HasKubernetes = cluster.HasKubernetes,
-            IsCurrent = cluster.IsCurrent || !cluster.HasKubernetes,
-            IsListed = cluster.IsListed || !cluster.HasKubernetes,
-            ArePodsVisible = cluster.Connected && cluster.Stale.All(stale => stale.Resource != "pods") && Quorum.IsKnown(cluster),
+            IsCurrent = cluster.IsCurrent || isPlainRedis,
+            IsListed = cluster.IsListed || isPlainRedis,
+            ArePodsVisible = arePodsCurrent && Quorum.IsKnown(cluster),
             IsFederated = cluster.Federated is not null,
             Endpoints = cluster.CountEndpoints(route),
             Faults = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected).Select(NetworkFaults.KindOf)],
@@ -85,4 +105,5 @@ internal sealed record ClusterFacts(string Name, RecSnapshot? Rec, Quorum Quorum
             HasAccessProblem = database is { Talks: true } or { TunnelError: not null },
             DatabaseSince = database?.Since ?? default,
         };
+    }
 }

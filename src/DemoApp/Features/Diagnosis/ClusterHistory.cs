@@ -18,7 +18,7 @@ internal sealed record ClusterHistory(DateTimeOffset? QuorumLostAt, bool WasRepl
     /// <param name="isLinkFaulty">Whether a fault affects its replication. The operator may not have noticed that yet.</param>
     public ClusterHistory Next(ClusterSnapshot cluster, ClusterDiagnosis diagnosis, bool isLinkFaulty = false)
     {
-        var (serves, isMissing) = (diagnosis.Facts.IsDatabaseServing, Quorum.IsMissing(cluster));
+        var (serves, lacksQuorum) = (diagnosis.Facts.IsDatabaseServing, Quorum.IsMissing(cluster));
         if (!cluster.IsCurrent || !cluster.IsListed)
         {
             // The quorum may return and the link may fail unobserved.
@@ -26,10 +26,21 @@ internal sealed record ClusterHistory(DateTimeOffset? QuorumLostAt, bool WasRepl
         }
 
         // A rec in Error or in an upgrade may serve for days, so its replication status still counts.
-        var isCurrent = !diagnosis.HasLostNodes || (serves && !isMissing && !diagnosis.InRecovery);
-        var isUp = isCurrent ? cluster.Databases.Any(own => own.Name == cluster.Database && own.IsReplicating) : WasReplicating;
+        var servesWithQuorum = serves && !lacksQuorum && !diagnosis.InRecovery;
+        var isReplicating = WasReplicating;
+        if (!diagnosis.HasLostNodes || servesWithQuorum)
+        {
+            isReplicating = cluster.Databases.Any(database => database.Name == cluster.Database && database.IsReplicating);
+        }
+
+        var lostAt = lacksQuorum ? FindQuorumLoss(cluster) : null;
+        return new(lostAt, isReplicating && !isLinkFaulty) { HadQuorum = !lacksQuorum };
+    }
+
+    private DateTimeOffset? FindQuorumLoss(ClusterSnapshot cluster)
+    {
         // The pods' timestamps come from another clock, so they count only for a loss that DemoApp did not see happen.
-        var lostAt = QuorumLostAt ?? (HadQuorum ? null : Quorum.Of(cluster).LostAt) ?? cluster.ObservedAt;
-        return new(isMissing ? lostAt : null, isUp && !isLinkFaulty) { HadQuorum = !isMissing };
+        var accordingToPods = HadQuorum ? null : Quorum.Of(cluster).LostAt;
+        return QuorumLostAt ?? accordingToPods ?? cluster.ObservedAt;
     }
 }

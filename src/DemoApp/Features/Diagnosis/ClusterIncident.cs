@@ -47,6 +47,7 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
         var (facts, nodes) = (cluster.Facts, cluster.Nodes);
         var missing = nodes.Quorum is null ? 0 : Math.Min(ReadyBefore ?? 0, facts.Quorum.Desired) - nodes.Ready;
         var beganUnobserved = ReadyBefore is null;
+        var hasFailedOver = facts.IsRerouted && (facts.Route != RouteBefore || beganUnobserved);
         return this with
         {
             LostPods = Math.Max(LostPods, missing),
@@ -55,14 +56,23 @@ internal sealed record ClusterIncident(DateTimeOffset BeganAt, int? ReadyBefore,
             Downtime = Downtime || facts.IsDatabaseDown,
             AwaitedRepair = AwaitedRepair || cluster.Phase == ClusterPhase.AwaitingRepair,
             TimedOut = TimedOut || cluster.TimesOut,
-            FailedOver = FailedOver || (facts.IsRerouted && (facts.Route != RouteBefore || beganUnobserved)),
+            FailedOver = FailedOver || hasFailedOver,
             Faults = [.. Faults.Union(facts.Faults)],
         };
     }
 
     /// <summary>Returns whether it deserves an ending. One slow reply does not, nor does a new pod or an upgrade.</summary>
-    public bool IsFailure(DateTimeOffset now) => Recovery || LostPods > 0 || !Faults.IsEmpty
-        || (Downtime && ReadyBefore is not null && (EndedAt ?? now) - BeganAt >= MinOutage);
+    public bool IsFailure(DateTimeOffset now)
+    {
+        if (Recovery || LostPods > 0 || !Faults.IsEmpty)
+        {
+            return true;
+        }
+
+        var wasHealthyBefore = ReadyBefore is not null;
+        var duration = (EndedAt ?? now) - BeganAt;
+        return Downtime && wasHealthyBefore && duration >= MinOutage;
+    }
 
     /// <summary>A cluster that ends up smaller was scaled down, and has lost nothing.</summary>
     public ClusterIncident End(NodesView nodes, DateTimeOffset at) =>

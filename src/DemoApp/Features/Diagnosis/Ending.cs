@@ -24,8 +24,19 @@ internal sealed record Ending(string Cluster, DateTimeOffset BeganAt, DateTimeOf
 
     /// <summary>Returns whether the screens still close with what ended at that time: an outage, a story or a lesson.</summary>
     public static bool Holds(
-        DateTimeOffset since, IEnumerable<ClusterDiagnosis> clusters, IEnumerable<Intervention> interventions, DateTimeOffset now) =>
-        now - since <= Lifetime
-        && !interventions.Any(later => later.Intent is Intent.Reset or Intent.Present && later.StartedAt >= since)
-        && !clusters.Any(cluster => cluster.Incident is { } incident && !(incident.EndedAt <= since) && incident.IsFailure(now));
+        DateTimeOffset since, IEnumerable<ClusterDiagnosis> clusters, IEnumerable<Intervention> interventions, DateTimeOffset now)
+    {
+        if (now - since > Lifetime)
+        {
+            return false;
+        }
+        if (interventions.Any(later => later.Intent is Intent.Reset or Intent.Present && later.StartedAt >= since))
+        {
+            return false;
+        }
+
+        var laterIncidents = clusters.Select(cluster => cluster.Incident).OfType<ClusterIncident>()
+            .Where(incident => incident.EndedAt is null || incident.EndedAt > since);
+        return !laterIncidents.Any(incident => incident.IsFailure(now));
+    }
 }

@@ -34,10 +34,22 @@ internal static class NetworkFaults
     /// </summary>
     public static bool IsLinkFaulty(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all)
     {
-        var others = all.Where(other => other.Name != cluster.Name).Select(other => other.ReplicationAddress).ToArray();
-        return all.Any(end => end.Chaos.Faults.Any(chaos => chaos is { IsInjected: true, TouchesDatabase: true }
-            && (chaos.ExternalTargets.IsEmpty
-                ? !chaos.HasTarget
-                : end.Name == cluster.Name || chaos.ExternalTargets.Except(others).Any())));
+        var peerAddresses = all.Where(other => other.Name != cluster.Name).Select(other => other.ReplicationAddress).ToArray();
+        return all.Any(end => end.Chaos.Faults.Any(chaos => AffectsLink(end, chaos)));
+
+        bool AffectsLink(ClusterSnapshot end, NetworkChaos chaos)
+        {
+            if (!chaos.IsInjected || !chaos.TouchesDatabase)
+            {
+                return false;
+            }
+            if (chaos.ExternalTargets.IsEmpty)
+            {
+                return !chaos.HasTarget;
+            }
+
+            // A peer's fault counts unless all its targets are known to be other peers.
+            return end.Name == cluster.Name || chaos.ExternalTargets.Except(peerAddresses).Any();
+        }
     }
 }

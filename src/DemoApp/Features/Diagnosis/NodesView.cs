@@ -23,21 +23,28 @@ internal sealed record NodesView(int Total, int Ready, int Needed, bool? Quorum,
         {
             var suffix = $"-{ordinal}";
             var pod = quorum.Pods.FirstOrDefault(candidate => candidate.Name.EndsWith(suffix, StringComparison.Ordinal));
-            var state = pod switch
-            {
-                _ when facts.HasQuorum is null => NodePodState.Unknown,
-                { IsReady: true } => NodePodState.Ready,
-                not null when IsStarting(pod.Status) => NodePodState.Starting,
-                _ => NodePodState.Gone,
-            };
+            var state = facts.HasQuorum is null ? NodePodState.Unknown : StateOf(pod);
             return new(pod?.Name ?? $"{facts.Rec?.Name ?? facts.Name}{suffix}", state);
         }
     }
 
+    private static NodePodState StateOf(PodSnapshot? pod) => pod switch
+    {
+        { IsReady: true } => NodePodState.Ready,
+        not null when IsStarting(pod.Status) => NodePodState.Starting,
+        _ => NodePodState.Gone,
+    };
+
     /// <summary>The kubelet has many words for a container that has ended or cannot start, such as Error, and few for progress.</summary>
-    private static bool IsStarting(string status) =>
-        status is "Pending" or "SchedulingGated" or "ContainerCreating" or "PodInitializing" or "Running"
-        || (status.StartsWith("Init:", StringComparison.Ordinal) && status.Contains('/', StringComparison.Ordinal));
+    private static bool IsStarting(string status)
+    {
+        if (status.StartsWith("Init:", StringComparison.Ordinal))
+        {
+            // Init:1/2 is progress, and Init:Error is not.
+            return status.Contains('/', StringComparison.Ordinal);
+        }
+        return status is "Pending" or "SchedulingGated" or "ContainerCreating" or "PodInitializing" or "Running";
+    }
 }
 
 /// <param name="Name">The pod's name.</param>

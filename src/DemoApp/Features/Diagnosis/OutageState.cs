@@ -24,11 +24,10 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
     public static OutageState Find(IReadOnlyList<ClusterDiagnosis> clusters, IReadOnlyList<Intervention> interventions, DateTimeOffset now)
     {
         var running = interventions.Where(intervention => intervention.FinishedAt is null).ToArray();
-        var worst = clusters.Where(cluster => cluster.OpenIncident is not null || cluster.Facts.IsShopDown || cluster.Facts.IsDatabaseDown)
-            .OrderByDescending(cluster => cluster.Facts.IsShopDown).ThenByDescending(cluster => cluster.Facts.IsDatabaseDown)
-            .ThenBy(IsInMaintenance).ThenBy(cluster => cluster.Incident?.BeganAt).FirstOrDefault();
+        var worst = FindWorst(clusters);
+        var subject = worst ?? (clusters.Count > 0 ? clusters[0] : null);
         var hasFailover = clusters.Any(cluster => cluster.Facts.IsRerouted || cluster.Facts.IsFederated);
-        var state = new OutageState(default, clusters.Prepend(worst).OfType<ClusterDiagnosis>().FirstOrDefault()?.Facts.Name, hasFailover);
+        var state = new OutageState(default, subject?.Facts.Name, hasFailover);
         if (running.Any(intervention => intervention.Intent == Intent.Reset))
         {
             return state with { Phase = OutagePhase.Resetting };
@@ -38,43 +37,66 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
             var isBeingRepaired = running.Any(repair => repair.Intent == Intent.Repair && repair.Clusters.Contains(worst.Facts.Name));
             return state with { Phase = isBeingRepaired ? OutagePhase.Repairing : FindPhaseDuring(worst) };
         }
+
         // A failure that was just accepted has no incident yet.
         var lastEnd = clusters.Max(cluster => cluster.Incident?.EndedAt) ?? DateTimeOffset.MinValue;
-        if (running.FirstOrDefault(next => next.Intent == Intent.Fail && next.StartedAt > lastEnd) is { Clusters: [var target, ..] })
+        var newFailure = running.FirstOrDefault(intervention => intervention.Intent == Intent.Fail && intervention.StartedAt > lastEnd);
+        if (newFailure is { Clusters: [var target, ..] })
         {
             return state with { Phase = OutagePhase.Breaking, Cluster = target };
         }
-        var last = clusters.Where(cluster => HasEnding(cluster, interventions)).MaxBy(cluster => cluster.Incident!.EndedAt);
-        if (worst is not null || last?.Incident is not { EndedAt: { } end } incident || !Ending.Holds(end, clusters, interventions, now))
+
+        var calm = state with { Phase = state.CalmPhase };
+        if (worst is not null)
         {
-            return state with { Phase = state.CalmPhase };
+            // Maintenance is no outage, but it hides the ending of the last one.
+            return calm;
         }
-        var ending = new Ending(last.Facts.Name, incident.BeganAt, end, incident.Downtime, incident.Recovery)
-        {
-            Takeaways = incident.Recovery ? Takeaways.Of(incident) : [],
-        };
-        return state with { Phase = state.FindPhaseAfter(incident, interventions, now), Cluster = ending.Cluster, Ending = ending };
+        return calm.WithEnding(clusters, interventions, now);
     }
 
+    /// <summary>Returns the troubled cluster that matters most, or null if there is none.</summary>
+    private static ClusterDiagnosis? FindWorst(IReadOnlyList<ClusterDiagnosis> clusters) => clusters
+        .Where(cluster => cluster.OpenIncident is not null || cluster.Facts.IsShopDown || cluster.Facts.IsDatabaseDown)
+        .OrderByDescending(cluster => cluster.Facts.IsShopDown)
+        .ThenByDescending(cluster => cluster.Facts.IsDatabaseDown)
+        .ThenBy(IsInMaintenance)
+        .ThenBy(cluster => cluster.Incident?.BeganAt)
+        .FirstOrDefault();
+
     /// <summary>A cluster that grows, or replaces its pods one by one, lacks a pod although nothing has failed.</summary>
-    private static bool IsInMaintenance(ClusterDiagnosis cluster) =>
-        cluster is { Phase: ClusterPhase.Degraded, Facts.IsShopDown: false, OpenIncident: { Recovery: false, Faults: [] } incident }
-        && (cluster.Facts.IsUpdating || (incident.LostPods == 0 && cluster.Facts.Quorum.Desired > incident.ReadyBefore));
+    private static bool IsInMaintenance(ClusterDiagnosis cluster)
+    {
+        if (cluster.Phase != ClusterPhase.Degraded || cluster.Facts.IsShopDown)
+        {
+            return false;
+        }
+        if (cluster.OpenIncident is not { Recovery: false, Faults: [] } incident)
+        {
+            return false;
+        }
+
+        var isGrowing = incident.LostPods == 0 && cluster.Facts.Quorum.Desired > incident.ReadyBefore;
+        return cluster.Facts.IsUpdating || isGrowing;
+    }
 
     private static OutagePhase FindPhaseDuring(ClusterDiagnosis cluster)
     {
         var (facts, incident) = (cluster.Facts, cluster.OpenIncident);
         if (!facts.IsDatabaseDown)
         {
-            var isRepaired = cluster.Phase == ClusterPhase.Degraded && incident is { Recovery: true, Downtime: true };
-            if (isRepaired)
+            if (incident is null)
             {
-                return OutagePhase.Repairing;
+                // The cluster is well, so only its shop's route is at fault.
+                return OutagePhase.FailingOver;
             }
-            return incident is null ? OutagePhase.FailingOver : OutagePhase.Breaking;
+
+            var awaitsLastPods = cluster.Phase == ClusterPhase.Degraded && incident is { Recovery: true, Downtime: true };
+            return awaitsLastPods ? OutagePhase.Repairing : OutagePhase.Breaking;
         }
+
         // A failover that was in place before the incident is no step of it.
-        var hasFailedOver = facts.IsRerouted && incident?.FailedOver != false;
+        var hasFailedOver = facts.IsRerouted && (incident is null || incident.FailedOver);
         var isNewlyFederated = facts.IsFederated && incident is { WasFederated: false, FailedOver: false, ReadyBefore: not null };
         if (hasFailedOver || isNewlyFederated)
         {
@@ -83,24 +105,56 @@ internal sealed record OutageState(OutagePhase Phase, string? Cluster, bool HasF
         return cluster.TimesOut || cluster.Phase == ClusterPhase.AwaitingRepair ? OutagePhase.Watching : OutagePhase.Breaking;
     }
 
-    private OutagePhase FindPhaseAfter(ClusterIncident incident, IReadOnlyList<Intervention> interventions, DateTimeOffset now)
+    /// <summary>Adds the ending of the last outage, if there is one and it still holds.</summary>
+    private OutageState WithEnding(IReadOnlyList<ClusterDiagnosis> clusters, IReadOnlyList<Intervention> interventions, DateTimeOffset now)
     {
-        if (incident.Recovery)
+        var last = clusters.Where(cluster => HasEnding(cluster, interventions)).MaxBy(cluster => cluster.Incident!.EndedAt);
+        if (last?.Incident is not { EndedAt: { } end } incident || !Ending.Holds(end, clusters, interventions, now))
         {
-            var wasReset = interventions.Any(reset => reset.Intent == Intent.Reset && reset.StartedAt >= incident.BeganAt);
-            var hasFailedBack = incident.FailedOver && !HasFailover;
-            return incident.Downtime && !wasReset && !hasFailedBack ? OutagePhase.Repaired : CalmPhase;
+            return this;
         }
-        var hasNewRoutes =
-            interventions.Any(change => change.Intent is Intent.Reset or Intent.Reroute && !(change.FinishedAt < incident.EndedAt));
-        return hasNewRoutes || now - incident.EndedAt > RecoveredTime ? CalmPhase : OutagePhase.Recovered;
+
+        var ending = new Ending(last.Facts.Name, incident.BeganAt, end, incident.Downtime, incident.Recovery)
+        {
+            Takeaways = incident.Recovery ? Takeaways.Of(incident) : [],
+        };
+        var phase = incident.Recovery ? FindPhaseAfterRecovery(incident, interventions) : FindPhaseAfterFailure(end, interventions, now);
+        return this with { Phase = phase, Cluster = ending.Cluster, Ending = ending };
+    }
+
+    private OutagePhase FindPhaseAfterRecovery(ClusterIncident incident, IReadOnlyList<Intervention> interventions)
+    {
+        var wasReset = interventions.Any(reset => reset.Intent == Intent.Reset && reset.StartedAt >= incident.BeganAt);
+        var hasFailedBack = incident.FailedOver && !HasFailover;
+        var isBackAtStart = wasReset || hasFailedBack;
+        return incident.Downtime && !isBackAtStart ? OutagePhase.Repaired : CalmPhase;
+    }
+
+    private OutagePhase FindPhaseAfterFailure(DateTimeOffset endedAt, IReadOnlyList<Intervention> interventions, DateTimeOffset now)
+    {
+        var routeChanges = interventions.Where(intervention => intervention.Intent is Intent.Reset or Intent.Reroute);
+        var hasNewRoutes = routeChanges.Any(change => change.FinishedAt is null || change.FinishedAt >= endedAt);
+        var hasJustEnded = now - endedAt <= RecoveredTime;
+        return hasJustEnded && !hasNewRoutes ? OutagePhase.Recovered : CalmPhase;
     }
 
     /// <summary>An incident that is no failure has an ending only if somebody has healed it.</summary>
-    private static bool HasEnding(ClusterDiagnosis cluster, IReadOnlyList<Intervention> interventions) =>
-        cluster.Incident is { EndedAt: { } end } incident && (incident.IsFailure(end) || interventions.Any(remedy =>
-            remedy.Intent is Intent.Repair or Intent.Heal or Intent.Reset && remedy.Clusters.Contains(cluster.Facts.Name)
-            && remedy.StartedAt >= incident.BeganAt && remedy.StartedAt <= end));
+    private static bool HasEnding(ClusterDiagnosis cluster, IReadOnlyList<Intervention> interventions)
+    {
+        if (cluster.Incident is not { EndedAt: { } end } incident)
+        {
+            return false;
+        }
+        if (incident.IsFailure(end))
+        {
+            return true;
+        }
+
+        return interventions
+            .Where(intervention => intervention.Intent is Intent.Repair or Intent.Heal or Intent.Reset)
+            .Where(remedy => remedy.Clusters.Contains(cluster.Facts.Name))
+            .Any(remedy => remedy.StartedAt >= incident.BeganAt && remedy.StartedAt <= end);
+    }
 }
 
 /// <summary>What the diagnosis needs to know of an operation.</summary>

@@ -54,16 +54,31 @@ internal static class Projections
         _ => null,
     };
 
-    public static string? FailureOf(ClusterDiagnosis cluster, ClusterIncident incident) => incident.LostPods switch
+    public static string? FailureOf(ClusterDiagnosis cluster, ClusterIncident incident)
     {
-        _ when cluster.IsUnrepaired || (incident.Recovery && cluster is { Phase: ClusterPhase.Degraded }) => "break",
-        // A delay that outlasts the timeouts is a silent database, whatever its kind.
-        _ when cluster.Phase == ClusterPhase.Faulted =>
-            $"fault.{(cluster.Facts.IsBlocked ? NetworkFaults.Silent : cluster.Facts.Faults[0])}",
-        0 => null,
-        var lost when lost >= cluster.Nodes.Total => "killPods.all",
-        var lost => cluster.Nodes.Total - lost >= cluster.Nodes.Needed ? "killPods.minority" : "killPods.majority",
-    };
+        var isFinishingRecovery = incident.Recovery && cluster.Phase == ClusterPhase.Degraded;
+        if (cluster.IsUnrepaired || isFinishingRecovery)
+        {
+            return "break";
+        }
+        if (cluster.Phase == ClusterPhase.Faulted)
+        {
+            // A delay that outlasts the timeouts is a silent database, whatever its kind.
+            var kind = cluster.Facts.IsBlocked ? NetworkFaults.Silent : cluster.Facts.Faults[0];
+            return $"fault.{kind}";
+        }
+        if (incident.LostPods == 0)
+        {
+            return null;
+        }
+
+        var survivors = cluster.Nodes.Total - incident.LostPods;
+        if (survivors <= 0)
+        {
+            return "killPods.all";
+        }
+        return survivors >= cluster.Nodes.Needed ? "killPods.minority" : "killPods.majority";
+    }
 }
 
 internal enum Health
