@@ -16,7 +16,7 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
 
     private bool IsBroken => cluster.Name == scene.Setup.Cluster;
 
-    /// <summary>Whether the task forbids to uncordon this cluster's node, so that its shop has to fail over.</summary>
+    /// <summary>Whether the task forbids uncordoning this cluster's node, so that its shop has to fail over.</summary>
     private bool IsInMaintenance => IsBroken && incident.FindForbidden(new() { IsCordoned = false }) is not null;
 
     /// <summary>Returns the steps in the order in which they work: pods need the node, and the shop needs its database.</summary>
@@ -78,7 +78,8 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
 
     private Hint? DeleteExperiments()
     {
-        string[] names = [.. cluster.Chaos.Faults.Where(chaos => chaos.IsInjected && chaos.Name != scene.Setup.Name).Select(chaos => chaos.Name)];
+        var leftovers = cluster.Chaos.Faults.Where(chaos => chaos.IsInjected && chaos.Name != scene.Setup.Name);
+        string[] names = [.. leftovers.Select(chaos => chaos.Name)];
         if (names.Length == 0)
         {
             return null;
@@ -103,8 +104,8 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
         if (specs.IsFederatedServiceEdited())
         {
             return new(
-                $"The Service {ClusterConfig.Federated} in {cluster.Name} does not have the expected port and annotation, or has a selector. "
-                    + "Replace it.",
+                $"The Service {ClusterConfig.Federated} in {cluster.Name} does not have the expected port and annotation, "
+                    + "or has a selector. Replace it.",
                 cluster.Line("delete", "svc", ClusterConfig.Federated), scene.CreateFederatedService);
         }
         if (!specs.HasService(ClusterConfig.Federated) && !IsCause(Causes.Node))
@@ -121,20 +122,29 @@ internal sealed class Detours(Scene scene, Incident incident, ClusterSnapshot cl
             return null;
         }
         List<string> commands = [];
-        var hasNoNode = cluster.Rec is { IsStartingPods: false } && Quorum.Of(cluster).Ready == 0;
-        if (hasNoNode)
+        var needsClusterRecovery = cluster.Rec is { IsStartingPods: false } && Quorum.Of(cluster).Ready == 0;
+        if (needsClusterRecovery)
         {
             commands.Add(RecoverySteps.PatchLine(cluster));
         }
-        if (hasNoNode || cluster.Rec is { IsStartingPods: true })
+
+        var waitsForOperator = needsClusterRecovery || cluster.Rec is { IsStartingPods: true };
+        if (waitsForOperator)
         {
             commands.Add(Scene.WaitForRecovery(cluster));
         }
-        if ((commands.Count > 0 || objects.IsAwaitingRecovery) && !IsCause(BreakKind.Id))
+
+        var needsDatabaseRecovery = waitsForOperator || objects.IsAwaitingRecovery;
+        if (needsDatabaseRecovery && !IsCause(BreakKind.Id))
         {
             commands.Add(DatabaseRecovery.Line(cluster, []));
         }
-        return commands.Count == 0 ? null : new($"{cluster.Name} has lost its nodes during the drill: complete its recovery.", [.. commands]);
+
+        if (commands.Count == 0)
+        {
+            return null;
+        }
+        return new($"{cluster.Name} has lost its nodes during the drill: complete its recovery.", [.. commands]);
     }
 
     private Hint? RaiseMemory()

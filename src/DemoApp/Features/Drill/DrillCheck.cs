@@ -18,24 +18,30 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
     public async Task<Observation> RunAsync(CancellationToken ct)
     {
         var (at, world) = (time.GetUtcNow(), states.Current);
-        string[] previous = [.. Writes.Select(shop => Member(shop.Key, shop.Value))];
+        string[] previousWrites = [.. Writes.Select(shop => Member(shop.Key, shop.Value))];
         var reading = ReadObjectsAsync(ct);
-        var finding = Task.WhenAll(Databases(world).Select(name => canary.FindAsync(name, previous, ct)));
+        var finding = Task.WhenAll(RespondingDatabases(world).Select(name => canary.FindAsync(name, previousWrites, ct)));
         var writing = Task.WhenAll(
             world.Names.Select(name => canary.WriteAsync(name, Member(name, Writes.GetValueOrDefault(name) + 1), ct)));
         await Task.WhenAll(reading, finding, writing);
-        var (objects, found) = (await reading, await finding);
+        var (objects, foundByDatabase) = (await reading, await finding);
 
         List<ShopCheck> shops = [];
         foreach (var (name, latency) in world.Names.Zip(await writing))
         {
             var count = Writes.GetValueOrDefault(name);
-            bool? replicates = latency is null || count == 0 ? null : found.All(members => members?.Contains(Member(name, count)) == true);
+            var isAcknowledged = latency is not null;
+            bool? replicates = null;
+            if (isAcknowledged && count > 0)
+            {
+                replicates = foundByDatabase.All(members => members is not null && members.Contains(Member(name, count)));
+            }
+
             shops.Add(new(name, objects.GetValueOrDefault(name)?.HasReadyShop, latency, replicates)
             {
-                Databases = [.. Databases(world)],
+                Databases = [.. RespondingDatabases(world)],
             });
-            if (latency is not null)
+            if (isAcknowledged)
             {
                 Writes = Writes.SetItem(name, count + 1);
             }
@@ -57,7 +63,7 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
     {
         var world = states.Current;
         var objects = await ReadObjectsAsync(ct);
-        var lists = await Task.WhenAll(Databases(world).Select(name => canary.ListKeysAsync(name, MaxKeys, ct)));
+        var lists = await Task.WhenAll(RespondingDatabases(world).Select(name => canary.ListKeysAsync(name, MaxKeys, ct)));
         if (objects.Count < world.Clusters.Length || lists.Contains(null))
         {
             return null;
@@ -71,26 +77,31 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
     /// <summary>Returns the data that no responding database has any more; null if none responds, or one could not be read.</summary>
     public async Task<DataLoss?> FindLossAsync(ImmutableArray<StoredKey> before, int fillerBytes, CancellationToken ct)
     {
-        string[] databases = [.. Databases(states.Current)], keys = [.. before.Select(key => key.Name)];
+        string[] databases = [.. RespondingDatabases(states.Current)];
+        string[] keys = [.. before.Select(key => key.Name)];
         var contents = await Task.WhenAll(databases.Select(name => canary.ReadAsync(name, keys, drill.Setup.Name, ct)));
         if (contents.Length == 0 || contents.Contains(null))
         {
             return null;
         }
 
-        // The expiry that was noted is late by the time that its reply took.
+        // The expiry that was noted is late by the time that its reply took, so a key that expires soon may already be gone.
         var soon = time.GetUtcNow().AddSeconds(1).ToUnixTimeMilliseconds();
-        var lostKeys = before.Where(key => key.ExpiresAt is null || key.ExpiresAt > soon).Select(key => key.Name)
-            .Except(contents.SelectMany(content => content!.Keys));
-        if (contents.All(content => content!.FillerBytes < fillerBytes))
+        var expectedKeys = before.Where(key => key.ExpiresAt is null || key.ExpiresAt > soon).Select(key => key.Name);
+        var lostKeys = expectedKeys.Except(contents.SelectMany(content => content!.Keys));
+        var isFillerLost = contents.All(content => content!.FillerBytes < fillerBytes);
+        if (isFillerLost)
         {
             lostKeys = lostKeys.Prepend(drill.Setup.Name);
         }
 
-        var kept = contents.SelectMany(content => content!.Members).ToHashSet(StringComparer.Ordinal);
-        var missing = Writes.ToDictionary(
-            shop => shop.Key, shop => Enumerable.Range(1, shop.Value).Count(number => !kept.Contains(Member(shop.Key, number))));
-        return new([.. lostKeys], missing.Values.Sum(), missing.Where(shop => databases.Contains(shop.Key)).Sum(shop => shop.Value));
+        var keptWrites = contents.SelectMany(content => content!.Members).ToHashSet(StringComparer.Ordinal);
+        var missingByShop = Writes.ToDictionary(shop => shop.Key, shop => CountMissing(shop.Key, shop.Value));
+        var deletedWrites = missingByShop.Where(shop => databases.Contains(shop.Key)).Sum(shop => shop.Value);
+        return new([.. lostKeys], missingByShop.Values.Sum(), deletedWrites);
+
+        int CountMissing(string shop, int writes) =>
+            Enumerable.Range(1, writes).Count(number => !keptWrites.Contains(Member(shop, number)));
     }
 
     public Task<WriteReply?> ProbeWriteAsync(string cluster, CancellationToken ct) => canary.ProbeWriteAsync(cluster, ct);
@@ -98,9 +109,10 @@ internal sealed class DrillCheck(DrillRecord drill, Canary canary, ObservedState
     public ValueTask DisposeAsync() => canary.DisposeAsync();
 
     /// <summary>A database that is down cannot replicate, and need not once its shop has failed over.</summary>
-    private static IEnumerable<string> Databases(ObservedState world) =>
+    private static IEnumerable<string> RespondingDatabases(ObservedState world) =>
         world.Names.Where(name => world.Answers(name) || (world.Route(name) is { Service: ClusterConfig.Own, Answers: true }));
 
+    /// <summary>Returns the value that a shop's test write with this number stores.</summary>
     private static string Member(string shop, int number) => $"{shop}:{number}";
 
     private async Task<DrillObjects?> TryReadAsync(string cluster, CancellationToken ct)

@@ -59,11 +59,18 @@ internal static class DrillEndpoints
     /// A proxy or tunnel on this machine also connects from loopback, and its phones must not end the drill for everyone. An unconfigured
     /// nginx adds no header, but speaks HTTP/1.0 and passes the page's origin on.
     /// </summary>
-    private static bool IsDirect(HttpRequest request) =>
-        Uri.TryCreate($"http://{request.Host}", UriKind.Absolute, out var host) && host.IsLoopback
-        && !ProxyHeaders.Any(request.Headers.ContainsKey)
-        && !HttpProtocol.IsHttp10(request.Protocol)
-        && (request.Headers.Origin.Count == 0 || request.Headers.Origin == $"{request.Scheme}://{request.Host}");
+    private static bool IsDirect(HttpRequest request)
+    {
+        if (!Uri.TryCreate($"http://{request.Host}", UriKind.Absolute, out var host) || !host.IsLoopback)
+        {
+            return false;
+        }
+        if (ProxyHeaders.Any(request.Headers.ContainsKey) || HttpProtocol.IsHttp10(request.Protocol))
+        {
+            return false;
+        }
+        return request.Headers.Origin.Count == 0 || request.Headers.Origin == $"{request.Scheme}://{request.Host}";
+    }
 
     private static RouteHandlerBuilder RequireLearner(this RouteHandlerBuilder endpoint) =>
         endpoint.RequireSameOrigin().ProducesProblem(StatusCodes.Status409Conflict).AddEndpointFilter(async (context, next) =>

@@ -70,11 +70,21 @@ internal sealed class DrillJudge(DrillStore store, DrillSteps steps, IDrillLab l
     private static Task<DataLoss?> FindLossAsync(DrillRecord drill, DrillCheck check, CancellationToken ct) =>
         check.FindLossAsync(drill.Baseline?.Keys ?? [], Incidents.Find(drill.Incident).FillerBytes, ct);
 
-    private DrillRecord WithWrites(DrillRecord drill) => drill.WithEvents(
-        from write in lab.TakeWrites()
-        where write.At >= drill.StartedAt && write.At <= (drill.EndedAt ?? write.At)
-        let seconds = (drill with { EndedAt = write.At }).SecondsAt(write.At)
-        select new DrillEvent(seconds, write.Verb == "exec" ? "command" : "change", write.Cluster, write.Describe()));
+    private DrillRecord WithWrites(DrillRecord drill)
+    {
+        var writes = lab.TakeWrites()
+            .Where(write => write.At >= drill.StartedAt)
+            .Where(write => drill.EndedAt is null || write.At <= drill.EndedAt);
+        return drill.WithEvents(writes.Select(write => ToEvent(drill, write)));
+    }
+
+    private static DrillEvent ToEvent(DrillRecord drill, ClusterWrite write)
+    {
+        // The clock of a drill that has ended shows only the time of its end.
+        var seconds = (drill with { EndedAt = write.At }).SecondsAt(write.At);
+        var kind = write.Verb == "exec" ? "command" : "change";
+        return new(seconds, kind, write.Cluster, write.Describe());
+    }
 }
 
 /// <param name="Loss">Null if the data could not be read.</param>

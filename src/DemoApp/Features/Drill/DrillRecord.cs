@@ -66,7 +66,7 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
     /// <summary>What each cluster lacked when it was last read. That is damage only if it lasts until the end.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> Missing { get; init; } = [];
 
-    /// <summary>Whether the fix removed the cause; null if the drill was not solved, or by an earlier release.</summary>
+    /// <summary>Whether the fix removed the cause; null if the drill was not solved, or was stored by an earlier release.</summary>
     public bool? IsRepaired { get; init; }
 
     /// <summary>What still differed from a healthy lab when it was solved.</summary>
@@ -98,7 +98,8 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
                 return Script.Hints;
             }
             var text = $"{string.Join(' ', Detours.Select(step => step.Text))} Then fix the incident itself. {Script.Fix.Text}";
-            return [Script.Question, Script.Clue, new(text, [.. Detours.Append(Script.Fix).SelectMany(step => step.Commands).Distinct()])];
+            var commands = Detours.Append(Script.Fix).SelectMany(step => step.Commands).Distinct();
+            return [Script.Question, Script.Clue, new(text, [.. commands])];
         }
     }
 
@@ -111,7 +112,16 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
         [.. Missing.SelectMany(cluster => cluster.Value).Order(StringComparer.Ordinal), .. Damage, .. Outages.Select(DamageRules.Describe)];
 
     /// <summary>Returns what the drill's clock shows.</summary>
-    public double SecondsAt(DateTimeOffset now) => Math.Round(Math.Max(0, ((EndedAt ?? now) - StartedAt)?.TotalSeconds ?? 0), 1);
+    public double SecondsAt(DateTimeOffset now)
+    {
+        if (StartedAt is not { } started)
+        {
+            return 0;
+        }
+
+        var elapsed = (EndedAt ?? now) - started;
+        return Math.Round(Math.Max(0, elapsed.TotalSeconds), 1);
+    }
 
     public DrillRecord End(DrillStatus status, DateTimeOffset at) => IsOver ? this : this with { Status = status, EndedAt = at };
 
@@ -137,10 +147,16 @@ internal sealed record DrillRecord(string Id, int Incident, Setup Setup, Script 
     }
 
     /// <param name="loss">Null if the data could not be read.</param>
-    public DrillRecord WithLoss(DataLoss? loss) =>
-        loss is null ? this : this with { LostWrites = loss.MissingWrites, Damage = [.. Damage.Union(DamageRules.Describe(loss))] };
+    public DrillRecord WithLoss(DataLoss? loss)
+    {
+        if (loss is null)
+        {
+            return this;
+        }
+        return this with { LostWrites = loss.MissingWrites, Damage = [.. Damage.Union(DamageRules.Describe(loss))] };
+    }
 
-    /// <summary>A drill that is over needs only the texts that it has stored.</summary>
+    /// <summary>Rejects an unfinished drill of an unknown incident. One that is over needs only the texts that it has stored.</summary>
     void IJsonOnDeserialized.OnDeserialized()
     {
         if (!IsOver && Incidents.WhyUnknown(Incident) is { } why)

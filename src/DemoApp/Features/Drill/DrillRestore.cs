@@ -23,7 +23,11 @@ internal sealed class DrillRestore(
 
         var hasFailed = operation.Status == OperationStatus.Failed && drill.Status != DrillStatus.Solved;
         var reset = log.Current.FirstOrDefault(other => other.Kind is ResetKind && other.StartedAt >= ended);
-        var request = reset?.StartedAt ?? (drill.WantsRestore || hasFailed ? ended : null);
+        var request = reset?.StartedAt;
+        if (drill.WantsRestore || hasFailed)
+        {
+            request ??= ended;
+        }
         return request == drill.HandledRequest ? null : request;
     }
 

@@ -14,14 +14,24 @@ internal sealed class DrillRunner(
 
     private string OperationId => log.Current.First(view => view is { Kind: DrillKind, IsRunning: true }).Id;
 
-    private DrillRecord Current => store.Last is { } drill && drill.Id == OperationId
-        ? drill : throw new InvalidOperationException("the drill is missing from drills.json in the data directory");
+    private DrillRecord Current
+    {
+        get
+        {
+            if (store.Last is not { } drill || drill.Id != OperationId)
+            {
+                throw new InvalidOperationException("the drill is missing from drills.json in the data directory");
+            }
+            return drill;
+        }
+    }
 
     /// <param name="asked">The number of the incident; null for the next one of the course.</param>
     public async Task<StepProgress> CauseAsync(int? asked, CancellationToken ct)
     {
         if (store.Last?.Id != OperationId)
         {
+            // The previous drill's restore has to finish first.
             while (restore.FindRequest() is not null)
             {
                 await Task.Delay(steps.Interval, time, ct);
@@ -42,8 +52,7 @@ internal sealed class DrillRunner(
             var scene = new Scene(drill.Setup, states.Current);
             var symptom = scene.Do((_, token) => WaitForSymptomAsync(drill, check, token));
             await steps.RunAsync([.. Incidents.Find(drill.Incident).Steps(scene), symptom], "the incident had no effect on the shop", ct);
-            store.Update(drill.Id, now => now.IsOver ? now
-                : now with { Status = DrillStatus.Running, StartedAt = time.GetUtcNow(), Writes = check.Writes });
+            store.Update(drill.Id, stored => StartClock(stored, check));
         }
 
         return StepProgress.Done(null);
@@ -59,7 +68,7 @@ internal sealed class DrillRunner(
         while (drill.Status != DrillStatus.Solved)
         {
             var seen = await check.RunAsync(ct);
-            judge.UpdateRunning(drill.Id, now => watch.Add(now, seen, Drain(changes.Seen)) with { Writes = check.Writes });
+            judge.UpdateRunning(drill.Id, stored => watch.Add(stored, seen, Drain(changes.Seen)) with { Writes = check.Writes });
             if (watch.SolvedAt is { } at)
             {
                 await judge.SolveAsync(Current, at, check, seen, ct);
@@ -76,8 +85,11 @@ internal sealed class DrillRunner(
         return StepProgress.Seen;
     }
 
-    public async Task<StepProgress> RestoreAsync(CancellationToken ct) =>
-        await restore.RunAsync(Current, keepsObjects: false, ct) is { } error ? StepProgress.Failed(error) : StepProgress.Done(null);
+    public async Task<StepProgress> RestoreAsync(CancellationToken ct)
+    {
+        var error = await restore.RunAsync(Current, keepsObjects: false, ct);
+        return error is null ? StepProgress.Done(null) : StepProgress.Failed(error);
+    }
 
     public async Task FillAsync(int bytes, CancellationToken ct)
     {
@@ -100,12 +112,21 @@ internal sealed class DrillRunner(
         }
     }
 
+    private DrillRecord StartClock(DrillRecord drill, DrillCheck check)
+    {
+        if (drill.IsOver)
+        {
+            return drill;
+        }
+        return drill with { Status = DrillStatus.Running, StartedAt = time.GetUtcNow(), Writes = check.Writes };
+    }
+
     /// <summary>Notes what exists, once. A drill that an earlier release began gets its baseline when it resumes.</summary>
     private async Task TakeBaselineAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)
     {
         var baseline = drill.Baseline
             ?? await RetryAsync(() => check.ReadBaselineAsync(ct), "the clusters and their data could not be read", ct);
-        store.Update(drill.Id, now => now with { Baseline = baseline });
+        store.Update(drill.Id, stored => stored with { Baseline = baseline });
     }
 
     /// <summary>Repeats a call until it gets a reply, because any call may time out on a busy machine.</summary>
@@ -131,17 +152,16 @@ internal sealed class DrillRunner(
         var before = ImmutableDictionary<string, ClusterBefore>.Empty;
         foreach (var cluster in world.Names)
         {
-            var fields = await states.Commands(cluster).Drill.ReadAsync(ct);
-            before = before.Add(cluster, new(fields.MemorySize, fields.IsCordoned == true));
+            var objects = await states.Commands(cluster).Drill.ReadAsync(ct);
+            before = before.Add(cluster, new(objects.MemorySize, objects.IsCordoned == true));
         }
 
         var clusters = world.Names.Shuffle().ToArray();
         var name = $"{incident.Names.Shuffle().First()}-{Random.Shared.Next(100, 1000)}";
         var setup = new Setup(clusters[0], clusters[^1], name, IsSlow: Random.Shared.Next(2) == 0, before);
-        return new(id, incident.Number, setup, incident.Script(new(setup, world)), new(id, incident.Causes(setup)))
-        {
-            IsAudited = lab.SaveCheckpoint(id),
-        };
+        var script = incident.Script(new Scene(setup, world));
+        var round = new FindingRound(id, incident.Causes(setup));
+        return new(id, incident.Number, setup, script, round) { IsAudited = lab.SaveCheckpoint(id) };
     }
 
     private async Task WaitForSymptomAsync(DrillRecord drill, DrillCheck check, CancellationToken ct)

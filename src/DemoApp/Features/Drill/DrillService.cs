@@ -13,25 +13,28 @@ internal sealed class DrillService(
     {
         get
         {
-            var view = new DrillView(
-                DrillStatus.None, states.IsLab,
-                [.. Incidents.All.Select(one => new IncidentView(
-                    one.Number, one.Title, store.Best.TryGetValue(one.Number, out var best) ? best : null))]);
-            var (drill, running) = (store.Last, log.Current.FirstOrDefault(one => one is { Kind: DrillKind, IsRunning: true }));
+            var view = new DrillView(DrillStatus.None, states.IsLab, [.. Incidents.All.Select(DescribeIncident)]);
+            var drill = store.Last;
+            var running = log.Current.FirstOrDefault(operation => operation is { Kind: DrillKind, IsRunning: true });
             if (running is not null && running.Id != drill?.Id)
             {
                 return view with { Id = running.Id, Status = DrillStatus.Preparing };
             }
 
             // A drill whose lab did not settle has no record.
-            if (log.Current.FirstOrDefault(operation => operation.Kind is DrillKind) is { Status: OperationStatus.Failed } failed
-                && failed.Id != drill?.Id)
+            var latest = log.Current.FirstOrDefault(operation => operation.Kind is DrillKind);
+            if (latest is { Status: OperationStatus.Failed } && latest.Id != drill?.Id)
             {
-                return view with { Id = failed.Id, Status = DrillStatus.Failed, Error = failed.Result };
+                return view with { Id = latest.Id, Status = DrillStatus.Failed, Error = latest.Result };
+            }
+            if (drill is null)
+            {
+                return view;
             }
 
             // Lab:Reset deletes the clusters, and with them the operation of an unfinished drill.
-            return drill is null || (!drill.IsOver && log.Find(drill.Id) is null) ? view : Describe(drill, view);
+            var isOrphaned = !drill.IsOver && log.Find(drill.Id) is null;
+            return isOrphaned ? view : Describe(drill, view);
         }
     }
 
@@ -43,15 +46,12 @@ internal sealed class DrillService(
             throw NoDrill();
         }
 
+        // The last hint begins with the detours, so they have to be known before it is shown.
         if (store.Last is { } running && running.HintsUsed + 1 >= running.Script.Hints.Length)
         {
             await hints.UpdateAsync(running, ct);
         }
-        store.Update(id, drill => drill.IsOver || drill.HintsUsed == drill.Script.Hints.Length ? drill : drill with
-        {
-            HintsUsed = drill.HintsUsed + 1,
-            Events = drill.Events.Add(new(drill.SecondsAt(time.GetUtcNow()), "hint", null, $"took hint {drill.HintsUsed + 1}")),
-        });
+        store.Update(id, WithNextHint);
         return Current;
     }
 
@@ -64,8 +64,12 @@ internal sealed class DrillService(
             throw NoDrill();
         }
 
-        var inspection = store.Last is { Status: DrillStatus.Running } running && running.Id == id
-            ? await judge.InspectAsync(running, ct) : null;
+        Inspection? inspection = null;
+        if (store.Last is { Status: DrillStatus.Running } running && running.Id == id)
+        {
+            inspection = await judge.InspectAsync(running, ct);
+        }
+
         store.Update(id, drill => drill with { WantsRestore = true });
         await engine.CancelAsync(id, "the learner", ct);
         judge.End(id, DrillStatus.GivenUp, time.GetUtcNow(), inspection);
@@ -75,40 +79,74 @@ internal sealed class DrillService(
     private static OperationRefusedException NoDrill() =>
         new(OperationRefusal.Conflict("No drill", "No drill is running. Start one with: demoapp drill"));
 
+    private DrillRecord WithNextHint(DrillRecord drill)
+    {
+        if (drill.IsOver || drill.HintsUsed == drill.Script.Hints.Length)
+        {
+            return drill;
+        }
+
+        var number = drill.HintsUsed + 1;
+        var taken = new DrillEvent(drill.SecondsAt(time.GetUtcNow()), "hint", null, $"took hint {number}");
+        return drill with { HintsUsed = number, Events = drill.Events.Add(taken) };
+    }
+
+    private IncidentView DescribeIncident(Incident incident) =>
+        new(incident.Number, incident.Title, store.Best.TryGetValue(incident.Number, out var best) ? best : null);
+
     private DrillView Describe(DrillRecord drill, DrillView view)
     {
-        var (script, operation) = (drill.Script, log.Find(drill.Id));
+        var operation = log.Find(drill.Id);
+        var hasStarted = drill.StartedAt is not null;
         var isRestoring = drill.IsOver && (operation is { IsRunning: true } || restore.FindRequest() is not null);
-        var error = drill.RestoreError ?? (operation is { Status: OperationStatus.Failed } ? operation.Result : null);
+        var isLeftInLab = drill is { IsOver: true, IsCleanedUp: false } && operation is not null;
         return view with
         {
             Id = drill.Id,
             Status = drill.Status,
-            Symptom = drill.StartedAt is null ? null : script.Symptom,
+            Symptom = hasStarted ? drill.Script.Symptom : null,
             Seconds = drill.SecondsAt(time.GetUtcNow()),
             Checks = drill.Checks,
             Conditions = drill.Status == DrillStatus.Running ? drill.Conditions : [],
             Hints = [.. drill.Hints.Take(drill.HintsUsed)],
-            HintsLeft = script.Hints.Length - drill.HintsUsed,
+            HintsLeft = drill.Script.Hints.Length - drill.HintsUsed,
             Restoring = isRestoring,
-            NeedsReset = drill is { IsOver: true, IsCleanedUp: false } && operation is not null && !isRestoring,
-            Error = operation is null || drill is { Status: DrillStatus.Solved, IsCleanedUp: true } ? null : error,
-            Debrief = !drill.IsOver || drill.StartedAt is null ? null : new(
-                drill.Incident, Incidents.All.FirstOrDefault(one => one.Number == drill.Incident)?.Title ?? "", script.Cause,
-                drill.HintsUsed, [.. drill.Events.OrderBy(one => one.Seconds)], script.Fix.Commands, script.Lesson,
-                drill.Writes.Values.Sum(), drill.LostWrites, drill.StillDown, drill.Round.Findings)
+            NeedsReset = isLeftInLab && !isRestoring,
+            Error = FindError(drill, operation),
+            Debrief = hasStarted && drill.IsOver ? CreateDebrief(drill) : null,
+        };
+    }
+
+    private static string? FindError(DrillRecord drill, OperationView? operation)
+    {
+        if (operation is null || drill is { Status: DrillStatus.Solved, IsCleanedUp: true })
+        {
+            return null;
+        }
+
+        var failure = operation.Status == OperationStatus.Failed ? operation.Result : null;
+        return drill.RestoreError ?? failure;
+    }
+
+    private static Debrief CreateDebrief(DrillRecord drill)
+    {
+        var script = drill.Script;
+        var title = Incidents.All.FirstOrDefault(incident => incident.Number == drill.Incident)?.Title ?? "";
+        var isDamageUnknown = drill is { Baseline: null, IsAudited: false, AllDamage: [] };
+        return new(
+            drill.Incident, title, script.Cause, drill.HintsUsed, [.. drill.Events.OrderBy(entry => entry.Seconds)], script.Fix.Commands,
+            script.Lesson, drill.Writes.Values.Sum(), drill.LostWrites, drill.StillDown, drill.Round.Findings)
+        {
+            Outcome = drill switch
             {
-                Outcome = drill switch
-                {
-                    { AllDamage: [_, ..] } => "damaged",
-                    { IsRepaired: true } => "repaired",
-                    { IsRepaired: false } => "workedAround",
-                    _ => null,
-                },
-                Damage = drill is { Baseline: null, IsAudited: false, AllDamage: [] } ? null : drill.AllDamage,
-                ListsChanges = drill.IsAudited,
-                Remaining = drill.Remaining,
+                { AllDamage: [_, ..] } => "damaged",
+                { IsRepaired: true } => "repaired",
+                { IsRepaired: false } => "workedAround",
+                _ => null,
             },
+            Damage = isDamageUnknown ? null : drill.AllDamage,
+            ListsChanges = drill.IsAudited,
+            Remaining = drill.Remaining,
         };
     }
 }

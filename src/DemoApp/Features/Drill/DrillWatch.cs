@@ -20,7 +20,9 @@ internal sealed class DrillWatch
 
     public DrillWatch(DrillRecord drill, ObservedState world)
     {
-        (incident, setup, lastChange) = (Incidents.Find(drill.Incident), drill.Setup, world);
+        incident = Incidents.Find(drill.Incident);
+        setup = drill.Setup;
+        lastChange = world;
         outages = new(drill.Outages, MaxInterruption * Math.Max(1, world.Pace), isResumed: drill.Checks > 0);
     }
 
@@ -53,6 +55,7 @@ internal sealed class DrillWatch
 
     private Impact ImpactOn(string cluster) => cluster == setup.Cluster ? incident.Impact(setup) : Impact.None;
 
+    /// <summary>Tracks only what the incident itself has not taken out, because only that outage is the learner's damage.</summary>
     private void TrackOutages(Observation check)
     {
         foreach (var shop in check.Shops)
@@ -89,11 +92,14 @@ internal sealed class DrillWatch
         foreach (var shop in check.Shops)
         {
             var answers = check.World.Answers(shop.Cluster);
-            if (answers != (lastCheck?.World.Answers(shop.Cluster) ?? true))
+            var answeredBefore = lastCheck?.World.Answers(shop.Cluster) ?? true;
+            if (answers != answeredBefore)
             {
                 yield return new(seconds, "database", shop.Cluster, answers ? "the database answers" : "the database does not answer");
             }
-            if (shop.Summary != (lastCheck?.Shops.First(before => before.Cluster == shop.Cluster).Summary ?? ShopCheck.Works))
+
+            var summaryBefore = lastCheck?.Shops.First(before => before.Cluster == shop.Cluster).Summary ?? ShopCheck.Works;
+            if (shop.Summary != summaryBefore)
             {
                 yield return new(seconds, "shop", shop.Cluster, shop.Summary);
             }
