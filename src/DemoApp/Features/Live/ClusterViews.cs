@@ -39,47 +39,61 @@ internal sealed class ClusterViews(
     public bool IsOutdated(ClusterView view)
     {
         var (health, diagnosis) = (testdb[view.Name], diagnoses.Diagnoses[view.Name]);
-        return (health.Status, health.Since, RouteOf(view.Name)) != (view.Database.Status, view.Database.Since, view.Route)
-            || (diagnosis.Phase, diagnosis.Incident?.BeganAt) != (view.Diagnosis.Phase, view.Diagnosis.Incident?.BeganAt);
+        var hasDatabaseChanged = health.Status != view.Database.Status || health.Since != view.Database.Since;
+        var hasRouteChanged = RouteOf(view.Name) != view.Route;
+        var hasDiagnosisChanged =
+            diagnosis.Phase != view.Diagnosis.Phase || diagnosis.Incident?.BeganAt != view.Diagnosis.Incident?.BeganAt;
+        return hasDatabaseChanged || hasRouteChanged || hasDiagnosisChanged;
     }
 
     /// <summary>Returns the clusters as this caller may see them.</summary>
     public ImmutableArray<ClusterView> For(ClaimsPrincipal? caller) =>
         story.IsHiddenFrom(caller) ? [.. Current.Select(cluster => cluster.WithoutCause())] : Current;
 
-    private static ClusterState StateOf(ClusterDiagnosis cluster) => cluster.Facts.Database switch
+    private static ClusterState StateOf(ClusterDiagnosis cluster)
     {
-        _ when cluster is { Phase: ClusterPhase.Recovering, Facts.IsCurrent: true } => ClusterState.Recovering,
-        TestdbStatus.Serving => ClusterState.Serving,
-        TestdbStatus.Refused => ClusterState.Down,
-        TestdbStatus.Silent => ClusterState.Silent,
-        _ => ClusterState.Unknown,
-    };
+        if (cluster.InRecovery && cluster.Facts.IsCurrent)
+        {
+            return ClusterState.Recovering;
+        }
+
+        return cluster.Facts.Database switch
+        {
+            TestdbStatus.Serving => ClusterState.Serving,
+            TestdbStatus.Refused => ClusterState.Down,
+            TestdbStatus.Silent => ClusterState.Silent,
+            _ => ClusterState.Unknown,
+        };
+    }
+
+    private static DatabaseView DatabaseOf(ClusterSnapshot cluster, TestdbHealth health) =>
+        new(cluster.Database, health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
+            health.ObservedAt)
+        {
+            Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
+            TunnelBroken = health.TunnelError is not null,
+            NeverAnswered = health.NeverAnswered,
+        };
 
     private RouteView RouteOf(string cluster)
     {
         var site = sites.Find(cluster)!;
         var health = site.Health;
+        var isSourceKnown = health.Status == TestdbStatus.Serving && health.Service != TestdbRoute.Federated;
         return new(health.Service, health.Status, health.Since, health.Detail, site.RefusedRoute)
         {
-            ServedBy = health.Status == TestdbStatus.Serving && health.Service != TestdbRoute.Federated ? site.ActiveCluster : null,
+            ServedBy = isSourceKnown ? site.ActiveCluster : null,
         };
     }
 
     private ClusterView Create(ClusterSnapshot cluster, ObservedState world, OutageStatus outage)
     {
         var (health, diagnosis, all) = (world.Health(cluster.Name)!, world.Diagnose(cluster.Name), world.Clusters);
-        var home = cluster.Name == all[0].Name;
+        var isHome = cluster.Name == all[0].Name;
+        var offeredFaults = FaultTypes.Offered(cluster, all, states.IsLab);
         return new(
-            cluster.Name, cluster.Kubectl, home, StateOf(diagnosis), cluster.Connected, cluster.ObservedAt, cluster.Error,
-            cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(Pod)],
-            new(cluster.Database, health.Status, health.Since, health.Latency?.TotalMilliseconds, health.Detail, cluster.Endpoints,
-                health.ObservedAt)
-            {
-                Rejects = health is { Status: TestdbStatus.Refused, Talks: true },
-                TunnelBroken = health.TunnelError is not null,
-                NeverAnswered = health.NeverAnswered,
-            },
+            cluster.Name, cluster.Kubectl, isHome, StateOf(diagnosis), cluster.Connected, cluster.ObservedAt, cluster.Error,
+            cluster.Rec, cluster.RecTable, [.. cluster.Pods.Select(PodOf)], DatabaseOf(cluster, health),
             RouteOf(cluster.Name), FederatedOf(cluster, world), diagnosis)
         {
             Stale = cluster.Stale,
@@ -90,10 +104,7 @@ internal sealed class ClusterViews(
             NotAllowed = [.. cluster.NotAllowed.Select(answer => answer.Sentence)],
             MissingRights = [.. cluster.NotAllowed.Select(MissingRight.From)],
             Faults = FaultView.List(cluster, all, health.Status == TestdbStatus.Serving),
-            FaultKinds =
-            [
-                .. FaultTypes.Offered(cluster, all, states.IsLab).Select(one => new FaultKindView(one.Kind, one.Title, one.Description)),
-            ],
+            FaultKinds = [.. offeredFaults.Select(type => new FaultKindView(type.Kind, type.Title, type.Description))],
         };
     }
 
@@ -103,11 +114,14 @@ internal sealed class ClusterViews(
             IsLocal = EndpointView.IsIn(cluster, endpoint, world.Clusters),
         }).ToImmutableArray();
 
-    /// <summary>
-    /// kubectl prints restarts as <c>2 (5m ago)</c>: the number is the first word. The age in the table is that of the pod's last change.
-    /// </summary>
-    private PodView Pod(PodSnapshot pod) => new(
-        pod.Name, pod.Ready, pod.Status,
-        int.TryParse(pod.Restarts.Split(' ')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var restarts) ? restarts : 0,
-        pod.CreatedAt is { } created ? PodAge.Of(time.GetUtcNow() - created) : pod.Age, pod.CreatedAt);
+    private PodView PodOf(PodSnapshot pod)
+    {
+        // kubectl prints restarts as "2 (5m ago)".
+        var firstWord = pod.Restarts.Split(' ')[0];
+        var restarts = int.TryParse(firstWord, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+        // The age in the API server's table is as old as the pod's last change, so it is computed anew.
+        var age = pod.CreatedAt is { } created ? PodAge.Of(time.GetUtcNow() - created) : pod.Age;
+        return new(pod.Name, pod.Ready, pod.Status, restarts, age, pod.CreatedAt);
+    }
 }

@@ -49,7 +49,7 @@ internal sealed record FaultView(
     /// <summary>Describes it in one or two sentences.</summary>
     public string? Caption { get; init; }
 
-    /// <summary>A fault of no known type may cause one too, unless it is on the replication link or adds only a short delay.</summary>
+    /// <summary>Whether it may cause an outage, whatever its type. One on the replication link or with a short delay cannot.</summary>
     [JsonIgnore]
     public bool CanCauseOutage => Peers.IsDefaultOrEmpty && LatencyMs is null or >= NetworkFaults.TimeoutLatencyMs;
 
@@ -65,17 +65,7 @@ internal sealed record FaultView(
 
     /// <param name="serves">Whether the cluster's own database serves the shop.</param>
     public static ImmutableArray<FaultView> List(ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all, bool serves) =>
-    [
-        .. cluster.Chaos.Faults.Where(chaos => chaos.IsShown).Select(chaos => new FaultView(
-            chaos.Name, FaultTypes.KindOf(chaos), chaos.LatencyMs,
-            [.. chaos.ExternalTargets.Take(PlainText.Most).Select(address => PeerName(address, all))], chaos.Direction, chaos.CreatedAt)
-        {
-            Phase = PhaseOf(chaos),
-            ReplicationUp = chaos.IsInjected && FaultTypes.Classify(chaos) is { TargetsPeers: true }
-                && DataSource.Database(cluster) is { IsReplicating: true },
-            StillServing = serves && chaos.IsInjected && FaultTypes.Classify(chaos) is { StopsTestdb: true },
-        }.WithCaption(cluster.Name)),
-    ];
+        [.. cluster.Chaos.Faults.Where(chaos => chaos.IsShown).Select(chaos => Create(chaos, cluster, all, serves))];
 
     public FaultView WithCaption(string cluster) => this with
     {
@@ -83,12 +73,41 @@ internal sealed record FaultView(
         {
             FaultPhase.Pending => $"The network fault {Name} was created in {cluster}, but is not injected yet.",
             FaultPhase.Ended => $"The network fault {Name} in {cluster} is not active, but its object still exists.",
-            _ when ReplicationUp => $"The fault {Name} is injected in {cluster}, but the database still reports its replication as up.",
-            _ when StillServing => $"The fault {Name} is injected in {cluster}, but the database is still serving.",
-            _ => Type?.Caption(cluster, Peers is { IsDefault: false } and [var only] ? only : "its peers", Delay)
-                ?? $"A network fault is active in {cluster}. The database is still serving.",
+            _ => DescribeActive(cluster),
         },
     };
+
+    private string DescribeActive(string cluster)
+    {
+        if (ReplicationUp)
+        {
+            return $"The fault {Name} is injected in {cluster}, but the database still reports its replication as up.";
+        }
+        if (StillServing)
+        {
+            return $"The fault {Name} is injected in {cluster}, but the database is still serving.";
+        }
+        if (Type is not { } type)
+        {
+            return $"A network fault is active in {cluster}. The database is still serving.";
+        }
+
+        var peers = Peers is { IsDefault: false } and [var only] ? only : "its peers";
+        return type.Caption(cluster, peers, Delay);
+    }
+
+    private static FaultView Create(NetworkChaos chaos, ClusterSnapshot cluster, ImmutableArray<ClusterSnapshot> all, bool serves)
+    {
+        ImmutableArray<string> peers = [.. chaos.ExternalTargets.Take(PlainText.Most).Select(address => PeerName(address, all))];
+        var injectedType = chaos.IsInjected ? FaultTypes.Classify(chaos) : null;
+        var view = new FaultView(chaos.Name, FaultTypes.KindOf(chaos), chaos.LatencyMs, peers, chaos.Direction, chaos.CreatedAt)
+        {
+            Phase = PhaseOf(chaos),
+            ReplicationUp = injectedType is { TargetsPeers: true } && DataSource.Database(cluster) is { IsReplicating: true },
+            StillServing = injectedType is { StopsTestdb: true } && serves,
+        };
+        return view.WithCaption(cluster.Name);
+    }
 
     private static FaultPhase PhaseOf(NetworkChaos chaos) => chaos switch
     {

@@ -21,7 +21,7 @@ namespace DemoApp.Features.Live;
 /// <param name="Rec">The RedisEnterpriseCluster object. Null if none was seen.</param>
 /// <param name="Pods">The pods of the namespace, as kubectl lists them.</param>
 /// <param name="Database">How the cluster's own database answers, whichever one its shop uses.</param>
-/// <param name="Federated">What is behind its federated service; null: there is none.</param>
+/// <param name="Federated">The endpoints behind its federated service. Null if it has no such service.</param>
 internal sealed record ClusterView(
     string Name, string Kubectl, bool Home, ClusterState State, bool Connected, DateTimeOffset? ObservedAt, string? Error,
     RecSnapshot? Rec, TableSnapshot RecTable, ImmutableArray<PodView> Pods, DatabaseView Database, RouteView Route,
@@ -54,7 +54,7 @@ internal sealed record ClusterView(
     /// <summary>The same as notAllowed, as data.</summary>
     public ImmutableArray<MissingRight> MissingRights { get; init; } = [];
 
-    /// <summary>What of it this program may not see, a sentence each.</summary>
+    /// <summary>One sentence for each thing in the cluster that DemoApp is not allowed to see.</summary>
     public ImmutableArray<string> NotAllowed { get; init; } = [];
 
     /// <summary>The network faults; empty for callers from whom the cause is hidden.</summary>
@@ -89,13 +89,13 @@ internal sealed record PodView(string Name, string Ready, string Status, int Res
 
 /// <param name="Name">The database's name, such as testdb.</param>
 /// <param name="Since">When the status became what it is.</param>
-/// <param name="LatencyMs">The last answer's, in milliseconds; null without an answer.</param>
+/// <param name="LatencyMs">The latency of its last response, in milliseconds. Null without a response.</param>
 /// <param name="Detail">Why it does not serve, for people. Null while it does.</param>
 /// <param name="Endpoints">Ready addresses behind the service, host:port.</param>
 /// <param name="ObservedAt">When it was last probed.</param>
 internal sealed record DatabaseView(
     string Name, TestdbStatus Status, DateTimeOffset Since, double? LatencyMs, string? Detail, ImmutableArray<string> Endpoints,
-        DateTimeOffset ObservedAt)
+    DateTimeOffset ObservedAt)
 {
     /// <summary>Whether it accepts connections but replies with an error, for example because it is full.</summary>
     public bool Rejects { get; init; }
@@ -107,12 +107,12 @@ internal sealed record DatabaseView(
     public bool NeverAnswered { get; init; }
 }
 
-/// <summary>The service its page goes through, and how that answers: the database may be another cluster's.</summary>
+/// <summary>The service that a cluster's shop uses, and its status. The database behind it may be another cluster's.</summary>
 /// <param name="Service">It is testdb, testdb-federated or group.</param>
 /// <param name="Status">What the shop gets: Refused is a 500, and Silent is a 504.</param>
 /// <param name="Since">When that status began.</param>
 /// <param name="Detail">Why it does not serve, for people. Null while it does.</param>
-/// <param name="Refused">What the ConfigMap names when there is no such service, verbatim; else null.</param>
+/// <param name="Refused">The value in the ConfigMap, verbatim, if it names an unknown service. Otherwise null.</param>
 internal sealed record RouteView(string Service, TestdbStatus Status, DateTimeOffset Since, string? Detail, string? Refused)
 {
     /// <summary>
@@ -165,10 +165,13 @@ internal sealed record OperationMessage(string Kind, long Sequence, DateTimeOffs
 /// <param name="Kind">It is always stop.</param>
 /// <param name="Sequence">Grows by one with each change.</param>
 /// <param name="At">When the change was observed.</param>
-/// <param name="Stop">Null: it is lifted.</param>
+/// <param name="Stop">The emergency stop. Null if it was lifted.</param>
 internal sealed record StopMessage(string Kind, long Sequence, DateTimeOffset At, OperationStop? Stop);
 
-/// <summary>Every second, changes or not: that the link lives, and how old what was told is. Does not raise the sequence.</summary>
+/// <summary>
+/// Is sent every second, so that a client can tell that its connection is alive and how old its data is. It does not increase the
+/// sequence number.
+/// </summary>
 /// <param name="Kind">It is always heartbeat.</param>
 /// <param name="Sequence">Repeats the number of the last change.</param>
 /// <param name="At">The server's time.</param>
@@ -184,5 +187,5 @@ internal sealed record HeartbeatMessage(
 /// <param name="Name">The cluster's name.</param>
 /// <param name="Connected">Whether its API server answers.</param>
 /// <param name="ObservedAt">When its objects were last known to be current.</param>
-/// <param name="LatencyMs">Of its database's last answer; null without one.</param>
+/// <param name="LatencyMs">The latency of its database's last response, in milliseconds. Null without a response.</param>
 internal sealed record ClusterPulse(string Name, bool Connected, DateTimeOffset? ObservedAt, double? LatencyMs);

@@ -68,7 +68,7 @@ internal sealed class ObservationStream(
         }
     }
 
-    /// <summary>Observes the clusters again if an exception has cost the stream a change. It throws for as long as that fails.</summary>
+    /// <summary>Observes the clusters again if an exception made the stream miss a change. It throws while that still fails.</summary>
     /// <returns>Whether a change was missed.</returns>
     public bool CatchUp()
     {
@@ -98,7 +98,8 @@ internal sealed class ObservationStream(
     /// <summary>This runs after every PING, so it builds the views only if they have changed, or an ending may expire.</summary>
     private void ObserveProbeLocked()
     {
-        if (current.Clusters.Any(views.IsOutdated) || current.Outage is { Ending: not null } or { Lesson: not null })
+        var mayExpire = current.Outage is { Ending: not null } or { Lesson: not null };
+        if (current.Clusters.Any(views.IsOutdated) || mayExpire)
         {
             ObserveClusters();
         }
@@ -130,7 +131,7 @@ internal sealed class ObservationStream(
     {
         var changes = current.Clusters.Zip(next.Clusters, (before, after) => new ClusterChange(before, after))
             .Where(change => change.IsVisible()).ToImmutableArray();
-        // Only the messages about a cluster or an operation carry the outage.
+        // Only the messages about a cluster or an operation carry the outage, so a change of it alone is sent with the first cluster.
         if (changes.IsEmpty && next.Clusters is [var first, ..] && Serialize(current.Outage) != Serialize(next.Outage))
         {
             changes = [new(current.Clusters[0], first)];

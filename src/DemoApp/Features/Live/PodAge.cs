@@ -27,9 +27,14 @@ internal static class PodAge
     public static string Of(TimeSpan age)
     {
         var seconds = Math.Max(0, (long)age.TotalSeconds);
-        var (_, unit, second) = Forms.First(form => seconds < form.Below);
+        var (_, unit, smallUnit) = Forms.First(form => seconds < form.Below);
         var text = string.Create(CultureInfo.InvariantCulture, $"{seconds / unit.Seconds}{unit.Name}");
-        return second is { } small && seconds % unit.Seconds / small.Seconds is > 0 and var left
-            ? string.Create(CultureInfo.InvariantCulture, $"{text}{left}{small.Name}") : text;
+        if (smallUnit is not { } small)
+        {
+            return text;
+        }
+
+        var rest = seconds % unit.Seconds / small.Seconds;
+        return rest > 0 ? string.Create(CultureInfo.InvariantCulture, $"{text}{rest}{small.Name}") : text;
     }
 }
