@@ -9,6 +9,10 @@ namespace DemoApp.Redis;
 /// <summary>Adds test writes to a set via each shop's route, and reads them back from each cluster's own database.</summary>
 internal sealed class Canary(string key, TestdbSites sites, TestdbOptions options, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
+    // PTTL replies with these numbers in place of a time.
+    private const long NoSuchKey = -2;
+    private const long NoExpiry = -1;
+
     private readonly ConcurrentDictionary<string, TestdbConnection> connections = new(StringComparer.Ordinal);
 
     /// <summary>Writes the member and reads it back, as a request of the site's shop would.</summary>
@@ -19,9 +23,10 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         {
             var started = time.GetTimestamp();
             await sites.Find(site)!.CallAsync((database, _) => database.SetAddAsync(key, member), ct);
-            var write = time.GetElapsedTime(started);
+            var writeTime = time.GetElapsedTime(started);
             await sites.Find(site)!.CallAsync((database, _) => database.SetContainsAsync(key, member), ct);
-            return TimeSpan.FromTicks(Math.Min(write.Ticks, (time.GetElapsedTime(started) - write).Ticks));
+            var readTime = time.GetElapsedTime(started) - writeTime;
+            return TimeSpan.FromTicks(Math.Min(writeTime.Ticks, readTime.Ticks));
         }
         catch (Exception e) when (e is OutageException or RateLimiterRejectedException or RedisException)
         {
@@ -32,8 +37,11 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
     /// <returns>Those of the members that the site's own database has, or null if it does not respond.</returns>
     public Task<string[]?> FindAsync(string site, string[] members, CancellationToken ct) => CallAsync<string[]>(
         site,
-        async database => [.. members.Zip(await Task.WhenAll(members.Select(member => database.SetContainsAsync(key, member))))
-            .Where(pair => pair.Second).Select(pair => pair.First)],
+        async database =>
+        {
+            var isStored = await Task.WhenAll(members.Select(member => database.SetContainsAsync(key, member)));
+            return [.. members.Where((_, index) => isStored[index])];
+        },
         ct);
 
     /// <summary>Returns the first keys that a scan of the site's own database finds, or null if it does not respond.</summary>
@@ -53,13 +61,13 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
         site,
         async database =>
         {
-            var members = await IfTypeAsync(key, RedisType.Set, () => database.SetMembersAsync(key)) ?? [];
-            var fillerBytes = await IfTypeAsync(filler, RedisType.String, () => database.StringLengthAsync(filler));
+            var members = await ReadIfTypeAsync(key, RedisType.Set, () => database.SetMembersAsync(key)) ?? [];
+            var fillerBytes = await ReadIfTypeAsync(filler, RedisType.String, () => database.StringLengthAsync(filler));
             var exists = await Task.WhenAll(keys.Select(name => database.KeyExistsAsync(name)));
             return new([.. members.Select(member => member.ToString())], [.. keys.Where((_, index) => exists[index])], fillerBytes);
 
             // A key that was replaced by one of another type has lost its data, and reading it would fail.
-            async Task<T?> IfTypeAsync<T>(string name, RedisType type, Func<Task<T>> read) =>
+            async Task<T?> ReadIfTypeAsync<T>(string name, RedisType type, Func<Task<T>> read) =>
                 await database.KeyTypeAsync(name) == type ? await read() : default;
         },
         ct);
@@ -100,29 +108,34 @@ internal sealed class Canary(string key, TestdbSites sites, TestdbOptions option
     /// <returns>Null if the key has just gone, or its name is not text.</returns>
     private async Task<StoredKey?> DescribeAsync(IDatabase database, string name) => (long)await database.ExecuteAsync("PTTL", name) switch
     {
-        -2 => null,
-        -1 => new(name, null),
+        NoSuchKey => null,
+        NoExpiry => new(name, null),
         var milliseconds => new(name, time.GetUtcNow().ToUnixTimeMilliseconds() + milliseconds),
     };
 
+    /// <summary>Calls the site's own database, and connects first if necessary. Returns null if the database does not respond.</summary>
     private async Task<T?> CallAsync<T>(string site, Func<IDatabase, Task<T>> call, CancellationToken ct) where T : class
     {
         var connection = connections.GetOrAdd(site, name => new(sites.Find(name)!.Config.Access, 1, options, time, logger));
         try
         {
-            if (connection.Database is not null || await connection.ReplaceAsync(ct) is null)
+            if (connection.Database is null)
             {
-                return await call(connection.Database!).WaitAsync(options.ProbeLimit, time, ct);
+                var failure = await connection.ReplaceAsync(ct);
+                if (failure is not null)
+                {
+                    return null;
+                }
             }
+            return await call(connection.Database!).WaitAsync(options.ProbeLimit, time, ct);
         }
         catch (Exception e) when (e is RedisException or TimeoutException)
         {
             // The socket may be dead although the database is not, so the next call connects again.
             connections.TryRemove(site, out _);
             await connection.DisposeAsync();
+            return null;
         }
-
-        return null;
     }
 }
 
@@ -133,5 +146,5 @@ internal sealed record WriteReply(string? Error);
 internal sealed record StoredKey(string Name, long? ExpiresAt);
 
 /// <param name="Members">The test writes.</param>
-/// <param name="Keys">Those of the keys that were asked for.</param>
+/// <param name="Keys">The requested keys that exist.</param>
 internal sealed record DatabaseContent(string[] Members, string[] Keys, long FillerBytes);

@@ -13,22 +13,28 @@ internal static class SiteSettings
     public static SiteConfig ToSite(ClusterSettings entry)
     {
         var testdb = AddressOf(entry);
-        var namesService = new RedisAddress(testdb).Endpoint?.StartsWith(entry.ServiceHost, StringComparison.Ordinal) == true;
+        var isServiceAddress = new RedisAddress(testdb).Endpoint?.StartsWith(entry.ServiceHost, StringComparison.Ordinal) == true;
         var files = new AccessFiles(
             entry.TestdbUserFile, entry.TestdbPasswordFile, entry.TestdbCaFile, entry.TestdbCertificateFile, entry.TestdbKeyFile);
-        // What a server announces through a port-forward belongs to another network.
+        // Behind a port-forward, the addresses that a server announces belong to another network.
         var nodes = entry.UsesPortForward ? [] : entry.TestdbNodes;
         return new(entry.Name ?? "", testdb, entry.Federated, entry.ShopUrl, files, entry.Redb, nodes)
         {
             Settings = entry,
-            CanDeriveFederated = namesService && entry is { UsesPortForward: false, Federated: null },
+            CanDeriveFederated = isServiceAddress && entry is { UsesPortForward: false, Federated: null },
         };
     }
 
     /// <summary>A Redis server has a usual port, so its bare host is read as a URL. A database of Redis Enterprise has none.</summary>
-    public static string AddressOf(ClusterSettings entry) =>
-        entry is { Kubernetes: false, Testdb: { } text } && !RedisUrl.HasScheme(text) && new RedisAddress(text).FindHostAndPort() is null
-            ? $"redis://{text}" : entry.TestdbOrDefault;
+    public static string AddressOf(ClusterSettings entry)
+    {
+        if (entry is not { Kubernetes: false, Testdb: { } text })
+        {
+            return entry.TestdbOrDefault;
+        }
+        var isBareHost = !RedisUrl.HasScheme(text) && new RedisAddress(text).FindHostAndPort() is null;
+        return isBareHost ? $"redis://{text}" : entry.TestdbOrDefault;
+    }
 
     public static IEnumerable<string> FindErrors(IEnumerable<SiteConfig> sites)
     {
@@ -59,7 +65,7 @@ internal static class SiteSettings
             {
                 yield return error;
             }
-            if (site.ShopUrl is { } url && !(Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https"))
+            if (site.ShopUrl is { } url && !IsHttpUrl(url))
             {
                 yield return $"{entry.Section}:ShopUrl is '{url}'. Use an address such as http://shop-b.example, or leave it empty.";
             }
@@ -78,11 +84,20 @@ internal static class SiteSettings
         {
             errors.Add($"{entry.Section}:{AccessFiles.KeySetting} is set without {AccessFiles.CertificateSetting}. Set both.");
         }
-        if (!usesTls && site.Redb is null && site.Files is { Ca: not null } or { Certificate: not null })
+        // A REDB can turn TLS on after the start.
+        var mayUseTls = usesTls || site.Redb is not null;
+        if (!mayUseTls && site.Files is { Ca: not null } or { Certificate: not null })
         {
             var setting = site.Files.Ca is null ? AccessFiles.CertificateSetting : AccessFiles.CaSetting;
             errors.Add($"{entry.Section}:{setting} is for TLS, but {entry.TestdbSetting} does not use it. Add ,ssl=true to the address.");
         }
+        AddFileError(entry, site, errors);
+        return errors;
+    }
+
+    /// <summary>Reads the site's files as a connection would, and adds an error if one of them is unusable.</summary>
+    private static void AddFileError(ClusterSettings entry, SiteConfig site, List<string> errors)
+    {
         try
         {
             site.Access.Read();
@@ -101,9 +116,8 @@ internal static class SiteSettings
         }
         catch (Exception error) when (error is AccessException or ArgumentException)
         {
-            // A redb's port and password come from Kubernetes after the start. An invalid address was reported above.
+            // A redb's port and password come from Kubernetes after the start. ParseAddress has reported an invalid address.
         }
-        return errors;
     }
 
     /// <summary>Errors quote only host and port, because the rest may contain a password.</summary>
@@ -122,7 +136,10 @@ internal static class SiteSettings
             errors.Add($"{key} {what}. Use one host:port or a URL, {Examples}.");
             return null;
         }
-        if (address.FindHostAndPort() is null && (needsPort || endpoint.LastIndexOf(':') > endpoint.LastIndexOf(']')))
+        // The colons within brackets belong to an IPv6 address.
+        var namesPort = endpoint.LastIndexOf(':') > endpoint.LastIndexOf(']');
+        var hasValidPort = address.FindHostAndPort() is not null;
+        if (!hasValidPort && (needsPort || namesPort))
         {
             errors.Add($"{key} is '{endpoint}'. Use one host:port or a URL, {Examples}.");
             return null;
@@ -140,6 +157,18 @@ internal static class SiteSettings
         }
     }
 
-    private static bool IsName(string name) => name is { Length: > 0 and <= 63 } and not (['-', ..] or [.., '-'])
-        && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+    private static bool IsHttpUrl(string url) => Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https";
+
+    private static bool IsName(string name)
+    {
+        if (name is not { Length: > 0 and <= 63 })
+        {
+            return false;
+        }
+        if (name.StartsWith('-') || name.EndsWith('-'))
+        {
+            return false;
+        }
+        return name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+    }
 }

@@ -43,6 +43,9 @@ internal sealed partial class RedisAddress
     /// <summary>The host, with its port if the address has one. Null if the address is malformed.</summary>
     public string? Endpoint { get; }
 
+    /// <summary>A URL without a port means the usual one. A connection string leaves the port open, which is 0.</summary>
+    private int ImpliedPort => isUrl ? RedisUrl.DefaultPort : 0;
+
     /// <param name="port">Applies if the address has no port.</param>
     /// <exception cref="ArgumentException">The address is malformed or has an unknown option.</exception>
     public ConfigurationOptions ToOptions(int? port = null)
@@ -56,7 +59,7 @@ internal sealed partial class RedisAddress
         }
         settings.User ??= user;
         settings.Password ??= password;
-        settings.EndPoints[0] = (endpoint, port ?? (isUrl ? RedisUrl.DefaultPort : 0)) switch
+        settings.EndPoints[0] = (endpoint, port ?? ImpliedPort) switch
         {
             (DnsEndPoint { Port: 0 } name, > 0 and var fallback) => new DnsEndPoint(name.Host, fallback),
             (IPEndPoint { Port: 0 } ip, > 0 and var fallback) => new IPEndPoint(ip.Address, fallback),
@@ -69,9 +72,13 @@ internal sealed partial class RedisAddress
     public (string Host, int Port)? FindHostAndPort()
     {
         var match = HostAndPort().Match(Endpoint ?? "");
-        var port = match.Groups["port"] is { Success: true } given ? int.Parse(given.Value, CultureInfo.InvariantCulture)
-            : isUrl ? RedisUrl.DefaultPort : 0;
-        return port is > 0 and <= IPEndPoint.MaxPort ? (match.Groups["host"].Value.Trim('[', ']'), port) : null;
+        var portText = match.Groups["port"];
+        var port = portText.Success ? int.Parse(portText.Value, CultureInfo.InvariantCulture) : ImpliedPort;
+        if (port is <= 0 or > IPEndPoint.MaxPort)
+        {
+            return null;
+        }
+        return (match.Groups["host"].Value.Trim('[', ']'), port);
     }
 
     /// <exception cref="ArgumentException">The address is malformed or has an unknown option.</exception>

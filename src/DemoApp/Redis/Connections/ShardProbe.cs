@@ -27,16 +27,18 @@ internal static class ShardProbe
         }
 
         var servers = database.Multiplexer.GetServers().OrderByDescending(server => server.IsConnected);
-        if (servers.Select(server => server.ClusterConfiguration).FirstOrDefault(known => known is not null) is not { } cluster)
+        var cluster = servers.Select(server => server.ClusterConfiguration).FirstOrDefault(configuration => configuration is not null);
+        if (cluster is null)
         {
             // A user who may not run CLUSTER NODES gets no list of the primaries. These keys then show which slots are out of reach.
             return Keys;
         }
 
-        var owned = cluster.Nodes.Where(node => node is { IsReplica: false, Slots.Count: > 0 })
-            .Select(primary => AllKeys().First(key => Owns(primary, database.Multiplexer.HashSlot(key))));
+        var primaries = cluster.Nodes.Where(node => node is { IsReplica: false, Slots.Count: > 0 });
+        var keyOfEachPrimary = primaries.Select(primary => AllKeys().First(key => Owns(primary, database.Multiplexer.HashSlot(key))));
         // Slots that no primary owns fail too.
-        return [.. owned, .. Keys.Where(key => cluster.GetBySlot(key) is null).Take(1)];
+        var keysWithoutPrimary = Keys.Where(key => cluster.GetBySlot(key) is null);
+        return [.. keyOfEachPrimary, .. keysWithoutPrimary.Take(1)];
 
         static bool Owns(ClusterNode primary, int slot) => primary.Slots.Any(range => range.From <= slot && slot <= range.To);
     }
@@ -61,7 +63,7 @@ internal static class ShardProbe
 
     /// <summary>Returns whether the server replies MOVED for any key. The library would hide that by following it.</summary>
     /// <param name="settings">Must have a password, and no TLS.</param>
-    /// <returns>False only if it serves every key, and null if it is down or replies with other errors.</returns>
+    /// <returns>False if it serves every key. Null if that is unknown, because it is down or replies with other errors.</returns>
     public static async Task<bool?> RedirectsAsync(ConfigurationOptions settings, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var timeout = new LinkedTimeout(limit, TimeProvider.System, cancellationToken);
@@ -76,12 +78,13 @@ internal static class ShardProbe
             using var replies = new StreamReader(stream);
             return await FindRedirectAsync(replies, timeout.Token);
         }
-        catch (Exception error) when (
-            error is SocketException or IOException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception error) when (IsNetworkFailure(error) && !cancellationToken.IsCancellationRequested)
         {
             return null;
         }
     }
+
+    private static bool IsNetworkFailure(Exception error) => error is SocketException or IOException or OperationCanceledException;
 
     private static async Task<bool?> FindRedirectAsync(StreamReader replies, CancellationToken cancellationToken)
     {
@@ -95,7 +98,11 @@ internal static class ShardProbe
                 return true;
             }
             var isAuthReply = line == 0;
-            servesEveryKey &= isAuthReply || reply is [not '-', ..];
+            var isSuccess = reply is [not '-', ..];
+            if (!isAuthReply && !isSuccess)
+            {
+                servesEveryKey = false;
+            }
         }
         return servesEveryKey ? false : null;
     }

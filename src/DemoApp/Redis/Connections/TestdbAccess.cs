@@ -11,7 +11,7 @@ namespace DemoApp.Redis.Connections;
 internal sealed class TestdbAccess(string address, AccessFiles files, string? redb = null, IReadOnlyList<IPNetwork>? nodes = null)
 {
     private volatile RedbConnectionInfo? redbInfo = redb is null ? RedbConnectionInfo.Nothing : null;
-    private volatile string obstacle = "waiting for the API server";
+    private volatile string redbError = "waiting for the API server";
     private volatile CachedSettings? cached;
     private volatile Destination? redirect;
 
@@ -37,20 +37,24 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     public bool IsSameServer(TestdbAccess other)
     {
         // An id of zeros is a placeholder, which identifies nothing.
-        if (ServerId?.Trim('0') is { Length: > 0 } && ServerId == other.ServerId)
+        var hasId = ServerId?.Trim('0') is { Length: > 0 };
+        if (hasId && ServerId == other.ServerId)
         {
             return true;
         }
+        if (cached?.Settings is not { } mine || other.cached?.Settings is not { } theirs)
+        {
+            return false;
+        }
         // An ingress tells the databases behind one address apart by their TLS names.
-        return (cached?.Settings, other.cached?.Settings) is ({ } mine, { } theirs)
-            && mine.EndPoints[0].Equals(theirs.EndPoints[0]) && mine.SslHost == theirs.SslHost;
+        return mine.EndPoints[0].Equals(theirs.EndPoints[0]) && mine.SslHost == theirs.SslHost;
     }
 
     /// <summary>Sets the REDB's connection details for all later connections.</summary>
-    public void SetRedbInfo(RedbConnectionInfo now) => redbInfo = now;
+    public void SetRedbInfo(RedbConnectionInfo info) => redbInfo = info;
 
     /// <summary>Records why the REDB could not be read. Details that were read earlier stay in use.</summary>
-    public void SetError(string reason) => obstacle = reason;
+    public void SetError(string reason) => redbError = reason;
 
     /// <summary>
     /// Returns the settings for a new connection. The same instance is returned until something changes, so clone it before modifying it.
@@ -60,13 +64,15 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
     {
         var texts = files.Read();
         var info = redbInfo
-            ?? throw new AccessException($"cannot read the port and password of database {redb}: {obstacle}");
+            ?? throw new AccessException($"cannot read the port and password of database {redb}: {redbError}");
         var destination = redirect;
-        if (cached is not { } last || last.Texts != texts || last.Info != info || last.Redirect != destination)
+        if (cached is { } last && last.WasBuiltFrom(texts, info, destination))
         {
-            cached = last = new(texts, info, destination, Settings(texts, info, destination));
+            return last.Settings;
         }
-        return last.Settings;
+        var settings = BuildSettings(texts, info, destination);
+        cached = new(texts, info, destination, settings);
+        return settings;
     }
 
     /// <summary>Returns whether a new connection would use these settings.</summary>
@@ -82,7 +88,7 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         }
     }
 
-    private ConfigurationOptions Settings(AccessFiles texts, RedbConnectionInfo info, Destination? destination)
+    private ConfigurationOptions BuildSettings(AccessFiles texts, RedbConnectionInfo info, Destination? destination)
     {
         var settings = Address.ToOptions(info.Port);
         settings.User = texts.User ?? settings.User;
@@ -90,25 +96,41 @@ internal sealed class TestdbAccess(string address, AccessFiles files, string? re
         settings.Ssl |= info.UsesTls;
         if (destination is not null)
         {
-            var named = settings.EndPoints[0] as DnsEndPoint;
-            var port = destination.Port ?? named?.Port ?? 0;
-            settings.SslHost ??= named?.Host;
-            settings.EndPoints[0] =
-                IPAddress.TryParse(destination.Host, out var ip) ? new IPEndPoint(ip, port) : new DnsEndPoint(destination.Host, port);
+            ApplyRedirect(settings, destination);
         }
         if (settings.Ssl)
         {
             settings.SslClientAuthenticationOptions = new TlsSettings(settings, texts).For;
         }
-        // With TLS, every node has to show a trusted certificate before it gets the password.
-        if (!string.IsNullOrEmpty(settings.Password) && (!settings.Ssl || nodes is []))
+        // With TLS, every node has to show a trusted certificate before it gets the password. An empty list allows no other node at all.
+        var restrictsNodes = !settings.Ssl || nodes is [];
+        if (!string.IsNullOrEmpty(settings.Password) && restrictsNodes)
         {
             settings.Tunnel ??= new GivenAddressTunnel(settings, nodes);
         }
         return settings;
     }
 
-    private sealed record CachedSettings(AccessFiles Texts, RedbConnectionInfo Info, Destination? Redirect, ConfigurationOptions Settings);
+    private static void ApplyRedirect(ConfigurationOptions settings, Destination destination)
+    {
+        var original = settings.EndPoints[0] as DnsEndPoint;
+        var port = destination.Port ?? original?.Port ?? 0;
+        settings.SslHost ??= original?.Host;
+        if (IPAddress.TryParse(destination.Host, out var ip))
+        {
+            settings.EndPoints[0] = new IPEndPoint(ip, port);
+        }
+        else
+        {
+            settings.EndPoints[0] = new DnsEndPoint(destination.Host, port);
+        }
+    }
+
+    private sealed record CachedSettings(AccessFiles Texts, RedbConnectionInfo Info, Destination? Redirect, ConfigurationOptions Settings)
+    {
+        public bool WasBuiltFrom(AccessFiles texts, RedbConnectionInfo info, Destination? destination) =>
+            Texts == texts && Info == info && Redirect == destination;
+    }
 
     private sealed record Destination(string Host, int? Port)
     {

@@ -28,9 +28,13 @@ internal sealed class OutageBackoff(TimeSpan minInterval, TimeProvider time)
         {
             var now = time.GetTimestamp();
             var grown = minInterval * (time.GetElapsedTime(began, now) / QuickAtFirst);
-            return grown <= minInterval || time.GetElapsedTime(Volatile.Read(ref changedAt), now) < QuickAfterChange ? minInterval
-                : grown < MaxInterval ? grown
-                : minInterval < MaxInterval ? MaxInterval : minInterval;
+            var hasJustChanged = time.GetElapsedTime(Volatile.Read(ref changedAt), now) < QuickAfterChange;
+            if (grown <= minInterval || hasJustChanged)
+            {
+                return minInterval;
+            }
+            var longest = minInterval < MaxInterval ? MaxInterval : minInterval;
+            return grown < longest ? grown : longest;
         }
     }
 

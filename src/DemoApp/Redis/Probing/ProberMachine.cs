@@ -23,26 +23,28 @@ internal sealed class ProberMachine(TestdbOptions options)
     public ProberStep Step(ProberState state, ProberInput input) => (state.Phase, input.Probe) switch
     {
         (ProberPhase.Idle, _) => new(BeginCheck(input.Member)),
-        (ProberPhase.Pinging, Probe.Timer) => new(new(ProberPhase.PingingBoth)),
+        (ProberPhase.Pinging, Probe.Timer) => GoTo(ProberPhase.PingingBoth),
         (ProberPhase.PingingBoth, Probe.NewSocket) => new(AwaitLatePing(input.Result)),
         (ProberPhase.AwaitingLatePing, Probe.Timer) => AfterLatePing(state.Earlier!.Value, input.Shards),
         (ProberPhase.Pinging or ProberPhase.PingingBoth or ProberPhase.AwaitingLatePing or ProberPhase.TestingWrites, _) =>
             AfterCheck(input.Result, newSocket: state.Earlier, input.Shards),
-        (ProberPhase.RenewingCredentials, _) => new(input.Shards == ShardCheck.Due ? new(ProberPhase.CheckingShards) : Pause(input)),
-        // No shard replies although a new socket did, so only the connections are dead.
-        (ProberPhase.CheckingShards, _) when state.Earlier is { } ping && input.Result is { IsServing: false, Talks: false } =>
-            AfterNewSocket(ping, input.Shards),
-        (ProberPhase.CheckingShards, _) => AfterShards(input),
+        (ProberPhase.RenewingCredentials, _) when input.Shards == ShardCheck.Due => GoTo(ProberPhase.CheckingShards),
+        (ProberPhase.RenewingCredentials, _) => new(Pause(input)),
+        (ProberPhase.CheckingShards, _) => AfterShards(input, newSocket: state.Earlier),
         (ProberPhase.ReconnectingShards, _) when input.Result.IsServing => new(CheckNow),
-        (ProberPhase.ReconnectingShards, _) => new(new(ProberPhase.CheckingShards)),
+        (ProberPhase.ReconnectingShards, _) => GoTo(ProberPhase.CheckingShards),
         (ProberPhase.PingingNewSocket or ProberPhase.Down, _) => AfterNewSocket(input.Result, input.Shards),
         (ProberPhase.Connecting, _) => AfterConnect(input, ping: state.Earlier!.Value),
         (ProberPhase.TestingNewConnection, _) => AfterFirstWrite(input.Result, ping: state.Earlier!.Value),
         (ProberPhase.PingingOldConnection, _) when input.Result.IsServing => new(CheckNow, input.Result),
         (ProberPhase.PingingOldConnection, _) => BackOff(state.Earlier!.Value),
-        (ProberPhase.BackingOff, _) => new(new(ProberPhase.Down)),
+        (ProberPhase.BackingOff, _) => GoTo(ProberPhase.Down),
         _ => throw new ArgumentOutOfRangeException(nameof(state)),
     };
+
+    /// <summary>Returns a step into a phase that has no timer.</summary>
+    private static ProberStep GoTo(ProberPhase phase, PingResult? earlier = null, PingResult? report = null) =>
+        new(new ProberState(phase, Earlier: earlier), report);
 
     private ProberState BeginCheck(MemberState member)
     {
@@ -59,48 +61,66 @@ internal sealed class ProberMachine(TestdbOptions options)
 
     /// <summary>In a Redis Cluster, the PING may have gone to a paused node, for which a new connection would wait for seconds.</summary>
     private ProberStep AfterLatePing(PingResult newSocket, ShardCheck shards) =>
-        shards == ShardCheck.None ? AfterNewSocket(newSocket, shards) : new(new(ProberPhase.CheckingShards, Earlier: newSocket));
+        shards == ShardCheck.None ? AfterNewSocket(newSocket, shards) : GoTo(ProberPhase.CheckingShards, earlier: newSocket);
 
     private ProberStep AfterCheck(PingResult check, PingResult? newSocket, ShardCheck shards)
     {
-        if (check.IsServing || check is { Talks: true, NeedsNewConnection: false })
+        var connectionWorks = check.IsServing || check is { Talks: true, NeedsNewConnection: false };
+        if (connectionWorks)
         {
-            return new(new(ProberPhase.RenewingCredentials), check);
+            return GoTo(ProberPhase.RenewingCredentials, report: check);
         }
-        return newSocket is { } known ? AfterNewSocket(known, shards) : new(new(ProberPhase.PingingNewSocket));
+        return newSocket is { } ping ? AfterNewSocket(ping, shards) : GoTo(ProberPhase.PingingNewSocket);
     }
 
     private ProberState Pause(ProberInput input) =>
         new(ProberPhase.Idle, input.Member.LastProbe.IsServing ? input.Interval : options.ProbeInterval);
 
-    private ProberStep AfterNewSocket(PingResult ping, ShardCheck shards) => ping switch
+    private ProberStep AfterNewSocket(PingResult ping, ShardCheck shards)
     {
-        { IsServing: true } => new(new(ProberPhase.Connecting, Earlier: ping)),
-        { RejectsCredentials: true } => BackOff(ping),
+        if (ping.IsServing)
+        {
+            return GoTo(ProberPhase.Connecting, earlier: ping);
+        }
+        if (ping.RejectsCredentials)
+        {
+            return BackOff(ping);
+        }
         // The address names only one node of a Redis Cluster, and the others can take over from it.
-        { Talks: false } when shards != ShardCheck.None => new(new(ProberPhase.CheckingShards), ping),
-        _ => new(new(ProberPhase.Down), ping),
-    };
+        if (!ping.Talks && shards != ShardCheck.None)
+        {
+            return GoTo(ProberPhase.CheckingShards, report: ping);
+        }
+        return GoTo(ProberPhase.Down, report: ping);
+    }
 
     /// <summary>
     /// A missing shard is reported before a new connection is tried, because the library waits for seconds for a node that is down. No
     /// PING runs from then on, so only a reply from every shard ends that failure.
     /// </summary>
-    private ProberStep AfterShards(ProberInput input) => input switch
+    private ProberStep AfterShards(ProberInput input, PingResult? newSocket)
     {
-        { Result.IsServing: true } => new(input.Member.IsDown ? CheckNow : Pause(input)),
-        { Shards: ShardCheck.None } => new(new(ProberPhase.PingingNewSocket)),
-        _ => new(new(ProberPhase.ReconnectingShards), input.Result),
-    };
+        if (input.Result.IsServing)
+        {
+            return new(input.Member.IsDown ? CheckNow : Pause(input));
+        }
+        // No shard replies although a new socket did, so only the connections are dead.
+        if (!input.Result.Talks && newSocket is { } ping)
+        {
+            return AfterNewSocket(ping, input.Shards);
+        }
+        if (input.Shards == ShardCheck.None)
+        {
+            return GoTo(ProberPhase.PingingNewSocket);
+        }
+        return GoTo(ProberPhase.ReconnectingShards, report: input.Result);
+    }
 
     private ProberStep AfterConnect(ProberInput input, PingResult ping)
     {
-        // PING and the handshake also succeed on a server that rejects or holds back writes.
-        var doubtsWrites = input.Member is { ServerError: not null } or { Suspicion: Suspicion.Slow }
-            || input.Member.LastProbe == ServerComplaint.HeldWrites;
-        if (input.Result.IsServing && doubtsWrites)
+        if (input.Result.IsServing && DoubtsWrites(input.Member))
         {
-            return new(new(ProberPhase.TestingNewConnection, Earlier: ping));
+            return GoTo(ProberPhase.TestingNewConnection, earlier: ping);
         }
         if (input.Result.IsServing)
         {
@@ -108,10 +128,14 @@ internal sealed class ProberMachine(TestdbOptions options)
         }
         if (!input.Result.Talks && !input.Member.IsDown)
         {
-            return new(new(ProberPhase.PingingOldConnection, Earlier: input.Result));
+            return GoTo(ProberPhase.PingingOldConnection, earlier: input.Result);
         }
         return BackOff(input.Result);
     }
+
+    /// <summary>PING and the handshake also succeed on a server that rejects or holds back writes.</summary>
+    private static bool DoubtsWrites(MemberState member) =>
+        member.ServerError is not null || member.Suspicion == Suspicion.Slow || member.LastProbe == ServerComplaint.HeldWrites;
 
     /// <summary>The longer pause keeps the prober from connecting in a loop to a database that rejects every write.</summary>
     private ProberStep AfterFirstWrite(PingResult write, PingResult ping) => write switch

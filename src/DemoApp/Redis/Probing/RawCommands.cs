@@ -20,19 +20,25 @@ internal static class RawCommands
             var read = await stream.ReadAsync(buffer.AsMemory(length), cancellationToken);
             length += read;
             var reply = buffer.AsMemory(0, length);
-            if (read == 0 || length == buffer.Length || reply.Span[0] is not ((byte)'+' or (byte)'-'))
+            var cannotReadMore = read == 0 || length == buffer.Length;
+            if (cannotReadMore || !IsStatusOrError(reply.Span))
             {
                 return reply;
             }
-            var first = reply.Span.IndexOf("\r\n"u8) + 2;
+            var firstLineEnd = reply.Span.IndexOf("\r\n"u8);
+            if (firstLineEnd < 0)
+            {
+                continue;
+            }
             // After a rejected AUTH the command runs as the default user, and may succeed.
-            if (first >= 2 && (!signsIn || reply.Span.StartsWith("-WRONGPASS"u8)))
+            if (!signsIn || reply.Span.StartsWith("-WRONGPASS"u8))
             {
                 return reply;
             }
-            if (first >= 2 && reply.Span[first..].IndexOf("\r\n"u8) >= 0)
+            var afterAuth = reply[(firstLineEnd + 2)..];
+            if (afterAuth.Span.IndexOf("\r\n"u8) >= 0)
             {
-                return reply[first..];
+                return afterAuth;
             }
         }
     }
@@ -54,4 +60,6 @@ internal static class RawCommands
         }
         return Encoding.UTF8.GetBytes(text.ToString());
     }
+
+    private static bool IsStatusOrError(ReadOnlySpan<byte> reply) => reply[0] is (byte)'+' or (byte)'-';
 }

@@ -9,7 +9,7 @@ using DemoApp.Redis.Connections;
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// One PING on a fresh socket: the only way to tell a dead connection from a dead database without waiting for the library.
+/// Sends one PING on a new socket. Only that tells a dead connection from a dead database without waiting for the library.
 /// </summary>
 internal static class RawPing
 {
@@ -19,18 +19,24 @@ internal static class RawPing
     /// </param>
     /// <param name="limit">A caller that waits longer than a <see cref="SharedPing"/> does gets a connection of its own.</param>
     public static Task<PingResult> SendAsync(
-        TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken) =>
-        endpoint is null && access.SharedPing is { } shared && limit <= shared.Timeout
-            ? shared.SendAsync(cancellationToken)
-            : SendCommandAsync(["PING"], access, endpoint, limit, time, cancellationToken);
+        TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var shared = endpoint is null ? access.SharedPing : null;
+        if (shared is not null && limit <= shared.Timeout)
+        {
+            return shared.SendAsync(cancellationToken);
+        }
+        return SendCommandAsync(["PING"], access, endpoint, limit, time, cancellationToken);
+    }
 
     /// <param name="command">Its reply must be a simple string.</param>
     public static async Task<PingResult> SendCommandAsync(
         string[] command, TestdbAccess access, EndPoint? endpoint, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var patience = new LinkedTimeout(limit, time, cancellationToken);
+        using var timeout = new LinkedTimeout(limit, time, cancellationToken);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        var (connected, isPod) = (false, endpoint is not null);
+        var isPod = endpoint is not null;
+        var isConnected = false;
         TlsProbe? tls = null;
         try
         {
@@ -38,37 +44,37 @@ internal static class RawPing
             endpoint ??= settings.EndPoints[0];
             tls = settings.Ssl ? new(settings, endpoint) : null;
             socket.DisableSynRetriesOnLoopback(endpoint);
-            await socket.ConnectAsync(endpoint, patience.Token);
-            connected = true;
+            await socket.ConnectAsync(endpoint, timeout.Token);
+            isConnected = true;
+
             // Each step gets the whole timeout, because a distant database needs at least one round trip for each.
-            patience.CancelAfter(limit);
+            timeout.CancelAfter(limit);
             await using var plain = new NetworkStream(socket);
-            await using var secure = tls is null ? null : await tls.OpenAsync(plain, patience.Token);
-            patience.CancelAfter(limit);
+            await using var secure = tls is null ? null : await tls.OpenAsync(plain, timeout.Token);
+
+            timeout.CancelAfter(limit);
             var started = time.GetTimestamp();
             var password = isPod ? null : settings.Password;
-            var reply = await RawCommands.SendAsync((Stream?)secure ?? plain, command, settings.User, password, patience.Token);
+            var reply = await RawCommands.SendAsync((Stream?)secure ?? plain, command, settings.User, password, timeout.Token);
             var latency = time.GetElapsedTime(started);
             var result = Judge(reply.Span, latency);
             return isPod && result.RejectsCredentials ? new(TestdbStatus.Serving, latency, null) : result;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new(TestdbStatus.Silent, null, connected
-                ? $"accepts connections but does not {(tls is { IsOpen: false } ? "finish a TLS handshake" : "answer")} within {limit.TotalMilliseconds:0} ms"
-                : $"no connection within {limit.TotalMilliseconds:0} ms");
+            return new(TestdbStatus.Silent, null, DescribeTimeout(isConnected, tls, limit));
         }
         catch (AccessException error)
         {
             return new(TestdbStatus.Refused, null, $"not connected: {error.Message}");
         }
-        catch (Exception error) when ((error as SocketException ?? (error as IOException)?.InnerException as SocketException) is { } broken)
+        catch (Exception error) when (FindSocketError(error) is { } socketError)
         {
-            return new(TestdbStatus.Refused, null, Describe(broken.SocketErrorCode)) { Cut = connected };
+            return new(TestdbStatus.Refused, null, Describe(socketError)) { Cut = isConnected };
         }
         catch (IOException error) when (error.InnerException is null)
         {
-            // Closed in the middle of a TLS handshake.
+            // The server has closed the connection in the middle of a TLS handshake.
             return Judge([], default);
         }
         catch (Exception error) when (tls is not null && error is AuthenticationException or IOException)
@@ -89,11 +95,17 @@ internal static class RawPing
         var second = first;
         try
         {
-            if (await Task.WhenAny(first, Task.Delay(options.HedgeAfter, time, finished.Token)) != first)
+            var isLate = await Task.WhenAny(first, Task.Delay(options.HedgeAfter, time, finished.Token)) != first;
+            if (isLate)
             {
                 second = SendAsync(access, endpoint, options.ProbeLimit, time, finished.Token);
             }
-            return await Task.WhenAny(first, second) == second && await second is { IsServing: true } answer ? answer : await first;
+            var fastest = await Task.WhenAny(first, second);
+            if (fastest == second && await second is { IsServing: true } result)
+            {
+                return result;
+            }
+            return await first;
         }
         finally
         {
@@ -107,7 +119,7 @@ internal static class RawPing
         [] => new(TestdbStatus.Refused, null, "accepts connections but closes them") { Cut = true },
         [(byte)'+', ..] => new(TestdbStatus.Serving, latency, null),
         [(byte)'-', .. var error] => JudgeError(Encoding.ASCII.GetString(error), latency),
-        // A record of the type "alert", as TLS answers to what is no TLS.
+        // A TLS server answers plain text with a record of the type "alert".
         [0x15, 0x03, ..] => TlsProbe.Missing,
         _ when reply.StartsWith("HTTP/"u8) => ServerComplaint.SpeaksHttp,
         _ => new(TestdbStatus.Refused, null, "answers, but not like a Redis server") { Talks = true },
@@ -115,14 +127,39 @@ internal static class RawPing
 
     private static PingResult JudgeError(string error, TimeSpan latency)
     {
-        // A user may lack the right to PING, and a replica or a full server is tested with a write.
-        if (ServerComplaint.Of(error) is { } complaint && (complaint.Status == TestdbStatus.Silent || complaint.RejectsCredentials
-            || error.StartsWith("ERR ", StringComparison.Ordinal) || error.StartsWith("DENIED", StringComparison.Ordinal)))
+        if (ServerComplaint.Of(error) is { } complaint && ProvesOutage(complaint, error))
         {
             return complaint;
         }
-        // Any other error comes from a database that talks; whether it talks to us the connection will find out.
+        // Any other error shows that the database replies. The real connection will find out whether it serves the shop.
         return new(TestdbStatus.Serving, latency, null);
+    }
+
+    /// <summary>A user may only lack the right to PING, and a replica or a full server is tested with a write instead.</summary>
+    private static bool ProvesOutage(PingResult complaint, string error)
+    {
+        if (complaint.Status == TestdbStatus.Silent || complaint.RejectsCredentials)
+        {
+            return true;
+        }
+        return error.StartsWith("ERR ", StringComparison.Ordinal) || error.StartsWith("DENIED", StringComparison.Ordinal);
+    }
+
+    private static SocketError? FindSocketError(Exception error) => error switch
+    {
+        SocketException failure => failure.SocketErrorCode,
+        IOException { InnerException: SocketException failure } => failure.SocketErrorCode,
+        _ => null,
+    };
+
+    private static string DescribeTimeout(bool isConnected, TlsProbe? tls, TimeSpan limit)
+    {
+        if (!isConnected)
+        {
+            return $"no connection within {limit.TotalMilliseconds:0} ms";
+        }
+        var step = tls is { IsOpen: false } ? "finish a TLS handshake" : "answer";
+        return $"accepts connections but does not {step} within {limit.TotalMilliseconds:0} ms";
     }
 
     private static string Describe(SocketError error) => error switch

@@ -1,8 +1,8 @@
 namespace DemoApp.Redis.Probing;
 
 /// <summary>
-/// A database that talks and cannot serve: an error reply that speaks of the database's own state, not of the command. Another database
-/// may serve the same request; the same one may later.
+/// Describes a database that replies but cannot serve: its error is about its own state, and not about the command. Another database may
+/// serve the same request now, and this database may serve it later.
 /// </summary>
 internal static class ServerComplaint
 {
@@ -70,17 +70,18 @@ internal static class ServerComplaint
             + "If it has a password, set Clusters:n:TestdbNodes to its network.",
     };
 
-    public static PingResult RuledOutNode(string rule) =>
-        Of("MOVED")!.Value with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
-
     public static PingResult SpeaksHttp { get; } = new(TestdbStatus.Refused, null, "answers in HTTP, as a web server or a router does")
     {
         Talks = true,
         Remedy = "Use the database's own address and port. An ingress or an OpenShift route carries Redis only with TLS passthrough.",
     };
 
+    public static PingResult RuledOutNode(string rule) =>
+        Of("MOVED")!.Value with { Detail = $"answers, but redirects to a node that {rule} rules out (MOVED)" };
+
+    /// <summary>Recognizes an error reply by its prefix.</summary>
     /// <param name="message">The error reply, without its leading minus.</param>
-    /// <returns>Null: the error is the command's, a mistake of ours.</returns>
+    /// <returns>Null if the error is about the command, which means a bug in DemoApp.</returns>
     public static PingResult? Of(string message)
     {
         foreach (var (prefix, status, detail, remedy) in Known)
@@ -100,7 +101,10 @@ internal static class ServerComplaint
         return null;
     }
 
-    /// <summary>The same, of what the library makes of it: it keeps writes from a replica, and follows a MOVED by itself.</summary>
+    /// <summary>
+    /// Recognizes the same errors in an exception of StackExchange.Redis. The library has its own messages for them, because it sends no
+    /// write to a replica, and follows a MOVED by itself.
+    /// </summary>
     public static PingResult? OfLibrary(string message)
     {
         if (message.Contains("not eligible for replica", StringComparison.Ordinal)
@@ -108,8 +112,10 @@ internal static class ServerComplaint
         {
             return Of("READONLY");
         }
-        return message.Contains("serving hashslot", StringComparison.Ordinal)
-            ? Of("MOVED")!.Value with { Detail = "answers, but redirects to an address that is not reachable (MOVED)" }
-            : null;
+        if (message.Contains("serving hashslot", StringComparison.Ordinal))
+        {
+            return Of("MOVED")!.Value with { Detail = "answers, but redirects to an address that is not reachable (MOVED)" };
+        }
+        return null;
     }
 }

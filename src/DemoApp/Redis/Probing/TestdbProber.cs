@@ -16,6 +16,8 @@ internal sealed class TestdbProber(
     private readonly TlsSuspicion tls = new(options, time);
     private readonly OutageBackoff backoff = new(options.RetryInterval, time);
     private volatile TaskCompletionSource woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when the shards of a Redis Cluster may be read again.</summary>
     private Task shardsDue = Task.CompletedTask;
 
     private string Name => $"the prober of {member.Route.Service} in {member.Route.Site}";
@@ -44,27 +46,34 @@ internal sealed class TestdbProber(
     private async Task ConnectAsync(TimeSpan timeout, CancellationToken ct)
     {
         var started = time.GetTimestamp();
-        while (await RunUntilAsync(new(ProberPhase.PingingNewSocket), [ProberPhase.Idle, ProberPhase.Down], ct) != ProberPhase.Idle
-            && time.GetElapsedTime(started) < timeout)
+        while (true)
         {
+            var phase = await RunUntilAsync(new(ProberPhase.PingingNewSocket), [ProberPhase.Idle, ProberPhase.Down], ct);
+            var isConnected = phase == ProberPhase.Idle;
+            if (isConnected || time.GetElapsedTime(started) >= timeout)
+            {
+                return;
+            }
             await Task.Delay(options.RetryInterval, time, ct);
         }
     }
 
-    private async Task<ProberPhase> RunUntilAsync(ProberState state, ProberPhase[] ends, CancellationToken ct)
+    /// <summary>Runs the machine until it reaches one of the final phases, and returns that phase.</summary>
+    private async Task<ProberPhase> RunUntilAsync(ProberState state, ProberPhase[] finalPhases, CancellationToken ct)
     {
         using var running = new RunningProbes(ProbeAsync, time, ct);
-        while (!ends.Contains(state.Phase))
+        while (!finalPhases.Contains(state.Phase))
         {
             var (probe, result) = await running.NextAsync(state);
-            var step = machine.Step(state, new(probe, result, member.State, pace.Pause, FindShardCheck()));
+            var input = new ProberInput(probe, result, member.State, pace.Pause, FindShardCheck());
+            var step = machine.Step(state, input);
             if (step.Report is { } report)
             {
                 await PublishAsync(report, step.IsNewConnection, ct);
             }
             if (state.Phase == ProberPhase.Idle)
             {
-                // A check begins, which serves every wake so far.
+                // A check begins now, so the earlier calls of Wake need no further check.
                 woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
                 backoff.Begin();
             }
@@ -98,6 +107,7 @@ internal sealed class TestdbProber(
             case Probe.Renew:
                 await connection.RenewAsync(ct);
                 return default;
+            case Probe.Wake:
             default:
                 await woken.Task.WaitAsync(ct);
                 return default;

@@ -38,9 +38,14 @@ internal sealed class ConnectionPool : IAsyncDisposable
         Route = new(site, service, targets[0].Access.Endpoint);
         Pipeline = new(limits.Requests, breaker, options, time);
         OrderPipeline = new(limits.Orders, breaker, options, time);
-        Members = service == TestdbRoute.Federated
-            ? [.. Enumerable.Range(0, FederatedConnections).Select(_ => CreateMember(targets[0], FederatedConnectAttempts))]
-            : [.. targets.Select(target => CreateMember(target, connectAttempts: 1))];
+        if (service == TestdbRoute.Federated)
+        {
+            Members = [.. Enumerable.Range(0, FederatedConnections).Select(_ => CreateMember(targets[0], FederatedConnectAttempts))];
+        }
+        else
+        {
+            Members = [.. targets.Select(target => CreateMember(target, connectAttempts: 1))];
+        }
         active = Members[0];
     }
 
@@ -70,7 +75,7 @@ internal sealed class ConnectionPool : IAsyncDisposable
     public static bool IsCommandFailure(Exception error) =>
         error is RedisException or RedisCommandException or TimeoutException or ObjectDisposedException or OperationCanceledException;
 
-    /// <summary>Probes are rare while nobody asks, so the first request after such a time starts one.</summary>
+    /// <summary>Probes are rare while there are no requests, so the first request after a quiet period starts a probe.</summary>
     public void NoteRequest(long timestamp)
     {
         if (pace.EndsQuiet(timestamp))
@@ -101,23 +106,26 @@ internal sealed class ConnectionPool : IAsyncDisposable
         }
     }
 
-    /// <summary>Connects before the route is used. Returns once one member works and the others have had a moment, or gives up.</summary>
+    /// <summary>
+    /// Connects before the route is used. Returns once one member works and the others have had a moment to connect, or once all members
+    /// have given up after the timeout.
+    /// </summary>
     public async Task ConnectAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var all = Task.WhenAll(Members.Select(member => member.Prober.PrepareAsync(timeout, stop.Token)));
-        while (!all.IsCompleted)
+        var connecting = Task.WhenAll(Members.Select(member => member.Prober.PrepareAsync(timeout, stop.Token)));
+        while (!connecting.IsCompleted)
         {
             var probed = NextProbe;
             if (Members.Any(member => member.State.IsHealthy))
             {
-                await Task.WhenAny(all, Task.Delay(options.HedgeAfter, time, cancellationToken));
+                await Task.WhenAny(connecting, Task.Delay(options.HedgeAfter, time, cancellationToken));
                 break;
             }
-            await Task.WhenAny(all, probed);
+            await Task.WhenAny(connecting, probed);
         }
         await stop.CancelAsync();
-        await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!Active.State.LastProbe.IsServing)
         {
             ActivateHealthyMember();
@@ -135,7 +143,8 @@ internal sealed class ConnectionPool : IAsyncDisposable
                 new ConnectionSpreader(this, pace, options, time, loggers.CreateLogger<ConnectionSpreader>()).RunAsync(cancellationToken),
             _ => Task.CompletedTask,
         };
-        return Task.WhenAll([.. Members.Select(member => member.Prober.RunAsync(() => MarkStale(member), cancellationToken)), maintenance]);
+        var probing = Members.Select(member => member.Prober.RunAsync(() => MarkStale(member), cancellationToken));
+        return Task.WhenAll([.. probing, maintenance]);
     }
 
     /// <summary>Closes the connections once the requests that still use them have timed out.</summary>
@@ -167,6 +176,7 @@ internal sealed class ConnectionPool : IAsyncDisposable
 
     private void ActivateHealthyMember() => Active = Members.FirstOrDefault(member => member.State.IsHealthy) ?? Active;
 
+    /// <summary>Updates the active member, the breaker and the route's health, and then completes <see cref="NextProbe"/>.</summary>
     private async Task OnProbedAsync(RouteMember probed, CancellationToken cancellationToken)
     {
         await probeLock.WaitAsync(cancellationToken);
@@ -210,12 +220,13 @@ internal sealed class ConnectionPool : IAsyncDisposable
     /// <summary>The route counts as silent if any member is, because that one may still reply.</summary>
     private PingResult CombineFailures()
     {
-        var member = Members.FirstOrDefault(member => member.State.LastProbe.Status == TestdbStatus.Silent) ?? Members[0];
-        if (Members.All(other => other.Route.Endpoint == Route.Endpoint))
+        var reported = Members.FirstOrDefault(member => member.State.LastProbe.Status == TestdbStatus.Silent) ?? Members[0];
+        var hasOneAddress = Members.All(member => member.Route.Endpoint == Route.Endpoint);
+        if (hasOneAddress)
         {
-            return member.State.LastProbe;
+            return reported.State.LastProbe;
         }
-        var details = Members.Select(other => $"{other.Route.Cluster}: {other.State.LastProbe.Detail}");
-        return member.State.LastProbe with { Detail = string.Join("; ", details), Talks = false };
+        var details = Members.Select(member => $"{member.Route.Cluster}: {member.State.LastProbe.Detail}");
+        return reported.State.LastProbe with { Detail = string.Join("; ", details), Talks = false };
     }
 }

@@ -13,14 +13,20 @@ internal sealed class RequestDescriber(SiteConfig site, TestdbOptions options)
     public RequestFacts Describe(TestdbRoute route, ConnectionSelector selector, Exception? error, TimeSpan waited)
     {
         var isBreakerOpen = error is BrokenCircuitException;
+        var hasReplied = error is null;
+        var timeout = isBreakerOpen ? options.ProbeLimit : options.Deadline;
         var endpoints = CountEndpoints(route.Service);
+        if (hasReplied && endpoints == 0)
+        {
+            // An open connection can outlive its endpoint, and the watch may be behind.
+            endpoints = null;
+        }
         return new(Math.Round(waited.TotalMilliseconds, 2), selector.Attempts.Count, isBreakerOpen, DatabaseOutcome.Replied)
         {
             Service = FindService(route),
-            // An open connection can outlive its endpoint, and the watch may be behind.
-            Endpoints = error is null && endpoints == 0 ? null : endpoints,
-            RepliedBy = error is null ? FindCluster(selector.Winner!.Member) : null,
-            TimeoutMs = (isBreakerOpen ? options.ProbeLimit : options.Deadline).TotalMilliseconds,
+            Endpoints = endpoints,
+            RepliedBy = hasReplied ? FindCluster(selector.Winner!.Member) : null,
+            TimeoutMs = timeout.TotalMilliseconds,
         };
     }
 
