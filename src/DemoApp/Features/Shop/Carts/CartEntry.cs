@@ -54,32 +54,59 @@ internal sealed record CartEntry(HashEntry Field, long At, CartEntryKind Kind, i
             return ReadQuantity(field, name);
         }
         var rest = name[(colon + 1)..];
-        if (rest is [(byte)'a' or (byte)'s', (byte)':', ..] && CartLines.TryRead(rest[2..], out var product, out var quantity)
-            && ParseNumber(field.Value) is { } at)
+        if (rest is [(byte)'a' or (byte)'s', (byte)':', ..])
         {
-            var kind = rest[0] == (byte)'a' ? CartEntryKind.Add : CartEntryKind.Set;
-            return new(field, at, kind, product, quantity, default) { Id = IdOf(name) };
+            return ReadChange(field, name, rest);
         }
-        ReadOnlyMemory<byte> value = field.Value;
-        if (rest is [(byte)'o'] && value.Span.IndexOf((byte)'|') is > 0 and var bar && ParseNumber(value.Span[..bar]) is { } ordered)
+        if (rest is [(byte)'o'])
         {
-            return new(field, ordered, CartEntryKind.Order, -1, 0, value[(bar + 1)..]) { Id = IdOf(name) };
+            return ReadOrder(field, name);
         }
-        if (name[..colon].SequenceEqual("base"u8) && ParseNumber(rest) is { } until)
+        if (name[..colon].SequenceEqual("base"u8) && ParseNumber(rest) is { } at)
         {
-            return new(field, until, CartEntryKind.Base, -1, 0, value);
+            return new(field, at, CartEntryKind.Base, -1, 0, field.Value);
         }
         return null;
     }
 
-    public static long? ParseNumber(ReadOnlySpan<byte> digits) =>
-        Utf8Parser.TryParse(digits, out long number, out var read) && read == digits.Length && number >= 0 ? number : null;
+    public static long? ParseNumber(ReadOnlySpan<byte> digits)
+    {
+        var isNumber = Utf8Parser.TryParse(digits, out long number, out var read) && read == digits.Length;
+        return isNumber && number >= 0 ? number : null;
+    }
+
+    /// <summary>Reads a field whose name ends with a change, such as <c>a:mug:2</c>.</summary>
+    private static CartEntry? ReadChange(HashEntry field, ReadOnlySpan<byte> name, ReadOnlySpan<byte> change)
+    {
+        if (!CartLines.TryRead(change[2..], out var product, out var quantity) || ParseNumber(field.Value) is not { } at)
+        {
+            return null;
+        }
+        var kind = change[0] == (byte)'a' ? CartEntryKind.Add : CartEntryKind.Set;
+        return new(field, at, kind, product, quantity, default) { Id = IdOf(name) };
+    }
+
+    private static CartEntry? ReadOrder(HashEntry field, ReadOnlySpan<byte> name)
+    {
+        ReadOnlyMemory<byte> value = field.Value;
+        var bar = value.Span.IndexOf((byte)'|');
+        if (bar <= 0 || ParseNumber(value.Span[..bar]) is not { } at)
+        {
+            return null;
+        }
+        return new(field, at, CartEntryKind.Order, -1, 0, value[(bar + 1)..]) { Id = IdOf(name) };
+    }
 
     /// <summary>The oldest carts have a field for each product, with its quantity.</summary>
-    private static CartEntry? ReadQuantity(HashEntry field, ReadOnlySpan<byte> name) =>
-        Catalogue.IndexOf(name) is >= 0 and var product && ParseNumber(field.Value) is { } quantity
-            ? new(field, 0, CartEntryKind.Set, product, (int)Math.Min(quantity, CartChange.MostOfOne), default) { Id = IdOf(name) }
-            : null;
+    private static CartEntry? ReadQuantity(HashEntry field, ReadOnlySpan<byte> name)
+    {
+        var product = Catalogue.IndexOf(name);
+        if (product < 0 || ParseNumber(field.Value) is not { } quantity)
+        {
+            return null;
+        }
+        return new(field, 0, CartEntryKind.Set, product, (int)Math.Min(quantity, CartChange.MostOfOne), default) { Id = IdOf(name) };
+    }
 
     private static long IdOf(ReadOnlySpan<byte> name) => (long)XxHash3.HashToUInt64(name[(name.IndexOf((byte)'@') + 1)..]);
 

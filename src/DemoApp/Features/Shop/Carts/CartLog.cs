@@ -20,25 +20,19 @@ internal sealed class CartLog
     /// <summary>The entries that are not in the base, by time, with every copy of a resent request.</summary>
     private readonly List<CartEntry> entries;
 
-    /// <summary>The first copy of each.</summary>
+    /// <summary>The same entries, with only the first copy of each request.</summary>
     private readonly List<CartEntry> changes;
 
     private CartLog(HashEntry[] fields)
     {
         this.fields = fields;
-        entries = new(fields.Length);
-        foreach (var field in fields)
-        {
-            if (CartEntry.Read(field) is { } entry)
-            {
-                entries.Add(entry);
-            }
-        }
-        entries.Sort(ByTime);
-        start = new(entries.FindLast(entry => entry.Kind == CartEntryKind.Base));
+        entries = ReadSortedEntries(fields);
+        var latestBase = entries.FindLast(entry => entry.Kind == CartEntryKind.Base);
+        start = new(latestBase);
         entries.RemoveAll(entry => entry.Kind == CartEntryKind.Base || start.Covers(entry));
-        var ids = new HashSet<long>(entries.Count);
-        changes = entries.FindAll(entry => ids.Add(entry.Id));
+
+        var seenIds = new HashSet<long>(entries.Count);
+        changes = entries.FindAll(entry => seenIds.Add(entry.Id));
 
         replay = new(start, changes);
         CancelledOrders = entries.FindAll(entry => entry.Kind == CartEntryKind.Order && !PlacedOrders.Contains(entry));
@@ -55,7 +49,7 @@ internal sealed class CartLog
     /// <summary>Identifies what an order would sell now. It is that order's request id, so all tabs and clicks place the same one.</summary>
     public string Version => $"{XxHash3.HashToUInt64(Encoding.UTF8.GetBytes($"{OrderCount}|{Lines}")):x16}";
 
-    /// <summary>The orders since the base that count.</summary>
+    /// <summary>The orders since the base that were not cancelled.</summary>
     public IReadOnlyList<CartEntry> PlacedOrders => replay.PlacedOrders;
 
     /// <summary>The orders since the base that lost to a concurrent one, and the later copies of any order.</summary>
@@ -67,7 +61,7 @@ internal sealed class CartLog
     /// <summary>The time of the cart's first change, or <see cref="long.MaxValue"/> if the database has no such cart.</summary>
     public long EarliestTime => Math.Min(start.Since, changes.FirstOrDefault()?.At ?? long.MaxValue);
 
-    /// <summary>Null for a cart without a change since its base.</summary>
+    /// <summary>The latest change. Null for a cart without a change since its base.</summary>
     public CartEntry? Newest => changes.LastOrDefault();
 
     /// <summary>The time after which a new change must be dated.</summary>
@@ -88,10 +82,26 @@ internal sealed class CartLog
     {
         List<CartEntry> merged = [.. changes.SkipLast(1).TakeWhile(change => change.At < before)];
         var keptIds = changes.Skip(merged.Count).Select(change => change.Id).ToHashSet();
-        var kept = entries.Where(entry => keptIds.Contains(entry.Id)).Select(entry => entry.Field.Name);
-        var newBase = start.Add(merged, new CartReplay(start, merged).ToBaseText(), EarliestTime);
-        RedisValue[] obsolete = [.. fields.Select(field => field.Name).Except(kept.Append(newBase.Name))];
+        var keptNames = entries.Where(entry => keptIds.Contains(entry.Id)).Select(entry => entry.Field.Name);
+        var mergedState = new CartReplay(start, merged).ToBaseText();
+        var newBase = start.Add(merged, mergedState, EarliestTime);
+        RedisValue[] obsolete = [.. fields.Select(field => field.Name).Except(keptNames.Append(newBase.Name))];
+        // The new base takes a field too.
         return obsolete.Length > 1 ? new(newBase, obsolete) : null;
+    }
+
+    private static List<CartEntry> ReadSortedEntries(HashEntry[] fields)
+    {
+        var entries = new List<CartEntry>(fields.Length);
+        foreach (var field in fields)
+        {
+            if (CartEntry.Read(field) is { } entry)
+            {
+                entries.Add(entry);
+            }
+        }
+        entries.Sort(ByTime);
+        return entries;
     }
 
     private static int ByTime(CartEntry a, CartEntry b)

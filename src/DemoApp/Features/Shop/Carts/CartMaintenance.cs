@@ -13,12 +13,12 @@ namespace DemoApp.Features.Shop.Carts;
 /// <summary>In the background, keeps an attendee's cart and marks short, and makes the list of orders agree with the cart.</summary>
 internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvider time, ILogger<CartMaintenance> logger)
 {
-    /// <summary>Every page reads the whole cart, so one of this length takes no change until it has been compacted.</summary>
+    /// <summary>Every page reads the whole cart, so a cart with this many fields takes no change until it is compacted.</summary>
     public const int MaxLength = 1200;
 
     private const int ChangesPerRun = CartLog.MaxShortLength;
 
-    /// <summary>Page views only add marks.</summary>
+    /// <summary>Page views add only marks, so they need maintenance less often than changes do.</summary>
     private const int ReadsPerRun = 250;
 
     private readonly ErrorBoundary boundary = new(logger);
@@ -42,14 +42,21 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
     public void AfterRead(TestdbSite site, AttendeeWrite write, CartLog log)
     {
         write.Session.Observe(log);
-        if (write.Session.CountRead() % ReadsPerRun == 0 || HasUnlistedOrders(write, log))
+        var isDue = write.Session.CountRead() % ReadsPerRun == 0;
+        if (isDue || NeedsOrderListRepair(write, log))
         {
             Start(site, write);
         }
     }
 
-    private static bool HasUnlistedOrders(AttendeeWrite write, CartLog log) =>
-        log.CancelledOrders.Count > 0 || (log.PlacedOrders.Count > 0 && log.OrderCount != write.Session.ListedOrders);
+    private static bool NeedsOrderListRepair(AttendeeWrite write, CartLog log)
+    {
+        if (log.CancelledOrders.Count > 0)
+        {
+            return true;
+        }
+        return log.PlacedOrders.Count > 0 && log.OrderCount != write.Session.ListedOrders;
+    }
 
     private void Start(TestdbSite site, AttendeeWrite write)
     {
@@ -64,9 +71,9 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
         try
         {
             // A change older than this is no longer in progress: it is in the claims, or it will never be acknowledged.
-            var settled = (time.GetUtcNow() - (2 * options.Deadline)).ToUnixTimeMilliseconds();
+            var settledBefore = (time.GetUtcNow() - (2 * options.Deadline)).ToUnixTimeMilliseconds();
             var claims = write.CurrentClaims();
-            await site.CallAsync((database, _) => MaintainAsync(database, write, claims, settled), CancellationToken.None);
+            await site.CallAsync((database, _) => MaintainAsync(database, write, claims, settledBefore), CancellationToken.None);
         }
         catch (Exception error) when (error is OutageException or RateLimiterRejectedException || ConnectionPool.IsCommandFailure(error))
         {
@@ -79,11 +86,11 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
     }
 
     /// <returns>Whether the cart was compacted.</returns>
-    private static async Task<bool> MaintainAsync(IDatabase database, AttendeeWrite write, Claim[] claims, long settled)
+    private static async Task<bool> MaintainAsync(IDatabase database, AttendeeWrite write, Claim[] claims, long settledBefore)
     {
         var (log, hasAllChanges) = await ReadAsync(database, write, claims);
         write.Session.Observe(log);
-        if (HasUnlistedOrders(write, log))
+        if (NeedsOrderListRepair(write, log))
         {
             await OrderList.RepairAsync(database, write.Id, log);
             // A change that arrives late can undo a cancellation, so such a cart is listed again.
@@ -91,11 +98,15 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
         }
 
         // Of two bases only the later counts. So a base must have every acknowledged change, also those made behind a cut link.
-        if (!hasAllChanges || log.Length <= CartLog.MaxShortLength || log.Compact(settled) is not { } compaction)
+        if (!hasAllChanges)
         {
             return false;
         }
-        // This is no batch: a full database would reject the HSET but run the HDEL, and the cart would lose those changes.
+        if (log.Length <= CartLog.MaxShortLength || log.Compact(settledBefore) is not { } compaction)
+        {
+            return false;
+        }
+        // These commands are not sent as a batch: a full database would reject the HSET but run the HDEL, and lose those changes.
         await database.HashSetAsync(write.CartKey, compaction.Base.Name, compaction.Base.Value);
         await Task.WhenAll(
             database.KeyExpireAsync(write.CartKey, ShopKeys.Life), database.HashDeleteAsync(write.CartKey, compaction.Obsolete));
@@ -107,22 +118,25 @@ internal sealed partial class CartMaintenance(TestdbOptions options, TimeProvide
     {
         var batch = database.CreateBatch();
         var trimmed = WriteMarks.TrimAsync(batch, write.Id, claims);
-        var marks = WriteMarks.CountAsync(batch, write.Id, claims);
+        var markCounts = WriteMarks.CountAsync(batch, write.Id, claims);
         var cart = batch.HashGetAllAsync(write.CartKey);
         batch.Execute();
-        await Task.WhenAll(trimmed, marks, cart);
-        if ((await marks).SequenceEqual(claims.Select(claim => claim.LatestCount)))
+        await Task.WhenAll(trimmed, markCounts, cart);
+        var hasAllWrites = (await markCounts).SequenceEqual(claims.Select(claim => claim.LatestCount));
+        if (hasAllWrites)
         {
             return (CartLog.Read(await cart), true);
         }
 
-        // Some writes are missing. It takes the marks themselves to tell whether those were only page views.
+        // Some writes are missing. Only the marks themselves tell whether all of those were page views.
         batch = database.CreateBatch();
-        var stored = WriteMarks.ReadAsync(batch, write.Id, claims);
+        var marks = WriteMarks.ReadAsync(batch, write.Id, claims);
         cart = batch.HashGetAllAsync(write.CartKey);
         batch.Execute();
-        await Task.WhenAll(stored, cart);
-        return (CartLog.Read(await cart), claims.Zip(await stored).All(site => LacksOnlyViews(site.First, site.Second)));
+        await Task.WhenAll(marks, cart);
+        var log = CartLog.Read(await cart);
+        var hasAllChanges = claims.Zip(await marks).All(pair => LacksOnlyViews(claim: pair.First, found: pair.Second));
+        return (log, hasAllChanges);
 
         bool LacksOnlyViews(Claim claim, RedisValue[] found) =>
             WriteMarks.FindMissing(claim, found).All(write.Session.HistoryAt(claim.Site).IsView);

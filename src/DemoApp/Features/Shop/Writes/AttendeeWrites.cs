@@ -11,20 +11,28 @@ namespace DemoApp.Features.Shop.Writes;
 /// <summary>Numbers each write of an attendee, acknowledges it once testdb has replied, and reports which writes a database has.</summary>
 internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, TestdbOptions testdb, TimeProvider time)
 {
-    /// <summary>After this long without a cookie of an older version, none runs beside this one.</summary>
-    private static readonly TimeSpan OlderFor = TimeSpan.FromMinutes(10);
+    /// <summary>After this long without a cookie of an older release, no such release is taken to run beside this one.</summary>
+    private static readonly TimeSpan OlderReleaseTimeout = TimeSpan.FromMinutes(10);
 
     private readonly ImmutableArray<string> ownEndpoints = [.. testdb.Sites.Select(site => site.Access.Endpoint)];
     private readonly bool isSingleServer = testdb.Sites is [{ Settings.Kubernetes: false }];
-    private long olderUntil = long.MinValue;
+
+    /// <summary>Until this timestamp, an older release may serve the same attendees.</summary>
+    private long olderReleaseUntil = long.MinValue;
 
     /// <summary>
     /// Begins the write of a page view. Returns null if there is none: for HEAD or a dry run, without a cookie, or beyond the
     /// <see cref="WriteQuota"/>.
     /// </summary>
-    public AttendeeWrite? Begin(HttpContext context, TestdbSite site) =>
-        !context.IsReadOnly() && CartCookie.Read(context.Request) is { } id && Admit(context, id) is { } attendee
-            ? Begin(context, site, id, attendee, isChange: false) : null;
+    public AttendeeWrite? Begin(HttpContext context, TestdbSite site)
+    {
+        if (context.IsReadOnly() || CartCookie.Read(context.Request) is not { } id)
+        {
+            return null;
+        }
+        var attendee = Admit(context, id);
+        return attendee is null ? null : CreateWrite(context, site, id, attendee, isChange: false);
+    }
 
     /// <summary>Begins a change of the cart, and sets the cookie if the caller has none.</summary>
     /// <exception cref="BadHttpRequestException">429: the caller's address has used up its <see cref="WriteQuota"/>.</exception>
@@ -33,11 +41,13 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         if (CartCookie.Read(context.Request) is { } id)
         {
             var attendee = Admit(context, id) ?? throw OverQuota(context, "The presenter can raise Shop:Quota.");
-            return Begin(context, site, id, attendee, isChange: true);
+            return CreateWrite(context, site, id, attendee, isChange: true);
         }
-        return quota.TryTakeUnit(context, hasCookie: false)
-            ? Begin(context, site, CartCookie.Give(context), new Attendee(), isChange: true)
-            : throw OverQuota(context, "Keep the cookie named cart, and send it with each request.");
+        if (!quota.TryTakeUnit(context, hasCookie: false))
+        {
+            throw OverQuota(context, "Keep the cookie named cart, and send it with each request.");
+        }
+        return CreateWrite(context, site, CartCookie.Give(context), new Attendee(), isChange: true);
     }
 
     /// <summary>Counts the caller as an attendee whose first page had this status.</summary>
@@ -49,7 +59,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         }
     }
 
-    /// <summary>Testdb has replied. The response's cookie will say so too.</summary>
+    /// <summary>Records that testdb has replied to the write. The response's cookie then claims it too.</summary>
     public void Acknowledge(AttendeeWrite write) =>
         roster.Acknowledge(write.Attendee, write.Site, write.Number, isCounted: !write.IsFromFrame);
 
@@ -63,15 +73,20 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         foreach (var (index, claim) in write.Claims.Index())
         {
             // This request's own write is in no claim yet, and went to this database.
-            var current = index == write.Here ? 1 : 0;
-            var writes = claim.LatestCount + current;
+            var ownWrite = index == write.Here ? 1 : 0;
+            var expected = claim.LatestCount + ownWrite;
             // Redis may evict a cart and keep its marks. The changes from before the cart's first change are then gone.
             var evicted = write.Session.HistoryAt(claim.Site).CountChangesBefore(cartSince, claim);
-            var here = Math.Min(marks[index] + current, writes - evicted);
-            if (writes > 0)
+            var found = Math.Min(marks[index] + ownWrite, expected - evicted);
+            if (expected > 0)
             {
-                var sight = new WriteSight(claim.Site, route.Site, isOwnDatabase, writes, here);
-                seen.Add(roster.See(write.Attendee, sight with { Issued = claim.Issued, IsCheck = isCheck, IsOnlyCopy = isSingleServer }));
+                var sight = new WriteSight(claim.Site, route.Site, isOwnDatabase, expected, found)
+                {
+                    Issued = claim.Issued,
+                    IsCheck = isCheck,
+                    IsOnlyCopy = isSingleServer,
+                };
+                seen.Add(roster.See(write.Attendee, sight));
             }
         }
         return new(seen.DrainToImmutable(), write.Claims.Any(claim => claim.HasEarlier));
@@ -83,13 +98,46 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
         return new($"Too many carts were created from your address. {advice}", StatusCodes.Status429TooManyRequests);
     }
 
-    private Attendee? Admit(HttpContext context, string id) =>
-        (roster.Find(id) ?? (quota.TryTakeUnit(context, hasCookie: true) ? roster.Meet(id) : null)) is { } attendee
-        && quota.TryWrite(context, attendee) ? attendee : null;
+    /// <summary>Finds the attendee, or adds a new one to the roster. Returns null if the quota allows no write.</summary>
+    private Attendee? Admit(HttpContext context, string id)
+    {
+        var attendee = roster.Find(id);
+        if (attendee is null && quota.TryTakeUnit(context, hasCookie: true))
+        {
+            attendee = roster.Meet(id);
+        }
+        return attendee is not null && quota.TryWrite(context, attendee) ? attendee : null;
+    }
 
-    private AttendeeWrite Begin(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
+    private AttendeeWrite CreateWrite(HttpContext context, TestdbSite site, string id, Attendee attendee, bool isChange)
     {
         var cookie = ClaimCookie.Read(context.Request, id);
+        var (claims, here) = MergeClaims(cookie, attendee, site);
+        var now = time.GetTimestamp();
+        if (cookie.IsOlder)
+        {
+            Volatile.Write(ref olderReleaseUntil, now + (long)(OlderReleaseTimeout.TotalSeconds * time.TimestampFrequency));
+        }
+        // Refreshing during an outage stores nothing, and must not use up the room's quota.
+        if (!site.IsBreakerOpen)
+        {
+            quota.Count(attendee, isChange);
+        }
+
+        var write = new AttendeeWrite(id, attendee, claims, here)
+        {
+            HasOlderMarks = cookie.IsOlder,
+            IsFromFrame = context.Request.IsFromFrame(),
+            MarksForOlder = now < Volatile.Read(ref olderReleaseUntil),
+        };
+        context.Response.OnStarting(() => FinishAsync(context, write));
+        return write;
+    }
+
+    /// <summary>Merges the cookie into what this process knows of the attendee, and issues the next write's number at this site.</summary>
+    /// <returns>A claim for each site, and the index of this site.</returns>
+    private (Claim[] Claims, int Here) MergeClaims(ClaimCookie cookie, Attendee attendee, TestdbSite site)
+    {
         var claims = new Claim[testdb.Sites.Length];
         var here = 0;
         for (var index = 0; index < claims.Length; index++)
@@ -106,25 +154,7 @@ internal sealed class AttendeeWrites(AttendeeRoster roster, WriteQuota quota, Te
                 CartSession.For(attendee).HistoryAt(name).AddChange(change);
             }
         }
-        var now = time.GetTimestamp();
-        if (cookie.IsOlder)
-        {
-            Volatile.Write(ref olderUntil, now + (long)(OlderFor.TotalSeconds * time.TimestampFrequency));
-        }
-        // Refreshing during an outage stores nothing, and must not use up the room's quota.
-        if (!site.IsBreakerOpen)
-        {
-            quota.Count(attendee, isChange);
-        }
-
-        var write = new AttendeeWrite(id, attendee, claims, here)
-        {
-            HasOlderMarks = cookie.IsOlder,
-            IsFromFrame = context.Request.IsFromFrame(),
-            MarksForOlder = now < Volatile.Read(ref olderUntil),
-        };
-        context.Response.OnStarting(() => FinishAsync(context, write));
-        return write;
+        return (claims, here);
     }
 
     /// <summary>An error page sets the cookie too, so that no other replica issues the failed write's number again.</summary>
