@@ -21,13 +21,18 @@ internal sealed class EffectController(OperationLog log, OperationRegistry regis
             ? registry.OriginOf(view.Id) : null;
         var isLatest = OperationOrder.IsLatest(view, log.Current);
         var outdated = OperationOrder.IsOutdated(view, log.Current, () => origin is null || view.Kind.IsInEffect(view, origin, world));
-        var undo = isLatest && origin is not null && view.Kind.IsInEffect(view, origin, world) ? FindUndo(view, origin, world) : null;
+        var undo = isLatest && origin is not null ? FindUndo(view, origin, world) : null;
         log.Note(view.Id, known => known.Kind.Observe(known with { Undo = undo, Outdated = outdated }, isLatest, world));
         return Task.CompletedTask;
     }
 
     private OperationKind? FindUndo(OperationView view, OperationOrigin origin, ObservedState world)
     {
+        if (!view.Kind.IsInEffect(view, origin, world))
+        {
+            return null;
+        }
+
         try
         {
             if (!view.Kind.CanUndo || view is { Status: OperationStatus.Succeeded, ChangedNothing: true })

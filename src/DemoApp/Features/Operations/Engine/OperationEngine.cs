@@ -36,6 +36,8 @@ internal sealed class OperationEngine(
     {
         var id = IdempotencyKeys.IdOf(key, request.Kind.IsBackground);
         await registry.FirstSync.WaitAsync(ct);
+
+        // The stop is read before the following waits, so that a stop that is pressed during them counts as a new one.
         var stopAtArrival = log.Stop;
         var admission = new Admission(id, request, caller, await InspectAsync(request.Kind, ct), undoes, stopAtArrival)
         {
@@ -59,9 +61,15 @@ internal sealed class OperationEngine(
 
     /// <summary>Returns the request that takes an operation back.</summary>
     /// <exception cref="OperationRefusedException">There is no such operation, or nothing takes it back.</exception>
-    public OperationRequest Inverse(string id) => log.Find(id) is { } view && registry.OriginOf(id) is { } origin
-        ? view.Kind.Undo(view, origin, states.Current)
-        : throw new OperationRefusedException(OperationRefusal.Unknown(id));
+    public OperationRequest Inverse(string id)
+    {
+        if (log.Find(id) is not { } view || registry.OriginOf(id) is not { } origin)
+        {
+            throw new OperationRefusedException(OperationRefusal.Unknown(id));
+        }
+
+        return view.Kind.Undo(view, origin, states.Current);
+    }
 
     /// <summary>Runs no further step. What a cluster has begun goes on: a recovery cannot be called back.</summary>
     /// <returns>The operation, which still runs for a moment if it belongs to another replica; null if there is none.</returns>
@@ -102,6 +110,7 @@ internal sealed class OperationEngine(
                 "Operations need Redis Enterprise on Kubernetes, and DemoApp was started with --redis. Cause the outage yourself: "
                 + "stopping the server gives 500, and pausing it gives 504.");
         }
+
         return await kind.InspectAsync(states, ct);
     }
 
@@ -111,41 +120,66 @@ internal sealed class OperationEngine(
     /// <exception cref="OperationRefusedException">The key has started an operation with another request.</exception>
     private OperationView? FindStarted(Admission admission)
     {
-        var (id, request) = (admission.Id, admission.Request);
-        var started = log.Find(id) ?? log.Find(IdempotencyKeys.Other(id));
-        return started is not null && (started.Id != id || registry.OriginOf(id)?.IsOf(request.Kind.Redact(request)) == false)
-            ? throw new OperationRefusedException(IdempotencyKeys.OtherRequest(started.Id)) : started;
+        var started = log.Find(admission.Id) ?? log.Find(IdempotencyKeys.Other(admission.Id));
+        if (started is null)
+        {
+            return null;
+        }
+
+        if (started.Id != admission.Id || DiffersFromStoredRequest(admission))
+        {
+            throw new OperationRefusedException(IdempotencyKeys.OtherRequest(started.Id));
+        }
+
+        return started;
     }
+
+    /// <summary>A stored request that this replica does not know counts as equal.</summary>
+    private bool DiffersFromStoredRequest(Admission admission) =>
+        registry.OriginOf(admission.Id) is { } origin && !origin.IsOf(admission.Request.Kind.Redact(admission.Request));
 
     /// <exception cref="OperationRefusedException">A guard forbids the operation now.</exception>
-    private OperationDraft Check(Admission admission)
+    private OperationDraft CheckGuards(Admission admission)
     {
         var draft = Draft(admission.Request, admission.Inventory, admission.Caller);
-        var refusal = admission.Caller.IsAutomatic && log.Stop is { } stop ? OperationGuards.Stopped(stop) : draft.Refusal;
-        return refusal is null ? draft : throw new OperationRefusedException(refusal);
-    }
+        if (admission.Caller.IsAutomatic && log.Stop is { } stop)
+        {
+            throw new OperationRefusedException(OperationGuards.Stopped(stop));
+        }
 
-    private async Task<OperationView> AdmitAsync(Admission admission, CancellationToken ct)
-    {
-        var draft = Check(admission);
-        if ((await access.ReviewAsync(draft, admission.Caller, fresh: true, ct)).Refusal is { } refusal)
+        if (draft.Refusal is { } refusal)
         {
             throw new OperationRefusedException(refusal);
         }
 
-        var cancelsOthers = admission.Request.Kind.Subject == OperationSubject.Everything;
-        foreach (var other in log.Current.Where(other => cancelsOthers && other.IsRunning && other.Id != admission.Caller.Parent))
+        return draft;
+    }
+
+    private async Task<OperationView> AdmitAsync(Admission admission, CancellationToken ct)
+    {
+        var draft = CheckGuards(admission);
+        var review = await access.ReviewAsync(draft, admission.Caller, fresh: true, ct);
+        if (review.Refusal is { } refusal)
         {
-            await CancelAsync(other.Id, admission.Caller.Name, ct);
+            throw new OperationRefusedException(refusal);
+        }
+
+        if (admission.CancelsOthers)
+        {
+            await CancelOthersAsync(admission.Caller, ct);
         }
 
         var claim = await ClaimAsync(admission, draft, ct);
-        var isHandedOver = false;
+        var runnerOwnsClaim = false;
         try
         {
             // A reset keeps its first draft, which covers what the operations that it has cancelled were about to change.
-            draft = cancelsOthers ? draft : await RecheckAsync(admission, draft, claim);
-            var (view, error) = await StoreAsync(admission, draft);
+            if (!admission.CancelsOthers)
+            {
+                draft = await RecheckAsync(admission, draft, claim);
+            }
+
+            var (view, storeError) = await StoreAsync(admission, draft);
             var hasLostRace = draft.StopsTestdb && !await leases.VerifyAsync(claim, LeaseManager.BreakLease);
             if (hasLostRace)
             {
@@ -155,19 +189,40 @@ internal sealed class OperationEngine(
             {
                 runner.Cancel(view.Id, stop.ToCancellation());
             }
-            else if (draft.StopsTestdb && IsUncoordinated(admission, error))
+            else if (draft.StopsTestdb && IsUncoordinated(admission, storeError))
             {
-                runner.Fail(view.Id, $"not started, because other replicas could not be told of it: {error!.Message}");
+                runner.Fail(view.Id, $"not started, because other replicas could not be told of it: {storeError!.Message}");
             }
 
+            // The runner also gets an operation that has just ended, because it stores that end and releases the Leases.
             runner.Start(view, draft.Steps, claim);
-            isHandedOver = true;
-            return !hasLostRace ? view : throw new OperationRefusedException(OperationRefusal.Conflict(
-                "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."));
+            runnerOwnsClaim = true;
+            if (hasLostRace)
+            {
+                throw new OperationRefusedException(OperationRefusal.Conflict(
+                    "Another break was accepted", "Another presenter's break was accepted at the same time. Check it, then try again."));
+            }
+
+            return view;
         }
         finally
         {
-            await (isHandedOver ? claim.ReleaseAsync(LeaseManager.BreakLease) : claim.DisposeAsync().AsTask());
+            if (runnerOwnsClaim)
+            {
+                await claim.ReleaseAsync(LeaseManager.BreakLease);
+            }
+            else
+            {
+                await claim.DisposeAsync();
+            }
+        }
+    }
+
+    private async Task CancelOthersAsync(OperationCaller caller, CancellationToken ct)
+    {
+        foreach (var other in log.Current.Where(other => other.IsRunning && other.Id != caller.Parent))
+        {
+            await CancelAsync(other.Id, caller.Name, ct);
         }
     }
 
@@ -178,10 +233,15 @@ internal sealed class OperationEngine(
     private async Task<LeaseClaim> ClaimAsync(Admission admission, OperationDraft draft, CancellationToken ct)
     {
         var names = LeaseManager.NamesFor(draft.Clusters, admission.Request.Kind);
+        if (draft.StopsTestdb)
+        {
+            names = names.Add(LeaseManager.BreakLease);
+        }
+
         var started = time.GetTimestamp();
         while (true)
         {
-            var (claim, blocker) = await leases.TryClaimAsync(admission.Id, draft.StopsTestdb ? names.Add(LeaseManager.BreakLease) : names);
+            var (claim, blocker) = await leases.TryClaimAsync(admission.Id, names);
             if (claim is not null)
             {
                 return claim;
@@ -193,29 +253,35 @@ internal sealed class OperationEngine(
             }
 
             await Task.Delay(PollInterval, time, ct);
-            Check(admission);
+            CheckGuards(admission);
         }
     }
 
     /// <summary>Checks the guards again under the Leases. Before a break, it reads what other replicas have accepted until now.</summary>
-    private async Task<OperationDraft> RecheckAsync(Admission admission, OperationDraft first, LeaseClaim claim)
+    private async Task<OperationDraft> RecheckAsync(Admission admission, OperationDraft firstDraft, LeaseClaim claim)
     {
-        if (first.StopsTestdb && clusters.IsHomeConnected && (await registry.CatchUpAsync() ?? claim.Error) is var error
-            && IsUncoordinated(admission, error))
+        if (firstDraft.StopsTestdb && clusters.IsHomeConnected)
         {
-            throw new OperationRefusedException(OperationRefusal.Unreachable(
-                $"DemoApp cannot check whether another replica is breaking a cluster too: {error!.Message.TrimEnd('.')}. "
-                    + "Try again, or confirm with the cluster's name."));
+            var error = await registry.CatchUpAsync() ?? claim.Error;
+            if (IsUncoordinated(admission, error))
+            {
+                throw new OperationRefusedException(OperationRefusal.Unreachable(
+                    $"DemoApp cannot check whether another replica is breaking a cluster too: {error!.Message.TrimEnd('.')}. "
+                        + "Try again, or confirm with the cluster's name."));
+            }
         }
 
-        var draft = Check(admission);
-        return draft.StopsTestdb && !first.StopsTestdb
-            ? throw new OperationRefusedException(OperationRefusal.Conflict(
-                "The clusters have changed", "The operation would now take a database down. Check its plan, then try again."))
-            : draft;
+        var draft = CheckGuards(admission);
+        if (draft.StopsTestdb && !firstDraft.StopsTestdb)
+        {
+            throw new OperationRefusedException(OperationRefusal.Conflict(
+                "The clusters have changed", "The operation would now take a database down. Check its plan, then try again."));
+        }
+
+        return draft;
     }
 
-    /// <summary>Creates the record, and lists the operation. One that cannot be stored yet runs all the same.</summary>
+    /// <summary>Creates the record, and adds the operation to the log. An operation that cannot be stored yet still runs.</summary>
     private async Task<(OperationView View, ApiAnswerException? Error)> StoreAsync(Admission admission, OperationDraft draft)
     {
         var (id, kind) = (admission.Id, admission.Request.Kind);
@@ -226,15 +292,18 @@ internal sealed class OperationEngine(
         ApiAnswerException? error = null;
         try
         {
-            var isReachable = clusters.IsHomeConnected;
-            if (isReachable && FindDuplicate(admission, await store.CreateAsync(view, origin)) is { } refusal)
+            if (clusters.IsHomeConnected)
             {
-                registry.Disown(id);
-                await registry.FindAsync(id, CancellationToken.None);
-                throw new OperationRefusedException(refusal);
-            }
+                var owner = await store.CreateAsync(view, origin);
+                if (FindDuplicate(admission, owner) is { } refusal)
+                {
+                    registry.Disown(id);
+                    await registry.FindAsync(id, CancellationToken.None);
+                    throw new OperationRefusedException(refusal);
+                }
 
-            view = view with { Kept = isReachable };
+                view = view with { Kept = true };
+            }
         }
         catch (ApiAnswerException e)
         {
@@ -256,8 +325,8 @@ internal sealed class OperationEngine(
     };
 
     /// <summary>
-    /// Returns whether a failed call leaves it open if another replica is breaking the other clusters. A caller who has confirmed accepts
-    /// that, and a Role without records or Leases is meant for one replica.
+    /// Returns whether, after a failed call, another replica could be breaking the other clusters unnoticed. A caller who has confirmed
+    /// accepts that risk. A forbidden call does not count, because a Role without records or Leases is meant for one replica.
     /// </summary>
     private bool IsUncoordinated(Admission admission, ApiAnswerException? error) =>
         error is { Forbidden: false } && clusters.IsHomeConnected
@@ -269,5 +338,7 @@ internal sealed class OperationEngine(
     {
         /// <summary>Whether the id comes from an Idempotency-Key, so that another replica can get the same one.</summary>
         public bool HasKey { get; init; }
+
+        public bool CancelsOthers => Request.Kind.Subject == OperationSubject.Everything;
     }
 }

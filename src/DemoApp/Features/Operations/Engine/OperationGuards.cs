@@ -5,7 +5,9 @@ using DemoApp.Kubernetes;
 
 namespace DemoApp.Features.Operations.Engine;
 
-/// <summary>What a kind drafts, and what of the other operations forbids it: one that runs, the emergency stop.</summary>
+/// <summary>
+/// Lets a kind draft its operation, and adds the refusals that apply to every kind: the emergency stop, a running operation, stale data.
+/// </summary>
 internal sealed class OperationGuards(OperationLog log, OperationRegistry registry)
 {
     /// <summary>Lists the kinds that can start during an emergency stop.</summary>
@@ -16,8 +18,8 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
     public OperationDraft Draft(OperationRequest request, ObservedState world, string? parent = null)
     {
         var isSynced = registry.NotSynced is null;
-        return Draft(
-            request, world with { AllOperations = world.AllOperations.RemoveAll(other => other.Id == parent) }, log.Stop, isSynced);
+        var withoutParent = world with { AllOperations = world.AllOperations.RemoveAll(other => other.Id == parent) };
+        return Draft(request, withoutParent, log.Stop, isSynced);
     }
 
     /// <param name="isSynced">Whether the stored operations and the emergency stop have been read.</param>
@@ -31,22 +33,27 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
             return draft with { Refusal = Stopped(stop) };
         }
 
-        var busy = world.AllOperations.FirstOrDefault(o => IsInTheWay(o, kind, draft));
+        var busy = world.AllOperations.FirstOrDefault(other => IsInTheWay(other, kind, draft));
         if (busy is not null)
         {
             return draft with { Refusal = Busy(busy, busy.Id) };
         }
 
+        if (!kind.CausesFailure)
+        {
+            return draft;
+        }
+
         var stale = world.Clusters.FirstOrDefault(cluster => !cluster.Stale.IsEmpty && draft.Clusters.Contains(cluster.Name));
-        if (kind.CausesFailure && stale is not null)
+        if (stale is not null)
         {
             return draft with { Refusal = StaleData(stale) };
         }
 
-        return kind.CausesFailure && !isSynced ? AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name) : draft;
+        return isSynced ? draft : AskWhileStopIsUnknown(draft, request, world.Clusters[0].Name);
     }
 
-    /// <param name="busy">Null: nothing is known of it but its id.</param>
+    /// <param name="busy">The running operation; null if only its id is known.</param>
     public static OperationRefusal Busy(OperationView? busy, string id)
     {
         var what = busy is null ? "" : $" ({busy.Kind} in {Wording.List(busy.Clusters)})";
@@ -69,20 +76,37 @@ internal sealed class OperationGuards(OperationLog log, OperationRegistry regist
         $"What DemoApp knows of {cluster.Name} is out of date ({StaleResource.Describe(cluster.Stale)}), so it cannot tell whether a "
             + "failure is safe. Try again once the cluster can be read.");
 
-    /// <summary>Adds the risk to a confirmation that the kind asks for anyway, because a request carries only one.</summary>
     private static OperationDraft AskWhileStopIsUnknown(OperationDraft draft, OperationRequest request, string home)
     {
         var risk = $"DemoApp has not been able to read {home} since it started, so it does not know whether the emergency stop is pressed.";
+        return draft with { Refusal = RefuseUnconfirmedRisk(draft, request, risk), Plan = draft.Plan.Add(PlanLine.Warning(risk)) };
+    }
+
+    private static OperationRefusal? RefuseUnconfirmedRisk(OperationDraft draft, OperationRequest request, string risk)
+    {
         var typed = (request as IConfirmable)?.Confirm;
-        var refusal = draft.Refusal switch
+        if (draft.Refusal is { Confirm: { } name } confirmation)
         {
-            { Confirm: { } name } other => OperationRefusal.Unconfirmed(other.Title, $"{other.Risk} {risk}", name, typed, "go ahead"),
-            { } other => other,
-            _ when request is not IConfirmable => OperationRefusal.Unreachable($"{risk} Try again in a few seconds."),
-            _ when draft.Clusters.Contains(typed!) => null,
-            _ => OperationRefusal.Unconfirmed("Emergency stop unknown", risk, draft.Clusters[0], typed, "go ahead"),
-        };
-        return draft with { Refusal = refusal, Plan = draft.Plan.Add(PlanLine.Warning(risk)) };
+            // A request carries only one confirmation, so the risk joins the one that the kind asks for anyway.
+            return OperationRefusal.Unconfirmed(confirmation.Title, $"{confirmation.Risk} {risk}", name, typed, "go ahead");
+        }
+
+        if (draft.Refusal is not null)
+        {
+            return draft.Refusal;
+        }
+
+        if (request is not IConfirmable)
+        {
+            return OperationRefusal.Unreachable($"{risk} Try again in a few seconds.");
+        }
+
+        if (draft.Clusters.Contains(typed!))
+        {
+            return null;
+        }
+
+        return OperationRefusal.Unconfirmed("Emergency stop unknown", risk, draft.Clusters[0], typed, "go ahead");
     }
 
     private static bool IsInTheWay(OperationView other, OperationKind kind, OperationDraft draft)

@@ -14,18 +14,35 @@ internal static class OperationOrder
     public static bool IsLatest(OperationView view, ImmutableArray<OperationView> all)
     {
         var effective = all.Where(other => other.Status is not (OperationStatus.Failed or OperationStatus.Cancelled));
-        return !view.Kind.IsBackground
-            ? !effective.Any(other => Follows(other, view))
-            : view.Status != OperationStatus.Succeeded && !effective.Any(other => other.StartedAt > view.FinishedAt
-                && (other.Subject == OperationSubject.Everything || !other.Kind.Reverts));
+        if (!view.Kind.IsBackground)
+        {
+            return !effective.Any(other => Supersedes(other, view));
+        }
+
+        if (view.Status == OperationStatus.Succeeded)
+        {
+            return false;
+        }
+
+        var startedAfterEnd = effective.Where(other => other.StartedAt > view.FinishedAt);
+        return !startedAfterEnd.Any(other => other.Subject == OperationSubject.Everything || !other.Kind.Reverts);
     }
 
     /// <summary>An operation that was undone keeps its result, which then says so. It does not outdate the one before it.</summary>
     public static bool IsOutdated(OperationView view, ImmutableArray<OperationView> all, Func<bool> isInEffect)
     {
-        return !view.Kind.IsBackground
-            && (all.Any(other => other.Undoes is null && Follows(other, view) && UndoOf(other)?.Status != OperationStatus.Succeeded)
-                || (view.Status == OperationStatus.Succeeded && UndoOf(view) is null && !isInEffect()));
+        if (view.Kind.IsBackground)
+        {
+            return false;
+        }
+
+        var successors = all.Where(other => other.Undoes is null && Supersedes(other, view));
+        if (successors.Any(successor => UndoOf(successor)?.Status != OperationStatus.Succeeded))
+        {
+            return true;
+        }
+
+        return view.Status == OperationStatus.Succeeded && UndoOf(view) is null && !isInEffect();
 
         OperationView? UndoOf(OperationView undone) => all.FirstOrDefault(other => other.Undoes == undone.Id);
     }
@@ -42,11 +59,24 @@ internal static class OperationOrder
     /// remedy. A background operation counts from its end, so it comes after everything that started while it ran.
     /// </summary>
     public static IEnumerable<OperationView> Requested(ImmutableArray<OperationView> all) => all
-        .Where(view => view.Kind.Intent is not (Intent.Repair or Intent.Heal) && all.All(parent => parent.Id != view.Parent))
-        .OrderByDescending(view => view.Kind.IsBackground ? view.FinishedAt ?? DateTimeOffset.MaxValue : view.Order)
+        .Where(view => view.Kind.Intent is not (Intent.Repair or Intent.Heal))
+        .Where(view => !all.Any(parent => parent.Id == view.Parent))
+        .OrderByDescending(CountsFrom)
         .ThenByDescending(view => view.Order);
 
-    private static bool Follows(OperationView later, OperationView view) =>
-        later.Order > view.Order && !later.Kind.IsBackground && later.Parent != view.Id && later.Clusters.Any(view.Clusters.Contains)
-        && (later.Subject == view.Subject || later.Subject == OperationSubject.Everything || view.Subject == OperationSubject.Everything);
+    private static DateTimeOffset CountsFrom(OperationView view) =>
+        view.Kind.IsBackground ? view.FinishedAt ?? DateTimeOffset.MaxValue : view.Order;
+
+    private static bool Supersedes(OperationView later, OperationView view)
+    {
+        if (later.Order <= view.Order || later.Kind.IsBackground || later.Parent == view.Id)
+        {
+            return false;
+        }
+
+        return later.Clusters.Any(view.Clusters.Contains) && Overlap(later.Subject, view.Subject);
+    }
+
+    private static bool Overlap(OperationSubject first, OperationSubject second) =>
+        first == second || first == OperationSubject.Everything || second == OperationSubject.Everything;
 }

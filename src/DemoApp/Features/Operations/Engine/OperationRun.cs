@@ -61,23 +61,27 @@ internal sealed class OperationRun(
     /// <summary>Rolls back the steps that have begun, the last one first. After a restart, the record may not show all of them.</summary>
     public async Task<Rollback> RollBackAsync()
     {
-        List<string?> outcomes = [];
-        string? error = null;
+        List<string> restored = [];
+        string? firstError = null;
         var begun = steps.Index().Where(step => again || hasBegun[step.Index]);
         foreach (var (index, step) in begun.Where(step => step.Item.Rollback is not null).Reverse())
         {
             using var timeout = new CancellationTokenSource(RollbackTimeout, time);
             try
             {
-                outcomes.Add(await step.Rollback!(CreateContext(step, index), timeout.Token));
+                if (await step.Rollback!(CreateContext(step, index), timeout.Token) is { } outcome)
+                {
+                    restored.Add(outcome);
+                }
             }
             catch (Exception e)
             {
-                error ??= timeout.IsCancellationRequested ? $"{step.Lane} did not respond" : e.Message.TrimEnd('.');
+                firstError ??= timeout.IsCancellationRequested ? $"{step.Lane} did not respond" : e.Message.TrimEnd('.');
             }
         }
 
-        return new(string.Join(". ", outcomes.OfType<string>()) is { Length: > 0 } summary ? summary : null, error);
+        var summary = string.Join(". ", restored);
+        return new(summary.Length > 0 ? summary : null, firstError);
     }
 
     /// <summary>Fails the steps that were still waiting at the deadline, each with what it waited for.</summary>
@@ -99,9 +103,11 @@ internal sealed class OperationRun(
             world = await states.ReadAsync(ct);
         }
 
-        foreach (var (index, step) in lane.Where(one => !before[one.Index].IsOver))
+        foreach (var (index, step) in lane.Where(entry => !before[entry.Index].IsOver))
         {
             using var span = OperationTrace.Step(step);
+
+            // A step that only waits begins now. ActAsync marks the others, just before their action runs.
             hasBegun[index] |= step.Act is null;
             var progress = await ActAsync(step, index, ct);
             if (!progress.HasFailed && step.Check is not null)
@@ -111,15 +117,17 @@ internal sealed class OperationRun(
                 waiting.TryRemove(lane.Key, out _);
             }
 
-            if (progress.BlockedBy is { } other)
+            if (progress.BlockedBy is { } blockingLane)
             {
+                var failedLane = stoppedLanes[blockingLane];
+                stoppedLanes[lane.Key] = failedLane;
+
                 // The step stays unfinished, so that it is not taken as done after a restart.
-                var failed = stoppedLanes[lane.Key] = stoppedLanes[other];
-                report(index, StepStatus.Pending, StepProgress.Waits($"stopped, because a step in {failed} failed"));
+                report(index, StepStatus.Pending, StepProgress.Waits($"stopped, because a step in {failedLane} failed"));
                 return;
             }
 
-            report(index, progress.HasFailed ? StepStatus.Failed : progress.UnderWay ? StepStatus.Succeeded : StepStatus.Skipped, progress);
+            report(index, FinalStatus(progress), progress);
             if (progress.HasFailed)
             {
                 span?.SetStatus(ActivityStatusCode.Error, progress.Detail);
@@ -131,6 +139,16 @@ internal sealed class OperationRun(
                 }
             }
         }
+    }
+
+    private static StepStatus FinalStatus(StepProgress progress)
+    {
+        if (progress.HasFailed)
+        {
+            return StepStatus.Failed;
+        }
+
+        return progress.UnderWay ? StepStatus.Succeeded : StepStatus.Skipped;
     }
 
     private async Task<StepProgress> ActAsync(OperationStep step, int index, CancellationToken ct)
@@ -148,12 +166,21 @@ internal sealed class OperationRun(
             var progress = await act(CreateContext(step, index), ct);
 
             // A planned write that turns out to be done after a restart was done by this operation, just before it was interrupted.
-            return again && before[index].Role == StepRole.Write && progress.Facts is null ? progress with { UnderWay = true } : progress;
+            var isResumedWrite = again && before[index].Role == StepRole.Write;
+            if (isResumedWrite && progress.Facts is null)
+            {
+                return progress with { UnderWay = true };
+            }
+
+            return progress;
+        }
+        catch (ApiAnswerException e) when (e.IsReplyLost)
+        {
+            return StepProgress.Failed($"{e.Message.TrimEnd('.')}. The request may have taken effect");
         }
         catch (Exception e) when (e is not OperationCanceledException || !ct.IsCancellationRequested)
         {
-            return StepProgress.Failed(
-                e is ApiAnswerException { IsReplyLost: true } ? $"{e.Message.TrimEnd('.')}. The request may have taken effect" : e.Message);
+            return StepProgress.Failed(e.Message);
         }
     }
 
@@ -167,15 +194,22 @@ internal sealed class OperationRun(
         {
             var progress = step.Check!(world, underWay);
             underWay |= progress.UnderWay;
-            if (progress.Over || (progress.BlockedBy is { } other && stoppedLanes.ContainsKey(other)))
+            if (progress.Over || IsBlockedByStoppedLane(progress))
             {
                 return (progress with { UnderWay = underWay }, world);
             }
 
-            suspectSince = progress.IsSuspect ? suspectSince ?? time.GetTimestamp() : null;
-            if (suspectSince is { } since && time.GetElapsedTime(since) >= SuspectTimeout)
+            if (progress.IsSuspect)
             {
-                return (StepProgress.Failed(progress.Detail!), world);
+                suspectSince ??= time.GetTimestamp();
+                if (time.GetElapsedTime(suspectSince.Value) >= SuspectTimeout)
+                {
+                    return (StepProgress.Failed(progress.Detail!), world);
+                }
+            }
+            else
+            {
+                suspectSince = null;
             }
 
             if (time.GetElapsedTime(started) >= ObstacleDelay && step.Obstacle?.Invoke(world) is { } obstacle)
@@ -186,8 +220,14 @@ internal sealed class OperationRun(
             report(index, StepStatus.Running, progress.IsSuspect ? StepProgress.Waits() : progress);
             try
             {
-                world = step.Timeout is { } timeout && !underWay
-                    ? await timeout.NextAsync(states, time.GetElapsedTime(started), time, ct) : await states.ReadAsync(ct);
+                if (step.Timeout is { } timeout && !underWay)
+                {
+                    world = await timeout.NextAsync(states, time.GetElapsedTime(started), time, ct);
+                }
+                else
+                {
+                    world = await states.ReadAsync(ct);
+                }
             }
             catch (TimeoutException e)
             {
@@ -197,10 +237,18 @@ internal sealed class OperationRun(
         }
     }
 
+    private bool IsBlockedByStoppedLane(StepProgress progress) => progress.BlockedBy is { } lane && stoppedLanes.ContainsKey(lane);
+
     /// <param name="fallback">The whole reason, if no obstacle is seen.</param>
-    private static StepProgress TimedOut(OperationStep step, ObservedState world, string reason, string fallback) =>
-        step.Obstacle?.Invoke(world) is { } obstacle
-            ? StepProgress.Failed($"{reason}, {obstacle}") with { Facts = StepFacts.Blocked.Of(true) } : StepProgress.Failed(fallback);
+    private static StepProgress TimedOut(OperationStep step, ObservedState world, string reason, string fallback)
+    {
+        if (step.Obstacle?.Invoke(world) is not { } obstacle)
+        {
+            return StepProgress.Failed(fallback);
+        }
+
+        return StepProgress.Failed($"{reason}, {obstacle}") with { Facts = StepFacts.Blocked.Of(true) };
+    }
 
     private StepContext CreateContext(OperationStep step, int index) => observed.CreateContext(step.Lane) with
     {

@@ -26,9 +26,10 @@ internal sealed partial class OperationRunner(
     /// <param name="isResumed">Whether another execution has run before, here or on another replica.</param>
     public void Start(OperationView view, ImmutableArray<OperationStep> steps, LeaseClaim claim, bool isResumed = false)
     {
-        var execution = executions[view.Id] = new(view, steps, claim, isResumed, Time.GetTimestamp());
+        var execution = new Execution(view, steps, claim, isResumed, Time.GetTimestamp());
+        executions[view.Id] = execution;
 
-        // A cancellation either has found the execution, or is seen here.
+        // A concurrent cancellation either finds the execution and aborts it, or has ended the operation before this check.
         if (log.FindUnderLock(view.Id) is not { IsRunning: true } || isStopping)
         {
             execution.Abort.Cancel();
@@ -40,12 +41,20 @@ internal sealed partial class OperationRunner(
 
     /// <summary>Runs no further step, and rolls back what is not in effect yet. A cluster finishes what it has started.</summary>
     /// <returns>The operation; null if it belongs to another replica.</returns>
-    public OperationView? Cancel(string id, Cancellation cancellation) => !registry.IsMine(id) ? null : log.Change(id, view =>
+    public OperationView? Cancel(string id, Cancellation cancellation)
     {
-        // The token goes first, so that no step begins once the operation is shown as cancelled.
-        Abort(id);
-        return End(view, OperationStatus.Cancelled, $"{cancellation}") with { Cancellation = cancellation, RollingBack = true };
-    });
+        if (!registry.IsMine(id))
+        {
+            return null;
+        }
+
+        return log.Change(id, view =>
+        {
+            // The token is cancelled first, so that no step begins once the operation is shown as cancelled.
+            Abort(id);
+            return End(view, OperationStatus.Cancelled, $"{cancellation}") with { Cancellation = cancellation, RollingBack = true };
+        });
+    }
 
     public void CancelAll(Cancellation cancellation)
     {
@@ -86,7 +95,7 @@ internal sealed partial class OperationRunner(
     protected override Task RunAsync(CancellationToken stoppingToken) =>
         failedCancellations.RunAsync(failed => Task.FromResult(TryCancel(failed.Id, failed.Cancellation)), stoppingToken);
 
-    /// <summary>No caller sees an error of a stop's or another replica's cancellation, so nobody else would repeat it.</summary>
+    /// <summary>Retries by itself, because no caller sees the error if the emergency stop or another replica cancels.</summary>
     private void CancelOrRetry(string id, Cancellation cancellation)
     {
         if (TryCancel(id, cancellation) != AttemptResult.Done)
@@ -110,8 +119,10 @@ internal sealed partial class OperationRunner(
             var executing = RunStepsAsync(execution);
             if (await Task.WhenAny(executing, claim.Lost) == claim.Lost)
             {
-                // If the rival is another operation, this one stays here and is resumed after it.
-                if (await claim.Lost == id)
+                // If another replica has taken over this operation, it is the new owner. If the Lease went to another operation, this one
+                // stays here and is resumed after it.
+                var rival = await claim.Lost;
+                if (rival == id)
                 {
                     registry.Leave(id);
                 }
@@ -134,10 +145,10 @@ internal sealed partial class OperationRunner(
 
     private async Task RunStepsAsync(Execution execution)
     {
-        var (id, ct) = (execution.View.Id, execution.Abort.Token);
+        var id = execution.View.Id;
         var run = new OperationRun(
             execution.Steps, execution.View.Steps, execution.IsResumed, states,
-            (index, status, step) => Report(id, index, status, step), Time)
+            (index, status, progress) => Report(id, index, status, progress), Time)
         {
             Operation = id,
         };
@@ -145,47 +156,60 @@ internal sealed partial class OperationRunner(
 
         // Steps get the execution's own token, because a linked one would learn of a cancellation a moment later.
         using var link = deadline.Token.Register(execution.Abort.Cancel);
-        string? failure = null;
-        try
-        {
-            ct.ThrowIfCancellationRequested();
-            if (execution.View.Kind.Driver is { } driver)
-            {
-                await driver(id, services, ct);
-            }
-            else if (await run.RunAsync(ct) is [_, ..] failures)
-            {
-                Log.Failed(Logger, id, string.Join("; ", failures));
-                failure = "skipped: an earlier step failed";
-            }
-            else
-            {
-                log.Change(id, view => End(view, OperationStatus.Succeeded, ""));
-            }
-        }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            if (deadline.IsCancellationRequested)
-            {
-                failure = $"timed out after {Wording.Duration(options.Deadline)}";
-                run.FailWaitingSteps(failure);
-            }
-        }
-        catch (Exception e)
-        {
-            Log.Crashed(Logger, id, e);
-            failure = e.Message;
-        }
+        var failure = await TryRunAsync(execution, run, deadline);
 
-        // A cancellation aborts the steps before it publishes its view, so they can end first.
+        // A cancellation aborts the steps before it publishes its view, so they can end first. The lock waits for that view.
         var needsRollback = failure is not null || log.FindUnderLock(id) is { RollingBack: true };
 
         // A rollback would undo the work of a replica that has taken over.
         if (needsRollback && registry.IsMine(id) && !execution.Claim.Lost.IsCompleted)
         {
             var rollback = await run.RollBackAsync();
+
+            // A failed operation still runs, and ends here. Change ignores one that has already ended, so Note updates that.
             log.Change(id, view => rollback.ApplyTo(End(view, OperationStatus.Failed, failure!)));
             log.Note(id, view => view.RollingBack ? rollback.ApplyTo(view) : view);
+        }
+    }
+
+    /// <returns>Why the operation has failed; null if it has succeeded, was aborted, or was ended by its driver.</returns>
+    private async Task<string?> TryRunAsync(Execution execution, OperationRun run, CancellationTokenSource deadline)
+    {
+        var (id, ct) = (execution.View.Id, execution.Abort.Token);
+        try
+        {
+            ct.ThrowIfCancellationRequested();
+            if (execution.View.Kind.Driver is { } driver)
+            {
+                await driver(id, services, ct);
+                return null;
+            }
+
+            var failures = await run.RunAsync(ct);
+            if (!failures.IsEmpty)
+            {
+                Log.Failed(Logger, id, string.Join("; ", failures));
+                return "skipped: an earlier step failed";
+            }
+
+            log.Change(id, view => End(view, OperationStatus.Succeeded, ""));
+            return null;
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            if (!deadline.IsCancellationRequested)
+            {
+                return null;
+            }
+
+            var reason = $"timed out after {Wording.Duration(options.Deadline)}";
+            run.FailWaitingSteps(reason);
+            return reason;
+        }
+        catch (Exception e)
+        {
+            Log.Crashed(Logger, id, e);
+            return e.Message;
         }
     }
 
@@ -193,12 +217,22 @@ internal sealed partial class OperationRunner(
     private async Task SaveAsync(string id)
     {
         var started = Time.GetTimestamp();
-        var isAllowed = await store.SaveAsync(id) != AttemptResult.Forbidden;
-        while (isAllowed && registry.IsMine(id) && log.Find(id) is { Kept: false } && !isStopping && states.Current.Clusters[0].Connected
-            && Time.GetElapsedTime(started) < options.Lease)
+        if (await store.SaveAsync(id) == AttemptResult.Forbidden)
+        {
+            return;
+        }
+
+        while (IsSavePending(id) && Time.GetElapsedTime(started) < options.Lease)
         {
             await Task.Delay(SavePollInterval, Time);
         }
+    }
+
+    /// <summary>Returns whether the store still has to write the operation, and can be expected to do so.</summary>
+    private bool IsSavePending(string id)
+    {
+        var isUnsaved = registry.IsMine(id) && log.Find(id) is { Kept: false };
+        return isUnsaved && !isStopping && states.Current.Clusters[0].Connected;
     }
 
     /// <summary>After a restart only the start date is known, and the clock may have been set since.</summary>
@@ -228,17 +262,19 @@ internal sealed partial class OperationRunner(
     {
         Status = status,
         FinishedAt = Time.GetUtcNow(),
-        Seconds = executions.GetValueOrDefault(view.Id) is { IsResumed: false } own
-            ? Time.GetElapsedTime(own.StartedAt).TotalSeconds : null,
-        Steps =
-        [
-            .. view.Steps.Select(step => step.Status switch
-            {
-                StepStatus.Running when status == OperationStatus.Failed => step with { Status = StepStatus.Failed, Detail = why },
-                StepStatus.Running or StepStatus.Pending => step with { Status = StepStatus.Skipped, Detail = why },
-                _ => step,
-            }),
-        ],
+        Seconds = MeasureSeconds(view.Id),
+        Steps = [.. view.Steps.Select(step => EndStep(step, status, why))],
+    };
+
+    /// <returns>Null unless the operation has run here from its start, because only then is its monotonic start time known.</returns>
+    private double? MeasureSeconds(string id) =>
+        executions.GetValueOrDefault(id) is { IsResumed: false } execution ? Time.GetElapsedTime(execution.StartedAt).TotalSeconds : null;
+
+    private static OperationStepView EndStep(OperationStepView step, OperationStatus outcome, string why) => step.Status switch
+    {
+        StepStatus.Running when outcome == OperationStatus.Failed => step with { Status = StepStatus.Failed, Detail = why },
+        StepStatus.Running or StepStatus.Pending => step with { Status = StepStatus.Skipped, Detail = why },
+        _ => step,
     };
 
     /// <param name="View">The operation as it was when this execution began.</param>

@@ -20,20 +20,22 @@ internal sealed partial class TakeoverController(
 
     public async Task ReconcileAsync(OperationView view, ObservedState world, CancellationToken ct)
     {
-        var isMine = registry.IsMine(view.Id);
-        if (!view.IsActive || runner.IsExecuting(view.Id) || !(isMine || world.Clusters[0].Connected))
+        var isWithinReach = registry.IsMine(view.Id) || world.Clusters[0].Connected;
+        if (!view.IsActive || runner.IsExecuting(view.Id) || !isWithinReach)
         {
             lastPolls.TryRemove(view.Id, out _);
             return;
         }
 
-        if (time.GetElapsedTime(lastPolls.GetOrAdd(view.Id, time.GetTimestamp())) < options.Renewal / 2)
+        var lastPoll = lastPolls.GetOrAdd(view.Id, time.GetTimestamp());
+        if (time.GetElapsedTime(lastPoll) < options.Renewal / 2)
         {
             return;
         }
 
         lastPolls[view.Id] = time.GetTimestamp();
-        if (await leases.TryClaimAsync(view.Id, LeaseManager.NamesFor(view.Clusters, view.Kind)) is not ({ } claim, _))
+        var (claim, _) = await leases.TryClaimAsync(view.Id, LeaseManager.NamesFor(view.Clusters, view.Kind));
+        if (claim is null)
         {
             return;
         }
@@ -41,8 +43,7 @@ internal sealed partial class TakeoverController(
         var isResumed = false;
         try
         {
-            // The former holder may have made progress since the watch last delivered the record.
-            if (registry.IsMine(view.Id) || (claim.Holds.All(hold => hold.WasHeld) && await TryAdoptAsync(view.Id, ct)))
+            if (registry.IsMine(view.Id) || await TryAdoptAsync(view.Id, claim, ct))
             {
                 Resume(view.Id, claim, world);
                 isResumed = true;
@@ -60,8 +61,14 @@ internal sealed partial class TakeoverController(
         await registry.FindAsync(view.Id, ct);
     }
 
-    private async Task<bool> TryAdoptAsync(string id, CancellationToken ct)
+    private async Task<bool> TryAdoptAsync(string id, LeaseClaim claim, CancellationToken ct)
     {
+        if (!claim.Holds.All(hold => hold.WasHeld))
+        {
+            return false;
+        }
+
+        // The former holder may have made progress since the watch last delivered the record.
         if (await registry.FindAsync(id, ct) is not { View.IsActive: true } record)
         {
             if (registry.IsRecordLost(id))
@@ -79,7 +86,7 @@ internal sealed partial class TakeoverController(
         {
             runner.Cancel(id, new(by));
         }
-        else if (log.Stop is { } stop && (stop.Since >= record.View.StartedAt || !record.View.Kind.Heals))
+        else if (log.Stop is { } stop && IsCancelledBy(stop, record.View))
         {
             runner.Cancel(id, stop.ToCancellation());
         }
@@ -87,32 +94,47 @@ internal sealed partial class TakeoverController(
         return true;
     }
 
+    /// <summary>An emergency stop spares only an operation that heals and has started after it.</summary>
+    private static bool IsCancelledBy(OperationStop stop, OperationView view) => stop.Since >= view.StartedAt || !view.Kind.Heals;
+
     private void Resume(string id, LeaseClaim claim, ObservedState world)
     {
         var view = log.Find(id)!;
-        ImmutableArray<OperationStep> steps = [];
+        var steps = RedraftOrFail(view, world);
+        if (!world.IsLab && !IsHandover(view, claim))
+        {
+            log.Change(id, view.Kind.MarkInterrupted);
+            if (view.Kind.Cause is not null)
+            {
+                steps = [.. steps.Select(Unattended.WithoutWrite)];
+            }
+        }
+
+        if (!view.IsRunning)
+        {
+            // The rollback must not take back what a later operation has changed in the same way.
+            var repeated = OperationOrder.RepeatedIn(view, log.Current);
+            steps = [.. steps.Select(step => repeated.Contains(step.Lane) ? step with { Rollback = null } : step)];
+        }
+
+        // The runner also rolls back an operation that has ended, stores it and releases its Leases.
+        runner.Start(view, steps, claim, isResumed: true);
+    }
+
+    /// <summary>Drafts the steps again from the stored request. If that is impossible, it fails the operation and returns none.</summary>
+    private ImmutableArray<OperationStep> RedraftOrFail(OperationView view, ObservedState world)
+    {
         try
         {
-            steps = registry.OriginOf(id)!.Again.Draft(world).Resume(view.Steps)
+            var draft = registry.OriginOf(view.Id)!.Again.Draft(world);
+            return draft.Resume(view.Steps)
                 ?? throw OperationRefusedException.NotPossible("this version of the program has different steps");
         }
         catch (Exception e)
         {
-            runner.Fail(id, $"interrupted by a restart: {e.Message}");
+            runner.Fail(view.Id, $"interrupted by a restart: {e.Message}");
+            return [];
         }
-
-        if (!world.IsLab && !IsHandover(view, claim))
-        {
-            log.Change(id, view.Kind.MarkInterrupted);
-            steps = view.Kind.Cause is null ? steps : [.. steps.Select(Unattended.WithoutWrite)];
-        }
-
-        // What a later operation has changed in the same way is not this one's to take back.
-        var repeated = view.IsRunning ? [] : OperationOrder.RepeatedIn(view, log.Current);
-        steps = [.. steps.Select(step => repeated.Contains(step.Lane) ? step with { Rollback = null } : step)];
-
-        // The runner also rolls back an operation that has ended, stores it and releases its Leases.
-        runner.Start(view, steps, claim, isResumed: true);
     }
 
     /// <summary>Returns whether this replica has seen the former holder at work a moment ago, so that DemoApp never stopped.</summary>

@@ -29,8 +29,7 @@ internal sealed partial class TimeLimitController(
         var state = states.GetOrAdd(view.Id, _ => new(time.GetTimestamp()));
         var isDue = time.GetUtcNow() >= before.At || time.GetElapsedTime(state.FirstSeen) >= before.At - view.StartedAt;
         var (limit, start) = TimeLimitPolicy.Next(view, world, log.Current, isDue);
-        var backoff = TimeSpan.FromSeconds(Math.Clamp(RetrySeconds * limit.Operations.Length, RetrySeconds, MaxRetrySeconds));
-        if (start.Length > 0 && log.Stop is null && (state.LastAttempt is not { } last || time.GetElapsedTime(last) >= backoff))
+        if (start.Length > 0 && log.Stop is null && HasBackoffPassed(state, limit))
         {
             (limit, state.Refusal) = await StartAsync(view.Id, limit, start, ct);
             state.LastAttempt = time.GetTimestamp();
@@ -50,6 +49,12 @@ internal sealed partial class TimeLimitController(
         {
             Log.Retrying(logger, view.Id, why);
         }
+    }
+
+    private bool HasBackoffPassed(LimitState state, TimeLimitView limit)
+    {
+        var backoff = TimeSpan.FromSeconds(Math.Clamp(RetrySeconds * limit.Operations.Length, RetrySeconds, MaxRetrySeconds));
+        return state.LastAttempt is not { } last || time.GetElapsedTime(last) >= backoff;
     }
 
     private async Task<(TimeLimitView Limit, string? Refusal)> StartAsync(

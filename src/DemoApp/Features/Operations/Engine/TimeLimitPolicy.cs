@@ -40,7 +40,8 @@ internal static class TimeLimitPolicy
         // Until the operation has ended, a cluster that serves may simply not be broken yet.
         var isHealed = remedies.Length == 0 && !view.IsActive;
         OperationRequest[] open = [.. remedies.Where(remedy => !attempts.Any(attempt => HasDone(attempt, remedy)))];
-        if (clusters.IsEmpty || isHealed || (remedies.Length > 0 && open.Length == 0))
+        var areRemediesDone = remedies.Length > 0 && open.Length == 0;
+        if (clusters.IsEmpty || isHealed || areRemediesDone)
         {
             var status = limit.Operations.IsEmpty ? TimeLimitStatus.NotNeeded : TimeLimitStatus.Started;
             return (limit with { Status = status, InProgress = false, Retrying = null }, []);

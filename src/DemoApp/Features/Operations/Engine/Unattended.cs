@@ -12,10 +12,23 @@ internal static class Unattended
     public static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(30);
 
     /// <summary>Keeps a step from writing. Its write may have arrived without being recorded, and the operation then goes on.</summary>
-    public static OperationStep WithoutWrite(OperationStep step) => step.Act is null || step.Command is null ? step : step with
+    public static OperationStep WithoutWrite(OperationStep step)
     {
-        Act = (context, _) => Task.FromResult(context.World.Diagnose(step.Lane).OpenIncident is null
-            ? StepProgress.Failed("DemoApp was interrupted, and does not start a failure on a real cluster by itself")
-            : StepProgress.Done("the failure had already begun")),
-    };
+        if (step.Act is null || step.Command is null)
+        {
+            return step;
+        }
+
+        return step with { Act = (context, _) => Task.FromResult(CheckFailureHasBegun(context.World, step.Lane)) };
+    }
+
+    private static StepProgress CheckFailureHasBegun(ObservedState world, string cluster)
+    {
+        if (world.Diagnose(cluster).OpenIncident is null)
+        {
+            return StepProgress.Failed("DemoApp was interrupted, and does not start a failure on a real cluster by itself");
+        }
+
+        return StepProgress.Done("the failure had already begun");
+    }
 }
