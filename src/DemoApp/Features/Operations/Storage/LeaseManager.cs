@@ -53,17 +53,9 @@ internal sealed partial class LeaseManager(
     /// <returns>The claim, which the caller must dispose; or null, and the operation that holds one of the Leases.</returns>
     public async Task<(LeaseClaim? Claim, string Blocker)> TryClaimAsync(string operation, ImmutableArray<string> names)
     {
-        lock (gate)
+        if (ClaimLocally(operation, names) is { } localBlocker)
         {
-            if (names.Select(claimed.GetValueOrDefault).OfType<string>().FirstOrDefault() is { } local)
-            {
-                return (null, local);
-            }
-
-            foreach (var name in names)
-            {
-                claimed[name] = operation;
-            }
+            return (null, localBlocker);
         }
 
         var claim = new LeaseClaim(operation, names);
@@ -89,22 +81,44 @@ internal sealed partial class LeaseManager(
     public async Task<bool> VerifyAsync(LeaseClaim claim, string name) =>
         await RenewAsync(claim.Holds.Single(hold => hold.Name == name)) is null;
 
+    /// <returns>The operation of this replica that claims one of the Leases; null if none did, and they are now claimed.</returns>
+    private string? ClaimLocally(string operation, ImmutableArray<string> names)
+    {
+        lock (gate)
+        {
+            foreach (var name in names)
+            {
+                if (claimed.TryGetValue(name, out var blocker))
+                {
+                    return blocker;
+                }
+            }
+
+            foreach (var name in names)
+            {
+                claimed[name] = operation;
+            }
+
+            return null;
+        }
+    }
+
     /// <returns>The operation that holds one of the Leases, which is empty if it is not known; null if none does.</returns>
     private async Task<string?> AcquireAsync(LeaseClaim claim)
     {
         try
         {
-            // Every Lease is looked at, so that those of a dead replica all expire together.
             var leases = await Task.WhenAll(claim.Holds.Select(hold => apis.Home.Leases.ReadAsync(hold.Name)));
             foreach (var lease in leases.OfType<LeaseState>())
             {
-                var hasChanged = reads.TryGetValue(lease.Name, out var last) && last.Version != lease.Version;
-                reads[lease.Name] = (lease.Version, time.GetUtcNow(), hasChanged ? last.At : last.WrittenAfter);
+                RecordRead(lease);
             }
 
-            if (leases.Where(IsHeldElsewhere).ToArray() is [var first, ..])
+            // Every Lease is checked, also after the first that is held, so that those of a dead replica all expire together.
+            var heldElsewhere = leases.Where(IsHeldElsewhere).ToArray();
+            if (heldElsewhere.Length > 0)
             {
-                return first!.Operation;
+                return heldElsewhere[0]!.Operation;
             }
 
             foreach (var (hold, lease) in claim.Holds.Zip(leases))
@@ -123,6 +137,15 @@ internal sealed partial class LeaseManager(
         return null;
     }
 
+    /// <summary>A new version shows that another replica has written the Lease at some time after the previous read.</summary>
+    private void RecordRead(LeaseState lease)
+    {
+        var hasChanged = reads.TryGetValue(lease.Name, out var previous) && previous.Version != lease.Version;
+        var writtenAfter = hasChanged ? previous.At : previous.WrittenAfter;
+        reads[lease.Name] = (lease.Version, time.GetUtcNow(), writtenAfter);
+    }
+
+    /// <summary>Returns whether another replica's hold is still valid. The first call for each version starts its expiry.</summary>
     private bool IsHeldElsewhere(LeaseState? lease)
     {
         if (lease?.Holder is null || lease.Holder == holder)
@@ -145,9 +168,11 @@ internal sealed partial class LeaseManager(
                 return null;
             }
 
-            // A rival may have taken the Lease and released it again since the last renewal.
             var lease = await apis.Home.Leases.ReadAsync(hold.Name);
-            if (IsHeldElsewhere(lease) || (hold.WasHeld && lease is not null && lease.Operation != hold.Operation))
+
+            // A rival may have taken the Lease and released it again since the last renewal.
+            var wasTaken = hold.WasHeld && lease is not null && lease.Operation != hold.Operation;
+            if (IsHeldElsewhere(lease) || wasTaken)
             {
                 return lease!.Operation;
             }
@@ -171,13 +196,16 @@ internal sealed partial class LeaseManager(
         return isWritten;
     }
 
+    /// <summary>Renews the Lease until the hold ends or is lost, and then releases it.</summary>
     private async Task HoldAsync(LeaseClaim claim, LeaseHold hold)
     {
         await new BackgroundLoop($"the renewal of Lease {hold.Name}", time, logger)
             .RunAsync(_ => RenewUntilEndedAsync(claim, hold), CancellationToken.None);
-        var isReleased = !hold.MayBeHeld || await TryReleaseAsync(hold);
+        var isReleased = true;
         if (hold.MayBeHeld)
         {
+            isReleased = await TryReleaseAsync(hold);
+
             // This replica's own writes are no sign of another one.
             reads.TryRemove(hold.Name, out _);
         }
@@ -209,6 +237,7 @@ internal sealed partial class LeaseManager(
     }
 
     /// <summary>Reads first, because a write whose reply was lost has changed the version.</summary>
+    /// <returns>False if the release has to be tried again.</returns>
     private async Task<bool> TryReleaseAsync(LeaseHold hold)
     {
         try
@@ -219,7 +248,12 @@ internal sealed partial class LeaseManager(
             }
 
             var lease = await apis.Home.Leases.ReadAsync(hold.Name);
-            return lease?.Holder != holder || lease.Operation != hold.Operation || await apis.Home.Leases.ReleaseAsync(lease);
+            if (lease is null || lease.Holder != holder || lease.Operation != hold.Operation)
+            {
+                return true;
+            }
+
+            return await apis.Home.Leases.ReleaseAsync(lease);
         }
         catch (ApiAnswerException e)
         {

@@ -21,6 +21,8 @@ internal sealed class OperationRegistry(
     private readonly ConcurrentDictionary<string, OperationOrigin> origins = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> owned = new(StringComparer.Ordinal);
     private readonly UnreadableRecords unreadable = new(logger);
+
+    /// <summary>The version in which each record was last read, by its name. It is also the lock for reading the watch's records.</summary>
     private readonly Dictionary<string, string> versions = new(StringComparer.Ordinal);
 
     /// <summary>Raised with the id of an operation of this replica, and the name of whoever cancelled it through another.</summary>
@@ -36,8 +38,20 @@ internal sealed class OperationRegistry(
     public Task FirstSync { get; private set; } = Task.CompletedTask;
 
     /// <summary>Refuses a question that only the stored records can answer, until they were read. Otherwise it is null.</summary>
-    public OperationRefusal? NotSynced => records.Listed.IsCompleted ? null : OperationRefusal.Unreachable(
-        $"The stored operations and the emergency stop could not be read from {clusters.Current[0].Name} yet. Try again in a few seconds.");
+    public OperationRefusal? NotSynced
+    {
+        get
+        {
+            if (records.Listed.IsCompleted)
+            {
+                return null;
+            }
+
+            var home = clusters.Current[0].Name;
+            return OperationRefusal.Unreachable(
+                $"The stored operations and the emergency stop could not be read from {home} yet. Try again in a few seconds.");
+        }
+    }
 
     /// <summary>Turns "no such operation" into "try again" while the operation may be stored but was not read yet.</summary>
     public OperationRefusal Qualify(OperationRefusal refusal) =>
@@ -46,13 +60,20 @@ internal sealed class OperationRegistry(
     public OperationOrigin? OriginOf(string id) => origins.GetValueOrDefault(id);
 
     /// <summary>Returns whether somebody has damaged or deleted the operation's record.</summary>
-    public bool IsRecordLost(string id) =>
-        OperationRecord.NameOf(id) is var name && (unreadable.Contains($"ConfigMap {name}") || records.Find(name) is null);
+    public bool IsRecordLost(string id)
+    {
+        var name = OperationRecord.NameOf(id);
+        return unreadable.Contains($"ConfigMap {name}") || records.Find(name) is null;
+    }
 
     public bool IsMine(string id) => owned.ContainsKey(id);
 
     /// <summary>Makes this replica the one that runs and stores the operation.</summary>
-    public void Adopt(string id, OperationOrigin origin) => (origins[id], owned[id]) = (origin, true);
+    public void Adopt(string id, OperationOrigin origin)
+    {
+        origins[id] = origin;
+        owned[id] = true;
+    }
 
     public void Leave(string id) => owned.TryRemove(id, out _);
 
@@ -64,6 +85,7 @@ internal sealed class OperationRegistry(
         {
             versions.Remove(OperationRecord.NameOf(id));
         }
+
         OnRecords();
     }
 
@@ -81,11 +103,13 @@ internal sealed class OperationRegistry(
     {
         try
         {
-            var record = await records.ReadAsync(OperationRecord.NameOf(id), ct) is { } found ? Read(found) : null;
-            if (record is not null)
+            var stored = await records.ReadAsync(OperationRecord.NameOf(id), ct);
+            if (stored is null || Read(stored) is not { } record)
             {
-                Learn(record);
+                return null;
             }
+
+            Learn(record);
             return record;
         }
         catch (ApiAnswerException)
@@ -100,13 +124,15 @@ internal sealed class OperationRegistry(
     {
         try
         {
-            foreach (var record in (await records.ListAsync(CancellationToken.None)).Where(record => OperationRecord.Is(record.Name)))
+            var listed = await records.ListAsync(CancellationToken.None);
+            foreach (var record in listed.Where(record => OperationRecord.Is(record.Name)))
             {
                 if (Read(record) is { } operation && log.Find(operation.View.Id) is null)
                 {
                     Learn(operation);
                 }
             }
+
             return null;
         }
         catch (ApiAnswerException e)
@@ -141,19 +167,22 @@ internal sealed class OperationRegistry(
     {
         lock (versions)
         {
-            var stored = records.Current.Where(record => OperationRecord.Is(record.Name)).ToDictionary(
-                record => record.Name, StringComparer.Ordinal);
+            var stored = records.Current
+                .Where(record => OperationRecord.Is(record.Name))
+                .ToDictionary(record => record.Name, StringComparer.Ordinal);
             foreach (var deleted in versions.Keys.Except(stored.Keys).ToArray())
             {
                 versions.Remove(deleted);
                 unreadable.Remove($"ConfigMap {deleted}");
             }
+
             foreach (var record in stored.Values)
             {
                 if (versions.TryGetValue(record.Name, out var seen) && seen == record.Version)
                 {
                     continue;
                 }
+
                 // A record that throws is tried again with the next change, and holds up no other.
                 boundary.Run($"reading ConfigMap {record.Name}", () =>
                 {
@@ -161,6 +190,7 @@ internal sealed class OperationRegistry(
                     {
                         Learn(operation);
                     }
+
                     versions[record.Name] = record.Version;
                 });
             }
@@ -170,24 +200,34 @@ internal sealed class OperationRegistry(
     private OperationRecord? Read(ClusterRecord stored) => unreadable.Read(
         $"ConfigMap {stored.Name}", () => OperationRecord.Read(stored, out var error) ?? throw new JsonException(error));
 
+    /// <summary>Merges a stored record into the log.</summary>
     private void Learn(OperationRecord record)
     {
         var id = record.View.Id;
         origins[id] = record.Origin;
         var known = log.Find(id);
         var limit = known?.TimeLimit?.Merge(record.View.TimeLimit) ?? record.View.TimeLimit;
-        if (IsMine(id) && known is { IsRunning: true } && !record.View.IsRunning)
+        var hasEndedElsewhere = known is { IsRunning: true } && !record.View.IsRunning;
+        if (IsMine(id) && hasEndedElsewhere)
         {
             Leave(id);
             boundary.Notify(EndedElsewhere, id);
         }
 
-        if (!IsMine(id))
+        if (IsMine(id))
+        {
+            ApplyChangesOfOtherReplicas(record, limit);
+        }
+        else
         {
             log.Learn(record.View.WithObservationsOf(known) with { TimeLimit = limit });
-            return;
         }
+    }
 
+    /// <summary>Other replicas can cancel an operation of this replica, close its result, and advance its time limit.</summary>
+    private void ApplyChangesOfOtherReplicas(OperationRecord record, TimeLimitView? limit)
+    {
+        var id = record.View.Id;
         if (record.Cancel is { } by)
         {
             boundary.Notify(CancellationRequested, id, by);
@@ -199,7 +239,9 @@ internal sealed class OperationRegistry(
             log.Note(id, known => known.Close(record.View.Reopened));
         }
 
-        log.Note(id, view => (view.TimeLimit?.Status, view.TimeLimit?.IsOpen) == (limit?.Status, limit?.IsOpen)
-            ? view : view with { TimeLimit = limit });
+        log.Note(id, view => IsAtSameStage(view.TimeLimit, limit) ? view : view with { TimeLimit = limit });
     }
+
+    private static bool IsAtSameStage(TimeLimitView? first, TimeLimitView? second) =>
+        first?.Status == second?.Status && first?.IsOpen == second?.IsOpen;
 }

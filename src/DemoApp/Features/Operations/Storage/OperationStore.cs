@@ -28,7 +28,8 @@ internal sealed partial class OperationStore(
     /// <exception cref="ApiAnswerException">It is not known whether the record exists.</exception>
     public async Task<RecordOwner> CreateAsync(OperationView view, OperationOrigin origin)
     {
-        var (name, data) = (OperationRecord.NameOf(view.Id), OperationRecord.Of(view).AddRange(OperationRecord.Of(origin)));
+        var name = OperationRecord.NameOf(view.Id);
+        var data = OperationRecord.Of(view).AddRange(OperationRecord.Of(origin));
         if (await records.CreateAsync(name, OperationRecord.Kind, data, CancellationToken.None))
         {
             return RecordOwner.ThisReplica;
@@ -55,6 +56,7 @@ internal sealed partial class OperationStore(
         {
             queue.Add(id);
         }
+
         return result;
     }
 
@@ -98,12 +100,12 @@ internal sealed partial class OperationStore(
     {
         try
         {
-            var old = records.Current
+            var stored = records.Current
                 .Where(record => OperationRecord.Is(record.Name))
-                .Select(record => OperationRecord.Read(record, out _)?.View).OfType<OperationView>()
-                .OrderByDescending(view => view.Order).Skip(MaxRecords)
-                .Where(view => view is { IsActive: false, TimeLimit: null or { IsOpen: false } });
-            foreach (var view in old)
+                .Select(record => OperationRecord.Read(record, out _)?.View)
+                .OfType<OperationView>();
+            var oldest = stored.OrderByDescending(view => view.Order).Skip(MaxRecords);
+            foreach (var view in oldest.Where(view => view is { IsActive: false, TimeLimit: null or { IsOpen: false } }))
             {
                 await records.DeleteAsync(OperationRecord.NameOf(view.Id), ct);
             }
@@ -150,6 +152,7 @@ internal sealed partial class OperationStore(
             {
                 Boundary.Report("saving an operation", e);
             }
+
             if (registry.IsMine(id) && log.Find(id) is { Kept: true })
             {
                 Log.NotKept(Logger, id, e.Message);
@@ -173,9 +176,14 @@ internal sealed partial class OperationStore(
             return;
         }
 
-        if (!await PatchAsync(id, OperationRecord.Of(view)) && await CreateAsync(view, origin) != RecordOwner.ThisReplica)
+        var exists = await PatchAsync(id, OperationRecord.Of(view));
+        if (!exists)
         {
-            throw new ApiAnswerException("its record was created meanwhile, perhaps by another replica");
+            var owner = await CreateAsync(view, origin);
+            if (owner != RecordOwner.ThisReplica)
+            {
+                throw new ApiAnswerException("its record was created meanwhile, perhaps by another replica");
+            }
         }
 
         log.Note(id, known => known with { Kept = true });
@@ -186,9 +194,16 @@ internal sealed partial class OperationStore(
     }
 
     /// <summary>Fails at once if the home cluster is known to be down, so that nothing waits for a timeout.</summary>
-    private Task<bool> PatchAsync(string id, ImmutableDictionary<string, string> data) => clusters.IsHomeConnected
-        ? records.PatchAsync(OperationRecord.NameOf(id), data, CancellationToken.None)
-        : throw new ApiAnswerException($"the API server of {clusters.Current[0].Name} is unreachable");
+    /// <returns>False if the record does not exist.</returns>
+    private Task<bool> PatchAsync(string id, ImmutableDictionary<string, string> data)
+    {
+        if (!clusters.IsHomeConnected)
+        {
+            throw new ApiAnswerException($"the API server of {clusters.Current[0].Name} is unreachable");
+        }
+
+        return records.PatchAsync(OperationRecord.NameOf(id), data, CancellationToken.None);
+    }
 
     private static partial class Log
     {
