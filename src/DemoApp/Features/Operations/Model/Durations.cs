@@ -15,9 +15,11 @@ internal static class Durations
         {
             return seconds <= max.TotalSeconds ? TimeSpan.FromSeconds(seconds) : null;
         }
+
         try
         {
-            return (DurationText.ParseUnits(text) ?? XmlConvert.ToTimeSpan(text)) is var duration && duration <= max ? duration : null;
+            var duration = DurationText.ParseUnits(text) ?? XmlConvert.ToTimeSpan(text);
+            return duration <= max ? duration : null;
         }
         catch (Exception e) when (e is FormatException or OverflowException)
         {

@@ -125,13 +125,9 @@ internal abstract record OperationKind(string Name)
     /// <param name="time">Its duration, such as "3 s".</param>
     public virtual string Result(OperationView view, string time) => view.Status switch
     {
-        OperationStatus.Cancelled =>
-            $"Cancelled after {time}. {view.Cancellation?.Rollback ?? "The cluster finishes what it has started"}.",
-        not OperationStatus.Succeeded when StepFacts.Blocked.In(view).Any() => $"Failed: {view.FailureReason}.",
-        not OperationStatus.Succeeded => $"Failed: {view.FailureReason}. {Advice}",
-        _ when StepFacts.LeftUnchanged.In(view).Distinct().ToArray() is [_, ..] left =>
-            $"{PartialSuccess(time)} Left unchanged: {string.Join("; ", left)}.",
-        _ => view.ChangedNothing ? NoChange : Success(view, time),
+        OperationStatus.Succeeded => DescribeSuccess(view, time),
+        OperationStatus.Cancelled => DescribeCancellation(view, time),
+        _ => DescribeFailure(view),
     };
 
     public sealed override string ToString() => Name;
@@ -140,6 +136,31 @@ internal abstract record OperationKind(string Name)
 
     /// <summary>Begins the result of an operation that has left something unchanged.</summary>
     protected virtual string PartialSuccess(string time) => $"Done in {time}.";
+
+    private string DescribeSuccess(OperationView view, string time)
+    {
+        var leftUnchanged = StepFacts.LeftUnchanged.In(view).Distinct().ToArray();
+        if (leftUnchanged.Length > 0)
+        {
+            return $"{PartialSuccess(time)} Left unchanged: {string.Join("; ", leftUnchanged)}.";
+        }
+
+        return view.ChangedNothing ? NoChange : Success(view, time);
+    }
+
+    private static string DescribeCancellation(OperationView view, string time)
+    {
+        var consequence = view.Cancellation?.Rollback ?? "The cluster finishes what it has started";
+        return $"Cancelled after {time}. {consequence}.";
+    }
+
+    private string DescribeFailure(OperationView view)
+    {
+        var failure = $"Failed: {view.FailureReason}.";
+
+        // The reason of a blocked step already has the remedy, and trying again would not help.
+        return StepFacts.Blocked.In(view).Any() ? failure : $"{failure} {Advice}";
+    }
 
     private sealed class NameConverter : JsonConverter<OperationKind>
     {

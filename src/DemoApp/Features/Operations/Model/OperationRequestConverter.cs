@@ -22,30 +22,17 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
         var kind = TakeKind(sent);
         if (kind.Fields.Any(field => field.Name == "clusters"))
         {
-            AcceptCluster(sent);
+            RenameClusterToClusters(sent);
         }
         else if (kind.Fields.Any(field => field.Name == "cluster"))
         {
-            AcceptClusters(sent, kind);
+            RenameClustersToCluster(sent, kind);
         }
 
-        var accepted = kind.Fields.Select(field => field.Name).ToArray();
-        if (sent.Keys.Except(accepted, sent.Comparer).ToArray() is [_, ..] unknown)
-        {
-            var hint = accepted.Length == 0 ? " no fields but kind" : $": {string.Join(", ", accepted)}";
-            throw OperationRefusedException.Malformed($"{kind} does not accept {string.Join(", ", unknown)}. It accepts{hint}.");
-        }
-
-        var values = kind.Fields.Select(field => sent.TryGetValue(field.Name, out var value) ? field.Parse(value) : null).ToArray();
-        foreach (var (field, value) in kind.Fields.Zip(values))
-        {
-            if (field.IsRequired && value is null or "" or IReadOnlyList<string> { Count: 0 })
-            {
-                throw OperationRefusedException.Malformed($"{field.Name} is missing. Example: {kind.Example(ExampleClusters)}.");
-            }
-        }
-
-        return (OperationRequest)kind.RequestType.GetConstructors().Single().Invoke(BindingFlags.DoNotWrapExceptions, null, values, null);
+        RefuseUnknownFields(sent, kind);
+        var values = ParseValues(sent, kind);
+        var constructor = kind.RequestType.GetConstructors().Single();
+        return (OperationRequest)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, values, culture: null);
     }
 
     public override void Write(Utf8JsonWriter writer, OperationRequest value, JsonSerializerOptions options)
@@ -59,7 +46,7 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
         json.WriteTo(writer);
     }
 
-    /// <summary>Leaves out a null in a field of any kind, because generated clients send all fields.</summary>
+    /// <summary>Leaves out a null in a field that any kind has, because generated clients send the fields of all kinds.</summary>
     private static Dictionary<string, JsonElement> ReadFields(JsonElement body)
     {
         string[] known = ["kind", .. OperationKinds.Fields.Select(field => field.Name)];
@@ -71,7 +58,8 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
         var sent = new Dictionary<string, JsonElement>(StringComparer.OrdinalIgnoreCase);
         foreach (var field in body.EnumerateObject())
         {
-            if (field.Value.ValueKind != JsonValueKind.Null || !known.Contains(field.Name, sent.Comparer))
+            var isUnset = field.Value.ValueKind == JsonValueKind.Null && known.Contains(field.Name, sent.Comparer);
+            if (!isUnset)
             {
                 sent[field.Name] = field.Value;
             }
@@ -95,15 +83,42 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
             $"There is no kind '{name}'. Use one of {string.Join(", ", OperationKinds.All)}.");
     }
 
-    private static void AcceptCluster(Dictionary<string, JsonElement> sent)
+    private static void RefuseUnknownFields(Dictionary<string, JsonElement> sent, OperationKind kind)
     {
-        if (sent.Remove("cluster", out var value))
+        var accepted = kind.Fields.Select(field => field.Name).ToArray();
+        var unknown = sent.Keys.Except(accepted, sent.Comparer).ToArray();
+        if (unknown.Length > 0)
         {
-            Rename(sent, "clusters", new[] { OperationField.Parse("cluster", typeof(string), value) });
+            var hint = accepted.Length == 0 ? " no fields but kind" : $": {string.Join(", ", accepted)}";
+            throw OperationRefusedException.Malformed($"{kind} does not accept {string.Join(", ", unknown)}. It accepts{hint}.");
         }
     }
 
-    private static void AcceptClusters(Dictionary<string, JsonElement> sent, OperationKind kind)
+    /// <returns>The arguments for the constructor of the kind's request.</returns>
+    private static object?[] ParseValues(Dictionary<string, JsonElement> sent, OperationKind kind)
+    {
+        var values = kind.Fields.Select(field => sent.TryGetValue(field.Name, out var value) ? field.Parse(value) : null).ToArray();
+        foreach (var (field, value) in kind.Fields.Zip(values))
+        {
+            var isEmpty = value is null or "" or IReadOnlyList<string> { Count: 0 };
+            if (field.IsRequired && isEmpty)
+            {
+                throw OperationRefusedException.Malformed($"{field.Name} is missing. Example: {kind.Example(ExampleClusters)}.");
+            }
+        }
+
+        return values;
+    }
+
+    private static void RenameClusterToClusters(Dictionary<string, JsonElement> sent)
+    {
+        if (sent.Remove("cluster", out var value))
+        {
+            AddRenamed(sent, "clusters", new[] { OperationField.Parse("cluster", typeof(string), value) });
+        }
+    }
+
+    private static void RenameClustersToCluster(Dictionary<string, JsonElement> sent, OperationKind kind)
     {
         if (!sent.Remove("clusters", out var value))
         {
@@ -115,10 +130,10 @@ internal sealed class OperationRequestConverter : JsonConverter<OperationRequest
             throw OperationRefusedException.Malformed($"{kind} takes one name in cluster or clusters. Send a request for each cluster.");
         }
 
-        Rename(sent, "cluster", names[0]);
+        AddRenamed(sent, "cluster", names[0]);
     }
 
-    private static void Rename(Dictionary<string, JsonElement> sent, string name, object value)
+    private static void AddRenamed(Dictionary<string, JsonElement> sent, string name, object value)
     {
         if (!sent.TryAdd(name, JsonSerializer.SerializeToElement(value)))
         {

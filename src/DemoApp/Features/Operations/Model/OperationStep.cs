@@ -47,7 +47,13 @@ internal sealed record OperationStep(string Lane, string Id, string Name, string
     /// <summary>The facts that are known before the step runs.</summary>
     public ImmutableDictionary<string, JsonElement>? Facts { get; init; }
 
-    public StepRole Role => Act is null ? StepRole.Wait : !IsIdle ? StepRole.Write : IsConditional ? StepRole.Conditional : StepRole.Idle;
+    public StepRole Role => this switch
+    {
+        { Act: null } => StepRole.Wait,
+        { IsIdle: false } => StepRole.Write,
+        { IsConditional: true } => StepRole.Conditional,
+        _ => StepRole.Idle,
+    };
 
     public OperationStepView Pending => new(Name, StepStatus.Pending, null, Command) { Id = $"{Lane}/{Id}", Role = Role, Facts = Facts };
 }
@@ -88,10 +94,17 @@ internal sealed record StepContext(ObservedState World, ClusterCommands Commands
 
         using var states = Get<ObservedStates>().Follow();
         return await states.Seen.ReadAllAsync(ct).Select(state => state.Cluster(name))
-            .FirstAsync(cluster => cluster.IsListed && !(cluster.Rec?.Generation < generation), ct);
+            .FirstAsync(cluster => cluster.IsListed && !IsBehind(cluster), ct);
+
+        // If either generation is unknown, there is nothing to wait for.
+        bool IsBehind(ClusterSnapshot cluster) => cluster.Rec?.Generation < generation;
     }
 }
 
+/// <summary>What a step's action or check reports.</summary>
+/// <param name="UnderWay">Whether the step has shown progress. A step that ends without any counts as skipped.</param>
+/// <param name="Over">Whether the step has ended.</param>
+/// <param name="Detail">What the step waits for or has found, for people.</param>
 internal readonly record struct StepProgress(bool UnderWay, bool Over, string? Detail)
 {
     public static StepProgress Accepted { get; } = Done("accepted by the API server");
@@ -111,17 +124,17 @@ internal readonly record struct StepProgress(bool UnderWay, bool Over, string? D
 
     public ImmutableDictionary<string, JsonElement>? Facts { get; init; }
 
-    public static StepProgress Waits(string? detail = null) => new(false, false, detail);
+    public static StepProgress Waits(string? detail = null) => new(UnderWay: false, Over: false, detail);
 
-    public static StepProgress Goes(string detail) => new(true, false, detail);
+    public static StepProgress Goes(string detail) => new(UnderWay: true, Over: false, detail);
 
-    public static StepProgress Done(string? detail) => new(true, true, detail);
+    public static StepProgress Done(string? detail) => new(UnderWay: true, Over: true, detail);
 
     /// <summary>There was nothing to do, or the state passed between two observations.</summary>
-    public static StepProgress Skipped(string? detail = null) => new(false, true, detail);
+    public static StepProgress Skipped(string? detail = null) => new(UnderWay: false, Over: true, detail);
 
     /// <summary>The condition can no longer be met.</summary>
-    public static StepProgress Failed(string reason) => new(true, true, reason) { HasFailed = true };
+    public static StepProgress Failed(string reason) => new(UnderWay: true, Over: true, reason) { HasFailed = true };
 
     /// <summary>Someone else has taken back the operation's change of <paramref name="field"/>.</summary>
     public static StepProgress Reverted(string field, string cluster) =>

@@ -58,13 +58,34 @@ internal sealed record OperationView(
     public string? TraceId { get; init; }
 
     /// <summary>The outcome in one sentence; null while it runs.</summary>
-    public string? Result => IsRunning || Seconds is not { } seconds ? null
-        : Kind.Result(this, Wording.Elapsed(seconds)) + (RollbackError is null ? "" : $" The rollback is being retried: {RollbackError}.");
+    public string? Result
+    {
+        get
+        {
+            if (IsRunning || Seconds is not { } seconds)
+            {
+                return null;
+            }
+
+            var result = Kind.Result(this, Wording.Elapsed(seconds));
+            return RollbackError is null ? result : $"{result} The rollback is being retried: {RollbackError}.";
+        }
+    }
 
     /// <summary>Its duration; null while it runs. It is measured monotonically, unless a restart leaves only the dates.</summary>
     public double? Seconds
     {
-        get => FinishedAt is { } end ? Math.Round(Math.Max(0, field ?? (end - StartedAt).TotalSeconds), 1) : null;
+        get
+        {
+            if (FinishedAt is not { } end)
+            {
+                return null;
+            }
+
+            var seconds = field ?? (end - StartedAt).TotalSeconds;
+            return Math.Round(Math.Max(0, seconds), 1);
+        }
+
         init;
     }
 
@@ -141,13 +162,19 @@ internal sealed record OperationView(
     public OperationView Close(string? reopened) =>
         Lesson is null ? this : this with { Lesson = Lesson with { IsClosed = true, Reopened = reopened } };
 
-    /// <summary>Copies the properties that each replica derives from its own observations. Null clears them, as in a record.</summary>
-    public OperationView WithObservationsOf(OperationView? other) => this with
+    /// <summary>
+    /// Copies the properties that each replica derives from its own observations. Null clears them, because they are not stored.
+    /// </summary>
+    public OperationView WithObservationsOf(OperationView? other)
     {
-        Undo = other?.Undo,
-        Outdated = other?.Outdated ?? false,
-        Story = Story is null ? null : Story with { Left = other?.Story?.Left ?? [] },
-    };
+        var view = this with { Undo = other?.Undo, Outdated = other is { Outdated: true } };
+        if (Story is null)
+        {
+            return view;
+        }
+
+        return view with { Story = Story with { Left = other?.Story?.Left ?? [] } };
+    }
 }
 
 /// <param name="Name">Its name for people, whose wording may change.</param>
@@ -198,8 +225,16 @@ internal sealed record TimeLimitView(DateTimeOffset At, OperationKind Then, Time
     public bool IsOpen => Status == TimeLimitStatus.Waiting || InProgress;
 
     /// <summary>Returns whichever of two replicas' states is further along.</summary>
-    public TimeLimitView Merge(TimeLimitView? stored) =>
-        stored is not null && IsOpen && (!stored.IsOpen || stored.Operations.Length >= Operations.Length) ? stored : this;
+    public TimeLimitView Merge(TimeLimitView? stored)
+    {
+        if (stored is null || !IsOpen)
+        {
+            return this;
+        }
+
+        var hasCaughtUp = !stored.IsOpen || stored.Operations.Length >= Operations.Length;
+        return hasCaughtUp ? stored : this;
+    }
 }
 
 /// <summary>The emergency stop. Until it is lifted, only operations that heal can start.</summary>
