@@ -50,11 +50,20 @@ internal static class AddressGuard
         return null;
     }
 
-    /// <summary>A database that waits for its repair has no endpoint, or is silent. It does not refuse beside an endpoint.</summary>
-    public static string? SuspectedRecovery(ClusterSnapshot cluster, ObservedState world) =>
-        world.Diagnose(cluster.Name) is { Repair: not RepairNeed.None } diagnosis && (cluster.Endpoints.IsEmpty || diagnosis.TimesOut)
-            ? $"If a cluster recovery has left it down, repair it ({DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))})."
-            : null;
+    /// <summary>
+    /// Suggests a repair if the database looks as if it waits for one: it has no endpoint, or is silent. Such a database does not
+    /// refuse connections while it has an endpoint.
+    /// </summary>
+    public static string? SuspectedRecovery(ClusterSnapshot cluster, ObservedState world)
+    {
+        var diagnosis = world.Diagnose(cluster.Name);
+        var refusesDespiteEndpoint = !cluster.Endpoints.IsEmpty && !diagnosis.TimesOut;
+        if (diagnosis.Repair == RepairNeed.None || refusesDespiteEndpoint)
+        {
+            return null;
+        }
+        return $"If a cluster recovery has left it down, repair it ({DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}).";
+    }
 
     public static string? SharedDatabase(ObservedState world)
     {

@@ -54,10 +54,7 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         var marks = request.Marks ?? asked.SelectMany(RecoveryBaseline.ToMarks).ToImmutableDictionary();
 
         // 1. Check that each cluster can come back, and that another one serves meanwhile.
-        var refusal = asked.Select(BreakGuard.OfRecovery).FirstOrDefault(found => found is not null)
-            ?? asked.Select(cluster => AddressGuard.TunnelRefusal(cluster, world)).FirstOrDefault(found => found is not null)
-            ?? LimitGuard.Refusal(request.Limit, asked, world)
-            ?? BreakGuard.Unconfirmed(asked, request.Confirm, world);
+        var refusal = Guard(request, asked, world);
 
         List<OperationStep> steps = [];
         foreach (var cluster in asked)
@@ -82,29 +79,55 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
 
     public override DateTimeOffset? FindUnhealedBreak(ImmutableArray<OperationView> operations, string cluster)
     {
-        var last = operations.FirstOrDefault(operation =>
-            operation.Subject is OperationSubject.Database or OperationSubject.Everything && operation.Clusters.Contains(cluster));
-        return last?.Kind is BreakKind ? last.StartedAt : null;
+        var latest = operations
+            .Where(operation => operation.Subject is OperationSubject.Database or OperationSubject.Everything)
+            .FirstOrDefault(operation => operation.Clusters.Contains(cluster));
+        return latest?.Kind is BreakKind ? latest.StartedAt : null;
     }
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters.Any(cluster => !world.IsAvailable(world.Cluster(cluster)));
 
-    /// <summary>A repair changes nothing else, but only a reset heals several clusters, or a rec that is not up.</summary>
-    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
-        view.Clusters is [var only] && world.Cluster(only).Rec is { IsUp: true, ClusterRecovery: false }
-            ? new RepairRequest(only) : ResetKind.Request;
-
-    public override IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world) => view.TimeLimit?.Then switch
+    /// <summary>Prefers a repair, which changes nothing else. Only a reset heals several clusters, or a rec that is not up.</summary>
+    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world)
     {
-        FederateKind when view.Clusters.All(cluster => world.Route(cluster).Answers) => [],
-        FederateKind => FederateKind.PreferredFailovers(view.Clusters, world),
-        _ => view.Clusters.Where(cluster => !world.Serves(cluster)).Select(cluster => new RepairRequest(cluster)),
-    };
+        if (view.Clusters is [var cluster] && IsBack(world.Cluster(cluster).Rec))
+        {
+            return new RepairRequest(cluster);
+        }
+
+        return ResetKind.Request;
+    }
+
+    public override IEnumerable<OperationRequest> Remedies(OperationView view, ObservedState world)
+    {
+        if (view.TimeLimit?.Then is not FederateKind)
+        {
+            return view.Clusters.Where(cluster => !world.Serves(cluster)).Select(cluster => new RepairRequest(cluster));
+        }
+        if (view.Clusters.All(cluster => world.Route(cluster).Answers))
+        {
+            return [];
+        }
+
+        return FederateKind.PreferredFailovers(view.Clusters, world);
+    }
 
     protected override string Success(OperationView view, string time) => view.Clusters.Length > 1
         ? $"The clusters are back after {time}. Repair each database that has not returned with its cluster."
         : $"The cluster is back after {time}. Repair its database if that has not returned with it.";
+
+    private static OperationRefusal? Guard(BreakRequest request, ImmutableArray<ClusterSnapshot> asked, ObservedState world)
+    {
+        var recoveryRefusals = asked.Select(BreakGuard.OfRecovery);
+        var tunnelRefusals = asked.Select(cluster => AddressGuard.TunnelRefusal(cluster, world));
+        if (recoveryRefusals.Concat(tunnelRefusals).FirstOrDefault(found => found is not null) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return LimitGuard.Refusal(request.Limit, asked, world) ?? BreakGuard.Unconfirmed(asked, request.Confirm, world);
+    }
 
     private static OperationStep PatchRec(ClusterSnapshot cluster, RecoveryBaseline before)
     {
@@ -119,14 +142,22 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
                     return StepProgress.Skipped("already accepted");
                 }
 
-                // An aborted request could still arrive after the rollback has looked.
+                // The request is not cancelled, because an aborted one could still arrive after the rollback has read the rec.
                 await context.Commands.Rec.RecoverAsync(CancellationToken.None);
                 return StepProgress.Accepted;
             },
 
-            // The operator may have begun without having said so yet, so only a person can decide to clear the flag.
-            Rollback = async (context, ct) => (await context.CatchUpWithRecAsync(name, ct)).Rec is { IsUp: true, ClusterRecovery: true }
-                ? $"spec.clusterRecovery is still set in {name}, so its operator can start the recovery at any time" : null,
+            // The operator may have begun without having reported it yet, so only a person can decide to clear the flag.
+            Rollback = async (context, ct) =>
+            {
+                var current = await context.CatchUpWithRecAsync(name, ct);
+                if (current.Rec is { IsUp: true, ClusterRecovery: true })
+                {
+                    return $"spec.clusterRecovery is still set in {name}, so its operator can start the recovery at any time";
+                }
+
+                return null;
+            },
         };
     }
 
@@ -176,8 +207,9 @@ internal sealed record BreakKind() : OperationKind<BreakRequest>(Id)
         return WaitsForOperator;
     }
 
-    private static StepProgress CheckEnd(RecSnapshot? rec) =>
-        rec is { IsUp: true, ClusterRecovery: false } ? StepProgress.Seen : WaitsForOperator;
+    private static StepProgress CheckEnd(RecSnapshot? rec) => IsBack(rec) ? StepProgress.Seen : WaitsForOperator;
+
+    private static bool IsBack(RecSnapshot? rec) => rec is { IsUp: true, ClusterRecovery: false };
 }
 
 internal sealed record BreakRequest(

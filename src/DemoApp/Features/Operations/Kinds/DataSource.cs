@@ -16,12 +16,13 @@ internal static class DataSource
     /// <returns>The cluster that must start from disk first, or null if this one need not wait.</returns>
     public static string? WaitsFor(ClusterSnapshot cluster, ObservedState world)
     {
-        if (!ArePeers(cluster, cluster) || NeedsItsDisk(cluster, world) || world.Answers(cluster.Name) || Of(cluster, world).Length > 0)
+        var mayResync = Database(cluster) is { IsActiveActive: true } && !NeedsItsDisk(cluster, world);
+        if (!mayResync || world.Answers(cluster.Name) || Of(cluster, world).Length > 0)
         {
             return null;
         }
-        var peers = world.Clusters.Where(one => one.Name == cluster.Name || (ArePeers(cluster, one) && one.Connected)).ToArray();
-        var source = peers.FirstOrDefault(one => NeedsItsDisk(one, world)) ?? peers[0];
+        var peers = world.Clusters.Where(other => other.Name == cluster.Name || (ArePeers(cluster, other) && other.Connected)).ToArray();
+        var source = peers.FirstOrDefault(peer => NeedsItsDisk(peer, world)) ?? peers[0];
         return source.Name == cluster.Name || world.Answers(source.Name) ? null : source.Name;
     }
 

@@ -10,7 +10,9 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
     /// <summary>The clusters from which the database got its data; empty if it was restored from disk.</summary>
     public static readonly StepFact<string[]> ResyncedFrom = new("resyncedFrom");
 
-    /// <summary>A command whose reply was lost may start after the second attempt has looked, and so make that one fail too.</summary>
+    /// <summary>
+    /// A command whose reply was lost may start after the second attempt has listed the databases, and so make that attempt fail too.
+    /// </summary>
     private const int MaxAttempts = 3;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
@@ -36,7 +38,7 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
             }
             catch (ApiAnswerException) when (attempt < MaxAttempts)
             {
-                // A command whose reply was lost may have run, or that of a replica that died. So the next attempt looks again.
+                // A command may have run although its reply was lost or its replica died. So the next attempt lists the databases again.
             }
         }
     }
@@ -49,43 +51,36 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
         }
 
         var sources = DataSource.Of(cluster, context.World);
-        if (sources.Length == 0 || await TryAsync(FromPeers(cluster), ct) is not null)
+        var isResynced = sources.Length > 0 && await TryRladminAsync(FromPeers(cluster), ct) is null;
+        if (!isResynced)
         {
-            await RunAsync(FromDisk, ct);
+            await RladminAsync(FromDisk, ct);
             return StepProgress.Done("restored from disk") with { Facts = ResyncedFrom.Of([]) };
         }
 
         // The other databases may have no copy elsewhere. Their failure does not undo the repair of this one.
-        var done = $"resynced from {ImpactSummary.Names(sources)}";
-        if (await IsAnyInRecoveryAsync(ct) && await TryAsync(FromDisk, ct) is { } error)
+        var detail = $"resynced from {ImpactSummary.Names(sources)}";
+        if (await IsAnyInRecoveryAsync(ct) && await TryRladminAsync(FromDisk, ct) is { } error)
         {
-            done += $". Warning: other databases were not recovered: {error}";
+            detail += $". Warning: other databases were not recovered: {error}";
         }
 
-        return StepProgress.Done(done) with { Facts = ResyncedFrom.Of([.. sources.Select(source => source.Name)]) };
+        return StepProgress.Done(detail) with { Facts = ResyncedFrom.Of([.. sources.Select(source => source.Name)]) };
     }
 
     private static string[] FromPeers(ClusterSnapshot cluster) => ["recover", "db", cluster.Database, "only_configuration"];
 
     /// <summary>
-    /// Redis documents an error whenever <c>recover all</c> recovers nothing, so it runs only if the list is not known to be empty. A
-    /// recovery that is in progress refuses a second one, so this waits for its end.
+    /// Returns false only if the list of recoverable databases is known to be empty, because Redis documents an error whenever
+    /// <c>recover all</c> recovers nothing. It first waits for a recovery in progress, which would refuse a second one.
     /// </summary>
     private async Task<bool> IsAnyInRecoveryAsync(CancellationToken ct)
     {
         while (true)
         {
-            List<string> lines = [];
-            try
-            {
-                await context.Commands.Pods.RladminAsync(Pod(cluster), ["recover", "list"], lines.Add, ct);
-            }
-            catch (ApiAnswerException)
-            {
-                // The exit code of an empty list is not documented. Any other error recurs in the next command, which reports it.
-            }
-
-            if (!lines.Any(line => line.EndsWith("in progress", StringComparison.OrdinalIgnoreCase)))
+            var lines = await ListRecoverableAsync(ct);
+            var isInProgress = lines.Any(line => line.EndsWith("in progress", StringComparison.OrdinalIgnoreCase));
+            if (!isInProgress)
             {
                 return !lines.Any(line => line.Contains("No recoverable databases", StringComparison.OrdinalIgnoreCase));
             }
@@ -95,12 +90,27 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
         }
     }
 
+    private async Task<List<string>> ListRecoverableAsync(CancellationToken ct)
+    {
+        List<string> lines = [];
+        try
+        {
+            await context.Commands.Pods.RladminAsync(Pod(cluster), ["recover", "list"], lines.Add, ct);
+        }
+        catch (ApiAnswerException)
+        {
+            // The exit code of an empty list is not documented. Any other error recurs in the next command, which reports it.
+        }
+
+        return lines;
+    }
+
     /// <returns>The error, or null if the command succeeded.</returns>
-    private async Task<string?> TryAsync(string[] arguments, CancellationToken ct)
+    private async Task<string?> TryRladminAsync(string[] arguments, CancellationToken ct)
     {
         try
         {
-            await RunAsync(arguments, ct);
+            await RladminAsync(arguments, ct);
             return null;
         }
         catch (ApiAnswerException e) when (!e.IsReplyLost)
@@ -109,6 +119,6 @@ internal sealed class DatabaseRecovery(ClusterSnapshot cluster, StepContext cont
         }
     }
 
-    private Task RunAsync(string[] arguments, CancellationToken ct) =>
+    private Task RladminAsync(string[] arguments, CancellationToken ct) =>
         context.Commands.Pods.RladminAsync(Pod(cluster), arguments, _ => context.Progress("recovering the database"), ct);
 }

@@ -54,7 +54,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     {
         var known = world.Clusters.Length > 1 ? world.Route(shop).Known : [];
         List<OperationRequest> failovers = [];
-        if (known.Contains(ClusterConfig.Federated) && new FederateRequest([shop]) is var federate && federate.Draft(world).Refusal is null)
+        var federate = new FederateRequest([shop]);
+        if (known.Contains(ClusterConfig.Federated) && federate.Draft(world).Refusal is null)
         {
             failovers.Add(federate);
         }
@@ -69,16 +70,16 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         return failovers;
     }
 
-    /// <summary>Returns the failed federation whose place the request takes, or null. <see cref="GroupTakesOver"/> says so.</summary>
+    /// <summary>Returns the failed federation that the request replaces, or null. Users then read <see cref="GroupTakesOver"/>.</summary>
     public static OperationView? FindReplaced(OperationRequest request, ObservedState world) =>
         request is RouteRequest { Service: TestdbRoute.Group, Cluster: { } shop } ? FindFailure(shop, world) : null;
 
     /// <summary>
-    /// Returns the preferred failover of each shop. One request covers all that federate, because it locks every cluster.
+    /// Returns the preferred failover of each shop. The shops that federate share one request, because it locks every cluster.
     /// </summary>
     public static OperationRequest[] PreferredFailovers(IEnumerable<string> shops, ObservedState world)
     {
-        // A shop without a way right now gets a request all the same, because its refusal says why.
+        // A shop that cannot fail over now still gets a request, because its refusal says why.
         var preferred = shops.Select(shop => Failovers(shop, world).FirstOrDefault(new FederateRequest([shop]))).ToArray();
         var federating = preferred.OfType<FederateRequest>().SelectMany(request => request.Clusters!).ToArray();
         return federating.Length == 0 ? preferred : [new FederateRequest(federating), .. preferred.OfType<RouteRequest>()];
@@ -96,7 +97,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         if (!route.Known.Contains(ClusterConfig.Federated))
         {
             return route.UsesPortForward
-                ? "a port-forward cannot pass through a federated Service" : $"{route.Section}:Federated is not set";
+                ? "a port-forward cannot pass through a federated Service"
+                : $"{route.Section}:Federated is not set";
         }
 
         if (FindFailure(shop, world) is not null)
@@ -104,8 +106,12 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
             return FailedReason;
         }
 
-        return world.Clusters.FirstOrDefault(cluster => !cluster.Connected) is { } unreachable
-            ? $"the API server of {unreachable.Name} is unreachable" : "the clusters' federation products are not known yet";
+        if (world.Clusters.FirstOrDefault(cluster => !cluster.Connected) is { } unreachable)
+        {
+            return $"the API server of {unreachable.Name} is unreachable";
+        }
+
+        return "the clusters' federation products are not known yet";
     }
 
     public override OperationVerbs Verbs(string clusters) =>
@@ -117,7 +123,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
 
     public override OperationDraft Draft(FederateRequest request, ObservedState world)
     {
-        var (shops, unreachable) = (Shops(request.Clusters, world), BreakGuard.AnyUnreachable(world.Clusters));
+        var shops = Shops(request.Clusters, world);
+        var unreachable = BreakGuard.AnyUnreachable(world.Clusters);
         if (unreachable is not null)
         {
             unreachable = unreachable with { Detail = $"{unreachable.Detail} {UseGroup}" };
@@ -127,9 +134,17 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
             return new([.. world.Names], [], [], unreachable ?? refusal);
         }
 
-        var provider = FederationProviders.Back(request, world);
-        var steps = world.Clusters.SelectMany(cluster => provider.Steps(cluster).Concat(
-            shops.Contains(cluster) ? RouteKind.Steps(cluster, ClusterConfig.Federated) : []));
+        var provider = FederationProviders.ForRequest(request, world);
+        List<OperationStep> steps = [];
+        foreach (var cluster in world.Clusters)
+        {
+            steps.AddRange(provider.Steps(cluster));
+            if (shops.Contains(cluster))
+            {
+                steps.AddRange(RouteKind.Steps(cluster, ClusterConfig.Federated));
+            }
+        }
+
         return new([.. world.Names], [.. steps], Plan(provider, shops, world), unreachable)
         {
             Marks = FederationProviders.MarksOf(provider),
@@ -145,10 +160,15 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
     /// <summary>A cluster whose peers are down has only its own database, which matters if its shop was rerouted.</summary>
     protected override string Success(OperationView view, string time)
     {
-        var alone = FederationSteps.LocalOnly.In(view)
+        var shopsWithoutPeer = FederationSteps.LocalOnly.In(view)
             .Where(cluster => view.Steps.Any(step => step.Id == $"{cluster}/patch-route")).ToArray();
-        return alone.Length == 0 ? $"Failover set up in {time}."
-            : $"Failover set up in {time}. The shop in {Wording.List(alone)} has only its own database, until another one serves.";
+        var result = $"Failover set up in {time}.";
+        if (shopsWithoutPeer.Length == 0)
+        {
+            return result;
+        }
+
+        return $"{result} The shop in {Wording.List(shopsWithoutPeer)} has only its own database, until another one serves.";
     }
 
     /// <summary>Returns the federation that has failed during the shop's current outage; null if none has, or a later one worked.</summary>
@@ -168,7 +188,8 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         }
 
         // A database that has been down since DemoApp started may have no incident.
-        return diagnosis.Facts.IsDatabaseDown && last.FinishedAt >= diagnosis.Facts.DatabaseSince ? last : null;
+        var failedWhileDown = diagnosis.Facts.IsDatabaseDown && last.FinishedAt >= diagnosis.Facts.DatabaseSince;
+        return failedWhileDown ? last : null;
     }
 
     private static ImmutableArray<PlanLine> Plan(IFederationProvider provider, ClusterSnapshot[] shops, ObservedState world)
@@ -177,15 +198,35 @@ internal sealed record FederateKind() : OperationKind<FederateRequest>(Id)
         var foreign = world.Clusters.Where(cluster => cluster.IsFederatedByOthers).ToArray();
         return
         [
-            .. world.Clusters.All(cluster => cluster.Federated is not null)
-                ? [$"{database} is already federated."]
-                : (string[])[$"Federates {database} using {provider.Name}.", .. provider.Plan(world.Clusters[0])],
+            .. FederationPlan(provider, database, world),
             .. PlanLine.If(foreign.Length > 0, PlanLine.Warning(
                 $"DemoApp did not create the Service {ClusterConfig.Federated} in {Wording.Clusters(foreign, world)}, and uses it as it "
                     + $"is. {database} may become one of its endpoints.")),
-            shops.Length == 0 ? "No shop uses it until you switch the route."
-                : $"{Wording.Shops(shops, world, "then switches", "then switch")} to {ClusterConfig.Federated}.",
-            .. PlanLine.If(shops.Length > 0 && ImpactSummary.Left([], world).Length == 0, ImpactSummary.NobodyAnswers),
+            .. ShopPlan(shops, world),
+        ];
+    }
+
+    private static string[] FederationPlan(IFederationProvider provider, string database, ObservedState world)
+    {
+        if (world.Clusters.All(cluster => cluster.Federated is not null))
+        {
+            return [$"{database} is already federated."];
+        }
+
+        return [$"Federates {database} using {provider.Name}.", .. provider.Plan(world.Clusters[0])];
+    }
+
+    private static PlanLine[] ShopPlan(ClusterSnapshot[] shops, ObservedState world)
+    {
+        if (shops.Length == 0)
+        {
+            return ["No shop uses it until you switch the route."];
+        }
+
+        return
+        [
+            $"{Wording.Shops(shops, world, "then switches", "then switch")} to {ClusterConfig.Federated}.",
+            .. PlanLine.If(!ImpactSummary.AnyKeepsServing(world), ImpactSummary.NobodyAnswers),
         ];
     }
 }

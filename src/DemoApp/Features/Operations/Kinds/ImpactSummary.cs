@@ -12,6 +12,8 @@ internal static class ImpactSummary
     public static ClusterSnapshot[] Left(IEnumerable<string> broken, ObservedState world) =>
         [.. world.Clusters.Where(cluster => !IsHit(cluster, broken, world) && world.KeepsServing(cluster.Name))];
 
+    public static bool AnyKeepsServing(ObservedState world) => Left([], world).Length > 0;
+
     /// <summary>Returns whether the cluster is one of the broken ones, or shares its database with one of them.</summary>
     public static bool IsHit(ClusterSnapshot cluster, IEnumerable<string> broken, ObservedState world) =>
         broken.Contains(cluster.Name)

@@ -15,7 +15,7 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
     public static readonly StepFact<KilledPods> Killed = new("killed");
 
     /// <summary>The mark that no ready pod was left, although not all were killed. It is not a valid pod name.</summary>
-    private const string Lost = "#lost";
+    private const string LostMark = "#lost";
 
     private static readonly TimeSpan PodTimeout = TimeSpan.FromMinutes(5);
 
@@ -78,13 +78,14 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         var quorum = Quorum.Of(cluster);
         if (request.Marks is { } marks)
         {
-            var isLost = marks.ContainsKey(Lost) || marks.Count >= quorum.Size;
-            return new([cluster.Name], [.. Steps(cluster, marks.Remove(Lost), isLost)], []);
+            // The operation resumes after a restart, and its marks name the pods that it chose.
+            var wasLostForGood = marks.ContainsKey(LostMark) || marks.Count >= quorum.Size;
+            return new([cluster.Name], [.. Steps(cluster, marks.Remove(LostMark), wasLostForGood)], []);
         }
         if (quorum.Pods.IsEmpty)
         {
-            return new([cluster.Name], [], [], BreakGuard.OfCluster(cluster) ?? OperationRefusal.Conflict(
-                "No pods", $"No database pods are visible in {cluster.Name}."));
+            var noPods = OperationRefusal.Conflict("No pods", $"No database pods are visible in {cluster.Name}.");
+            return new([cluster.Name], [], [], BreakGuard.OfCluster(cluster) ?? noPods);
         }
         if (request.Pods < 1 || request.Pods > quorum.Pods.Length)
         {
@@ -94,12 +95,12 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
 
         var killed = quorum.Pods.Take(request.Pods).ToImmutableDictionary(pod => pod.Name, pod => pod.Uid ?? "");
         var loss = QuorumLosses.Of(quorum, killed);
-        var refusal = MayNeedRecovery(cluster, loss, world) ? BreakGuard.OfRecovery(cluster) : BreakGuard.OfCluster(cluster);
-        return new(
-            [cluster.Name], [.. Steps(cluster, killed, loss == QuorumLoss.ForGood)], QuorumLosses.Plan(cluster, killed, world),
-            refusal ?? (loss == QuorumLoss.None ? null : BreakGuard.Unconfirmed([cluster], request.Confirm, world)))
+        var isLostForGood = loss == QuorumLoss.ForGood;
+        var needsLostMark = isLostForGood && killed.Count < quorum.Size;
+        var refusal = Guard(cluster, loss, request.Confirm, world);
+        return new([cluster.Name], [.. Steps(cluster, killed, isLostForGood)], QuorumLosses.Plan(cluster, killed, world), refusal)
         {
-            Marks = loss == QuorumLoss.ForGood && killed.Count < quorum.Size ? killed.Add(Lost, "") : killed,
+            Marks = needsLostMark ? killed.Add(LostMark, "") : killed,
             StopsTestdb = loss != QuorumLoss.None,
         };
     }
@@ -111,28 +112,48 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
         _ => $"The pods were back after {time}.",
     };
 
-    /// <summary>
-    /// Redis Enterprise documents a recovery after every loss of the quorum. During an update the operator deletes pods too, so there
-    /// even one more may be too many.
-    /// </summary>
-    private static bool MayNeedRecovery(ClusterSnapshot cluster, QuorumLoss loss, ObservedState world) => loss == QuorumLoss.ForGood
-        || (!world.IsLab && (loss != QuorumLoss.None || cluster.Rec?.State is RecSnapshot.RollingUpdate or "Upgrade"));
+    private static OperationRefusal? Guard(ClusterSnapshot cluster, QuorumLoss loss, string? confirm, ObservedState world)
+    {
+        var refusal = MayNeedRecovery(cluster, loss, world) ? BreakGuard.OfRecovery(cluster) : BreakGuard.OfCluster(cluster);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        return loss == QuorumLoss.None ? null : BreakGuard.Unconfirmed([cluster], confirm, world);
+    }
+
+    private static bool MayNeedRecovery(ClusterSnapshot cluster, QuorumLoss loss, ObservedState world)
+    {
+        if (world.IsLab)
+        {
+            return loss == QuorumLoss.ForGood;
+        }
+
+        // Redis Enterprise documents a recovery after every loss of the quorum. During an update the operator deletes pods too, so
+        // even one more may be too many.
+        var isUpdating = cluster.Rec?.State is RecSnapshot.RollingUpdate or "Upgrade";
+        return loss != QuorumLoss.None || isUpdating;
+    }
 
     /// <param name="killed">The pods' uids by name, because a new pod reuses the name.</param>
-    private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, ImmutableDictionary<string, string> killed, bool isLost)
+    private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, ImmutableDictionary<string, string> killed, bool isLostForGood)
     {
         var (name, pods) = (cluster.Name, killed.Keys.Order(StringComparer.Ordinal).ToArray());
         yield return new(
             name, "delete-pods", $"{name}: delete {string.Join(", ", pods)}", cluster.Line(["delete", "pod", .. pods, "--wait=false"]))
         {
             Needs = AccessNeeds.DeletePods(pods),
-            Facts = Killed.Of(new(pods.Length, isLost)),
-            Act = async (context, ct) => await context.Commands.Pods.DeleteAsync(killed, ct)
-                ? StepProgress.Accepted : StepProgress.Skipped("already gone"),
+            Facts = Killed.Of(new(pods.Length, NeedsRecovery: isLostForGood)),
+            Act = async (context, ct) =>
+            {
+                var wasDeleted = await context.Commands.Pods.DeleteAsync(killed, ct);
+                return wasDeleted ? StepProgress.Accepted : StepProgress.Skipped("already gone");
+            },
         };
 
         var advice = $"after {Wording.Duration(PodTimeout)}. Look for pods in Terminating: {cluster.Line("get", "pods")}";
-        if (isLost)
+        if (isLostForGood)
         {
             yield return new(name, "database-stops", $"{name}: {cluster.Database} stops")
             {
@@ -149,13 +170,15 @@ internal sealed record KillPodsKind() : OperationKind<KillPodsRequest>("killPods
             Timeout = new(PodTimeout, $"not all pods are back {advice}"),
             Check = (world, _) =>
             {
-                var back = killed.Count(
-                    old => world.Cluster(name).Pods.Any(pod => pod.Name == old.Key && (pod.Uid ?? "") != old.Value && pod.IsReady));
+                var back = killed.Count(pod => HasReadyReplacement(world.Cluster(name), pod.Key, pod.Value));
                 return back == killed.Count ? StepProgress.Seen : StepProgress.Waits($"{back} of {killed.Count} ready");
             },
         };
         yield return FaultAdvice.FailIfBlocked(RepairKind.WaitForResponse(cluster));
     }
+
+    private static bool HasReadyReplacement(ClusterSnapshot cluster, string podName, string killedUid) =>
+        cluster.Pods.Where(pod => pod.Name == podName && pod.IsReady).Any(pod => (pod.Uid ?? "") != killedUid);
 }
 
 /// <param name="NeedsRecovery">Whether no ready pod was left, so that the cluster does not come back by itself.</param>

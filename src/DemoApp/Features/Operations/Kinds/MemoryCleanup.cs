@@ -13,9 +13,16 @@ internal static class MemoryCleanup
 
             // An Active-Active database fills up in all clusters together.
             IsConditional = world.Names.Any(world.IsOutOfMemory),
-            Act = async (context, ct) => context.World.IsOutOfMemory(cluster.Name)
-                && await context.Get<FreeMemory>()(cluster.Name, mayDeleteOtherKeys: context.World.IsLab, ct) is var deleted and > 0
-                    ? StepProgress.Done($"{deleted} keys deleted") : StepProgress.Skipped("nothing deleted"),
+            Act = async (context, ct) =>
+            {
+                long deleted = 0;
+                if (context.World.IsOutOfMemory(cluster.Name))
+                {
+                    deleted = await context.Get<FreeMemory>()(cluster.Name, mayDeleteOtherKeys: context.World.IsLab, ct);
+                }
+
+                return deleted > 0 ? StepProgress.Done($"{deleted} keys deleted") : StepProgress.Skipped("nothing deleted");
+            },
         };
 
     public static IEnumerable<PlanLine> Plan(ObservedState world)

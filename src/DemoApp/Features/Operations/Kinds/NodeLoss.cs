@@ -16,9 +16,16 @@ internal static class NodeLoss
     public static bool IsInError(ClusterSnapshot cluster) => cluster.Rec is { State: "Error", ClusterRecovery: false };
 
     /// <summary>A cluster in <c>Error</c> without any ready node gets no grace, because no node is left that others could rejoin.</summary>
-    public static bool IsLost(ClusterSnapshot cluster, ObservedState world) =>
-        MissingFor(cluster, world) is { } time && !world.Answers(cluster.Name)
-        && (time >= Grace || (IsInError(cluster) && Quorum.Of(cluster).Ready == 0));
+    public static bool IsLost(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (MissingFor(cluster, world) is not { } missingFor || world.Answers(cluster.Name))
+        {
+            return false;
+        }
+
+        var hasNoNodeLeft = IsInError(cluster) && Quorum.Of(cluster).Ready == 0;
+        return missingFor >= Grace || hasNoNodeLeft;
+    }
 
     /// <summary>Returns whether the quorum is missing but may still return by itself.</summary>
     public static bool IsInGrace(ClusterSnapshot cluster, ObservedState world) =>
@@ -27,8 +34,8 @@ internal static class NodeLoss
     /// <returns>Null if the cluster has its quorum, or if its operator is already working on it.</returns>
     public static TimeSpan? MissingFor(ClusterSnapshot cluster, ObservedState world)
     {
-        if (cluster is not { IsCurrent: true, Rec: { ClusterRecovery: false } rec } || !(rec.IsUp || IsInError(cluster))
-            || !Quorum.IsMissing(cluster))
+        var isOperatorIdle = cluster.Rec is { IsUp: true, ClusterRecovery: false } || IsInError(cluster);
+        if (!cluster.IsCurrent || !isOperatorIdle || !Quorum.IsMissing(cluster))
         {
             return null;
         }

@@ -26,8 +26,7 @@ internal static class RecoverySteps
         yield return new(name, "quorum", $"{name}: wait for the quorum")
         {
             IsIdle = !NodeLoss.IsInGrace(cluster, world),
-            Check = (now, _) => NodeLoss.IsInGrace(now.Cluster(name), now) && Quorum.Of(now.Cluster(name)) is var quorum
-                ? StepProgress.Goes($"{quorum.Ready} of {quorum.Size} pods ready") : StepProgress.Skipped(),
+            Check = (now, _) => CheckQuorum(now.Cluster(name), now),
         };
         yield return new(name, "patch-recovery", $"{name}: patch spec.clusterRecovery if the quorum is lost", PatchLine(cluster))
         {
@@ -35,8 +34,13 @@ internal static class RecoverySteps
             IsConditional = NodeLoss.IsInGrace(cluster, world) || world.Breaking.Contains(name),
             Needs = AccessNeeds.PatchRec(cluster.Rec?.Name ?? name),
             Act = (context, ct) => RecoverIfLostAsync(name, context, ct),
+
             // The cluster stops counting as lost once the watch has seen the patch.
-            Check = (now, acted) => acted && NodeLoss.IsLost(now.Cluster(name), now) ? StepProgress.Waits() : StepProgress.Skipped(),
+            Check = (now, wasPatched) =>
+            {
+                var awaitsWatch = wasPatched && NodeLoss.IsLost(now.Cluster(name), now);
+                return awaitsWatch ? StepProgress.Waits() : StepProgress.Skipped();
+            },
         };
         yield return new(name, "rec-Running", $"{name}: {WaitForRunning}")
         {
@@ -47,19 +51,13 @@ internal static class RecoverySteps
             Check = (now, _) => CheckRec(now.Cluster(name), now),
         };
 
-        var unready = $"not all pods in {name} are ready (see {cluster.Line("get", "pods")})";
+        var problem = $"not all pods in {name} are ready (see {cluster.Line("get", "pods")})";
         yield return new(name, "pods-ready", $"{name}: all pods are ready")
         {
             IsIdle = Quorum.Of(cluster).Pods.All(pod => pod.IsReady),
             Obstacle = Obstacles.Pods(name),
-            Timeout = new(NodeLoss.Grace, unready) { Outcome = _ => StepProgress.Left(unready) },
-            Check = (now, _) => Quorum.Of(now.Cluster(name)).Pods.Where(pod => !pod.IsReady).ToArray() switch
-            {
-                [] => StepProgress.Seen,
-                var pods when pods.All(pod => now.Cluster(name).ObservedAt - pod.UnreadySince > NodeLoss.Grace) =>
-                    StepProgress.Left(unready),
-                var pods => StepProgress.Waits($"{pods.Length} not ready yet"),
-            },
+            Timeout = new(NodeLoss.Grace, problem) { Outcome = _ => StepProgress.Left(problem) },
+            Check = (now, _) => CheckPods(now.Cluster(name), problem),
         };
     }
 
@@ -86,21 +84,30 @@ internal static class RecoverySteps
         {
             return [$"{missing}. Reset fails unless the quorum returns by itself, because {refusal.Detail}"];
         }
-        return
-        [
-            isLost
-                ? $"{cluster.Name} has lost its quorum. Reset starts a cluster recovery, which deletes its pods and recreates them."
-                : $"{missing}. Reset waits for it. If it is still missing after {Wording.Duration(NodeLoss.Grace)}, "
-                    + "or the rec reports Error with no node ready, reset starts a cluster recovery, which recreates every pod, and "
-                    + "repairs the database.",
-            .. DataSource.Warnings([cluster], world),
-        ];
+
+        var action = isLost
+            ? $"{cluster.Name} has lost its quorum. Reset starts a cluster recovery, which deletes its pods and recreates them."
+            : $"{missing}. Reset waits for it. If it is still missing after {Wording.Duration(NodeLoss.Grace)}, "
+                + "or the rec reports Error with no node ready, reset starts a cluster recovery, which recreates every pod, and "
+                + "repairs the database.";
+        return [action, .. DataSource.Warnings([cluster], world)];
     }
 
     /// <summary>Returns whether the rec is down without a recovery or a lost quorum, like one that never came up.</summary>
     public static bool IsStalled(ClusterSnapshot cluster, ObservedState world) =>
         cluster.Rec is { IsUp: false, IsStartingPods: false, SpecStatus: not "Invalid" } && !NodeLoss.IsInError(cluster)
         && !world.Answers(cluster.Name);
+
+    private static StepProgress CheckQuorum(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (!NodeLoss.IsInGrace(cluster, world))
+        {
+            return StepProgress.Skipped();
+        }
+
+        var quorum = Quorum.Of(cluster);
+        return StepProgress.Goes($"{quorum.Ready} of {quorum.Size} pods ready");
+    }
 
     private static async Task<StepProgress> RecoverIfLostAsync(string name, StepContext context, CancellationToken ct)
     {
@@ -117,23 +124,58 @@ internal static class RecoverySteps
         return StepProgress.Accepted;
     }
 
-    private static StepProgress CheckRec(ClusterSnapshot cluster, ObservedState world) => cluster.Rec switch
+    private static StepProgress CheckRec(ClusterSnapshot cluster, ObservedState world)
     {
-        { State: { } state } when RecSnapshot.RecoveryStates.Contains(state) => StepProgress.Goes($"it is in state {state}"),
-        _ when Problem(cluster, world) is { } problem => StepProgress.Left(problem),
-        { IsUp: true, ClusterRecovery: false } => StepProgress.Seen,
-        _ => StepProgress.Waits("waiting for the operator"),
-    };
+        if (cluster.Rec?.State is { } state && RecSnapshot.RecoveryStates.Contains(state))
+        {
+            return StepProgress.Goes($"it is in state {state}");
+        }
+        if (Problem(cluster, world) is { } problem)
+        {
+            return StepProgress.Left(problem);
+        }
 
-    /// <summary>Describes what is wrong with a rec that a reset neither changes nor waits for.</summary>
-    private static string? Problem(ClusterSnapshot cluster, ObservedState world) => cluster.Rec switch
+        return cluster.Rec is { IsUp: true, ClusterRecovery: false } ? StepProgress.Seen : StepProgress.Waits("waiting for the operator");
+    }
+
+    private static StepProgress CheckPods(ClusterSnapshot cluster, string problem)
     {
-        { IsStartingPods: true } => null,
-        _ when NodeLoss.IsInError(cluster) => NodeLoss.IsLost(cluster, world) ? null : NodeLoss.DescribeError(cluster, world),
-        { SpecStatus: "Invalid" } => $"the operator rejects the spec of {cluster.Name} (see {NodeLoss.DescribeLine(cluster)})",
-        null when cluster.RecDenial is { } denial => $"DemoApp cannot see the rec of {cluster.Name}, because this is {denial.Sentence}",
-        null => $"no RedisEnterpriseCluster was found in {cluster.Name}",
-        { IsUp: false } when world.Answers(cluster.Name) => $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}",
-        _ => null,
-    };
+        var unready = Quorum.Of(cluster).Pods.Where(pod => !pod.IsReady).ToArray();
+        if (unready.Length == 0)
+        {
+            return StepProgress.Seen;
+        }
+
+        var areAllOverdue = unready.All(pod => cluster.ObservedAt - pod.UnreadySince > NodeLoss.Grace);
+        return areAllOverdue ? StepProgress.Left(problem) : StepProgress.Waits($"{unready.Length} not ready yet");
+    }
+
+    /// <summary>Describes what is wrong with a rec that a reset neither changes nor waits for; null for any other rec.</summary>
+    private static string? Problem(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (cluster.Rec is not { } rec)
+        {
+            return cluster.RecDenial is { } denial
+                ? $"DemoApp cannot see the rec of {cluster.Name}, because this is {denial.Sentence}"
+                : $"no RedisEnterpriseCluster was found in {cluster.Name}";
+        }
+        if (rec.IsStartingPods)
+        {
+            return null;
+        }
+        if (NodeLoss.IsInError(cluster))
+        {
+            return NodeLoss.IsLost(cluster, world) ? null : NodeLoss.DescribeError(cluster, world);
+        }
+        if (rec.SpecStatus == "Invalid")
+        {
+            return $"the operator rejects the spec of {cluster.Name} (see {NodeLoss.DescribeLine(cluster)})";
+        }
+        if (!rec.IsUp && world.Answers(cluster.Name))
+        {
+            return $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}";
+        }
+
+        return null;
+    }
 }

@@ -54,9 +54,15 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
             DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world)))
         {
             Needs = AccessNeeds.Exec(DatabaseRecovery.Pod(cluster)),
-            Act = async (context, ct) => context.World.Answers(cluster.Name)
-                ? StepProgress.Skipped($"{cluster.Database} responds")
-                : await new DatabaseRecovery(context.World.Cluster(cluster.Name), context).RunAsync(ct),
+            Act = async (context, ct) =>
+            {
+                if (context.World.Answers(cluster.Name))
+                {
+                    return StepProgress.Skipped($"{cluster.Database} responds");
+                }
+
+                return await new DatabaseRecovery(context.World.Cluster(cluster.Name), context).RunAsync(ct);
+            },
         };
 
     public static OperationStep WaitForResponse(ClusterSnapshot cluster) => new(
@@ -78,9 +84,15 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
     };
 
     /// <summary>Describes a database that runs but rejects the shop for a reason that no operation removes; null otherwise.</summary>
-    public static string? Rejection(ClusterSnapshot cluster, ObservedState world) =>
-        world.Health(cluster.Name) is { Talks: true, Status: TestdbStatus.Refused } health && !world.IsOutOfMemory(cluster.Name)
-            ? $"{Wording.Database(cluster)} {health.Detail}" : null;
+    public static string? Rejection(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.Health(cluster.Name) is { Talks: true, Status: TestdbStatus.Refused } health && !world.IsOutOfMemory(cluster.Name))
+        {
+            return $"{Wording.Database(cluster)} {health.Detail}";
+        }
+
+        return null;
+    }
 
     protected override string Success(OperationView view, string time) => $"Repaired in {time}.";
 
@@ -103,50 +115,105 @@ internal sealed record RepairKind() : OperationKind<RepairRequest>(Id)
     public static PlanLine[] DataPlan(ClusterSnapshot cluster, ObservedState world)
     {
         var database = Wording.Database(cluster);
-        var fromDisk = $"{database} is restored from disk with rladmin recover all.";
-        return (DataSource.Of(cluster, world), DataSource.Database(cluster)) switch
+        var sources = DataSource.Of(cluster, world);
+        if (sources.Length > 0)
         {
-            ({ Length: > 0 } sources, _) =>
+            return
             [
                 $"{database} starts empty and resyncs from {ImpactSummary.Names(sources)}.",
                 "Writes from just before the outage that were not replicated yet are lost.",
-            ],
-            (_, { IsPersistent: false }) => [PlanLine.Warning($"{database} has no persistence and comes back empty.")],
-            (_, { IsActiveActive: true }) when world.Unsent.Contains(cluster.Name) =>
-                [fromDisk, "That keeps the writes that it had not replicated yet. Newer writes from the other clusters follow."],
-            (_, { IsActiveActive: true }) when ImpactSummary.Left([cluster.Name], world).Length == 0 && world.Clusters.Length > 1 =>
-                [fromDisk, "No other cluster is serving now. Their writes follow once they are back."],
-            (_, { IsActiveActive: true }) when DataSource.NeedsItsDisk(cluster, world) =>
-                [fromDisk, "Its replication was cut, or not seen to be up, before the outage, so a resync could lose writes."],
-            (_, null) when !world.IsLab => [fromDisk, PlanLine.Warning(DataSource.UndescribedAdvice(cluster, world))],
+            ];
+        }
+
+        var fromDisk = $"{database} is restored from disk with rladmin recover all.";
+        return DataSource.Database(cluster) switch
+        {
+            { IsPersistent: false } => [PlanLine.Warning($"{database} has no persistence and comes back empty.")],
+            { IsActiveActive: true } when WhyNoResync(cluster, world) is { } why => [fromDisk, why],
+            null when !world.IsLab => [fromDisk, PlanLine.Warning(DataSource.UndescribedAdvice(cluster, world))],
             _ => [fromDisk],
         };
     }
 
-    private static OperationRefusal? Guard(ClusterSnapshot cluster, ObservedState world) => cluster switch
+    /// <summary>Says why an Active-Active database is restored from disk; null if the plan gives no reason.</summary>
+    private static string? WhyNoResync(ClusterSnapshot cluster, ObservedState world)
     {
-        { Connected: false } => BreakGuard.Unreachable(cluster),
-        _ when AddressGuard.TunnelRefusal(cluster, world) is { } refusal => refusal,
-        _ when world.IsOutOfMemory(cluster.Name) => OperationRefusal.Conflict(
-            "Out of memory", $"{Wording.Database(cluster)} is out of memory, which a repair does not fix. Reset frees memory."),
-        _ when world.Serves(cluster.Name) => OperationRefusal.Conflict(
-            "Nothing to repair", $"{Wording.Database(cluster)} is serving. There is nothing to repair."),
-        _ when Rejection(cluster, world) is { } rejection => OperationRefusal.Conflict(
-            "Not in recovery", $"{rejection}. A repair does not fix that."),
-        { Rec: null } => BreakGuard.NoRec(cluster),
-        _ when NodeLoss.IsLost(cluster, world) => OperationRefusal.Conflict(
-            "Too early", $"{cluster.Name} has lost its quorum and needs a cluster recovery first. Reset does both."),
-        { Rec.IsUp: false } => OperationRefusal.Conflict(
-            "Too early", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Repair once it is Running."),
-        _ => world.Diagnose(cluster.Name) switch
+        if (world.Unsent.Contains(cluster.Name))
         {
-            { Phase: ClusterPhase.Recovering } =>
-                OperationRefusal.Conflict("Too early", $"{cluster.Name} is still in recovery. Repair once that has ended."),
+            return "That keeps the writes that it had not replicated yet. Newer writes from the other clusters follow.";
+        }
+        if (ImpactSummary.Left([cluster.Name], world).Length == 0 && world.Clusters.Length > 1)
+        {
+            return "No other cluster is serving now. Their writes follow once they are back.";
+        }
+        if (DataSource.NeedsItsDisk(cluster, world))
+        {
+            return "Its replication was cut, or not seen to be up, before the outage, so a resync could lose writes.";
+        }
+
+        return null;
+    }
+
+    private static OperationRefusal? Guard(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (!cluster.Connected)
+        {
+            return BreakGuard.Unreachable(cluster);
+        }
+        if (AddressGuard.TunnelRefusal(cluster, world) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return GuardDatabase(cluster, world) ?? GuardNodes(cluster, world);
+    }
+
+    /// <summary>Refuses a database that still responds, and so is not in recovery.</summary>
+    private static OperationRefusal? GuardDatabase(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.IsOutOfMemory(cluster.Name))
+        {
+            return OperationRefusal.Conflict(
+                "Out of memory", $"{Wording.Database(cluster)} is out of memory, which a repair does not fix. Reset frees memory.");
+        }
+        if (world.Serves(cluster.Name))
+        {
+            return OperationRefusal.Conflict("Nothing to repair", $"{Wording.Database(cluster)} is serving. There is nothing to repair.");
+        }
+        if (Rejection(cluster, world) is { } rejection)
+        {
+            return OperationRefusal.Conflict("Not in recovery", $"{rejection}. A repair does not fix that.");
+        }
+
+        return null;
+    }
+
+    /// <summary>Refuses a cluster whose nodes are not up, or are cut off by a network fault.</summary>
+    private static OperationRefusal? GuardNodes(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (cluster.Rec is not { } rec)
+        {
+            return BreakGuard.NoRec(cluster);
+        }
+        if (NodeLoss.IsLost(cluster, world))
+        {
+            return TooEarly($"{cluster.Name} has lost its quorum and needs a cluster recovery first. Reset does both.");
+        }
+        if (!rec.IsUp)
+        {
+            return TooEarly($"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Repair once it is Running.");
+        }
+
+        return world.Diagnose(cluster.Name) switch
+        {
+            { Phase: ClusterPhase.Recovering } => TooEarly($"{cluster.Name} is still in recovery. Repair once that has ended."),
             { Phase: ClusterPhase.Faulted } => FaultAdvice.RepairRefusal(cluster),
-            { Repair: RepairNeed.None } => OperationRefusal.Conflict("Too early", $"{cluster.Name} has no quorum. Wait for its pods."),
+            { Repair: RepairNeed.None } => TooEarly($"{cluster.Name} has no quorum. Wait for its pods."),
             _ => null,
-        },
-    };
+        };
+
+        static OperationRefusal TooEarly(string detail) => OperationRefusal.Conflict("Too early", detail);
+    }
 }
 
 internal sealed record RepairRequest([Description(OperationField.Cluster)] string Cluster) : OperationRequest, IClusterRequest;

@@ -38,7 +38,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
 
     public override OperationDraft Draft(ResetRequest request, ObservedState world)
     {
-        var provider = FederationProviders.Back(request, world);
+        var provider = FederationProviders.ForRequest(request, world);
         var marks = request.Marks ?? FederationProviders.MarksOf(provider).AddRange(FaultCleanup.ToMarks(world));
         return new(
             [.. world.Names], [.. world.Clusters.SelectMany(cluster => Steps(cluster, provider, marks, world))], Plan(provider, world),
@@ -48,7 +48,7 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         };
     }
 
-    /// <summary>A reset that has named what it left stays true, although the clusters are not in their initial state.</summary>
+    /// <summary>A reset that has named what it left unchanged stays in effect, although the clusters are not as at the start.</summary>
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
         StateDrift.Of(world).IsEmpty || StepFacts.LeftUnchanged.In(view).Any();
 
@@ -61,7 +61,23 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         ClusterSnapshot cluster, IFederationProvider provider, ImmutableDictionary<string, string> marks, ObservedState world)
     {
         var isRerouting = world.Running.Any(operation => operation.Subject == OperationSubject.Route);
-        var recover = RepairKind.Recover(cluster, world) with
+        return
+        [
+            FaultCleanup.Step(cluster, marks),
+            .. RecoverySteps.Of(cluster, world),
+            WaitForSource(cluster, world),
+            RecoverDatabase(cluster, world),
+            MemoryCleanup.Step(cluster, world),
+            WaitForResponse(cluster, world),
+            .. RouteKind.Steps(cluster, ClusterConfig.Own)
+                .Select(step => step with { IsIdle = !IsRerouted(cluster, world), IsConditional = isRerouting }),
+            .. FederationRemoval.NeededSteps(provider, cluster, world, isRerouting),
+        ];
+    }
+
+    private static OperationStep RecoverDatabase(ClusterSnapshot cluster, ObservedState world)
+    {
+        var step = RepairKind.Recover(cluster, world) with
         {
             IsIdle = !PlansRepair(cluster, world),
             IsConditional = CanRepair(cluster, world) && (!world.IsAvailable(cluster) || NodeLoss.IsInGrace(cluster, world)),
@@ -69,23 +85,11 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         if (DataSource.WaitsFor(cluster, world) is { } source)
         {
             // The source is down now, but serves by the time that this step runs.
-            recover = recover with { Command = DatabaseRecovery.Line(cluster, [world.Cluster(source)]) };
+            step = step with { Command = DatabaseRecovery.Line(cluster, [world.Cluster(source)]) };
         }
 
-        return
-        [
-            FaultCleanup.Step(cluster, marks),
-            .. RecoverySteps.Of(cluster, world),
-            WaitForSource(cluster, world),
-
-            // Some installations withhold exec, and a reset that recovers no database must work there.
-            recover.Role == StepRole.Idle ? recover with { Needs = [] } : recover,
-            MemoryCleanup.Step(cluster, world),
-            WaitForResponse(cluster, world),
-            .. RouteKind.Steps(cluster, ClusterConfig.Own)
-                .Select(step => step with { IsIdle = !IsRerouted(cluster, world), IsConditional = isRerouting }),
-            .. FederationRemoval.NeededSteps(provider, cluster, world, isRerouting),
-        ];
+        // Some installations withhold exec, and a reset that recovers no database must work there.
+        return step.Role == StepRole.Idle ? step with { Needs = [] } : step;
     }
 
     private static ImmutableArray<PlanLine> Plan(IFederationProvider provider, ObservedState world)
@@ -108,8 +112,12 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             return plan;
         }
 
-        return world.FindUnsettled() is { } unsettled
-            ? [$"Nothing to do. {unsettled}"] : ["Nothing to do: every cluster is healthy, and every shop uses its local database."];
+        if (world.FindUnsettled() is { } unsettled)
+        {
+            return [$"Nothing to do. {unsettled}"];
+        }
+
+        return ["Nothing to do: every cluster is healthy, and every shop uses its local database."];
     }
 
     private static IEnumerable<PlanLine> RepairPlan(ObservedState world)
@@ -131,16 +139,18 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
             .Where(cluster => DataSource.Of(cluster, world).Length > 0 || DataSource.WaitsFor(cluster, world) is not null).ToArray();
         if (resynced.Length > 0)
         {
-            var sources = resynced.SelectMany(cluster => DataSource.Of(cluster, world).Select(source => source.Name))
-                .Concat(resynced.Select(cluster => DataSource.WaitsFor(cluster, world)).OfType<string>()).Distinct();
-            yield return $"{Wording.Database(resynced, world)} resyncs from {Wording.List(sources)}. "
+            var serving = resynced.SelectMany(cluster => DataSource.Of(cluster, world)).Select(source => source.Name);
+            var awaited = resynced.Select(cluster => DataSource.WaitsFor(cluster, world)).OfType<string>();
+            yield return $"{Wording.Database(resynced, world)} resyncs from {Wording.List(serving.Union(awaited))}. "
                 + "Writes from just before the outage that were not replicated yet are lost.";
         }
         foreach (var group in down.Except(resynced).GroupBy(cluster => DataSource.Database(cluster) is { IsPersistent: false }))
         {
+            var comesBackEmpty = group.Key;
             var database = Wording.Database([.. group], world);
-            yield return group.Key
-                ? PlanLine.Warning($"{database} has no persistence and comes back empty.") : $"{database} is restored from disk.";
+            yield return comesBackEmpty
+                ? PlanLine.Warning($"{database} has no persistence and comes back empty.")
+                : $"{database} is restored from disk.";
         }
     }
 
@@ -148,13 +158,24 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
     /// A reset also plans for a repair that is not due yet, or that may be needless. It leaves out only a database that is down because of
     /// a network fault or a brief loss of quorum.
     /// </summary>
-    private static bool PlansRepair(ClusterSnapshot cluster, ObservedState world) => world.Diagnose(cluster.Name) switch
+    private static bool PlansRepair(ClusterSnapshot cluster, ObservedState world)
     {
-        { Phase: ClusterPhase.Recovering or ClusterPhase.AwaitingRepair } => true,
-        { Phase: ClusterPhase.Faulted, HasLostNodes: false } => false,
-        _ => CanRepair(cluster, world)
-            && !world.Answers(cluster.Name) && !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world),
-    };
+        var diagnosis = world.Diagnose(cluster.Name);
+        if (diagnosis.Phase is ClusterPhase.Recovering or ClusterPhase.AwaitingRepair)
+        {
+            return true;
+        }
+        if (diagnosis is { Phase: ClusterPhase.Faulted, HasLostNodes: false })
+        {
+            return false;
+        }
+        if (!CanRepair(cluster, world) || world.Answers(cluster.Name))
+        {
+            return false;
+        }
+
+        return !NodeLoss.IsInGrace(cluster, world) && !RecoverySteps.IsStalled(cluster, world);
+    }
 
     private static bool CanRepair(ClusterSnapshot cluster, ObservedState world) =>
         !HasNoRec(cluster) && AddressGuard.BrokenTunnel(cluster, world) is null;
@@ -189,8 +210,15 @@ internal sealed record ResetKind() : OperationKind<ResetRequest>("reset")
         new(cluster.Name, "source-ready", $"{cluster.Name}: wait for a cluster to resync from")
         {
             IsIdle = DataSource.WaitsFor(cluster, world) is null,
-            Check = (now, _) => DataSource.WaitsFor(now.Cluster(cluster.Name), now) is { } source
-                ? StepProgress.Goes($"waiting for {source}, which has the data") with { BlockedBy = source } : StepProgress.Skipped(),
+            Check = (now, _) =>
+            {
+                if (DataSource.WaitsFor(now.Cluster(cluster.Name), now) is { } source)
+                {
+                    return StepProgress.Goes($"waiting for {source}, which has the data") with { BlockedBy = source };
+                }
+
+                return StepProgress.Skipped();
+            },
         };
 }
 

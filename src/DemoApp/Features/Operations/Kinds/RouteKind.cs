@@ -33,15 +33,24 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters.Any(cluster => world.Route(cluster).Service == ((RouteRequest)origin.Request).Service);
 
-    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
-        (view.Clusters.Select(shop => origin.Routes.GetValueOrDefault(shop) ?? ClusterConfig.Own).Distinct().ToArray(),
-            view.Clusters) switch
+    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world)
+    {
+        var servicesBefore = view.Clusters.Select(shop => origin.Routes.GetValueOrDefault(shop) ?? ClusterConfig.Own).Distinct().ToArray();
+        if (servicesBefore is [var service])
         {
-            ([var service], [var only]) => new RouteRequest(service, only),
-            ([var service], var shops) when shops.Length == world.Clusters.Length => new RouteRequest(service),
-            _ => throw OperationRefusedException.NotPossible(
-                $"The shops in {Wording.List(view.Clusters)} had different routes before. Set each route separately."),
-        };
+            if (view.Clusters is [var cluster])
+            {
+                return new RouteRequest(service, cluster);
+            }
+            if (view.Clusters.Length == world.Clusters.Length)
+            {
+                return new RouteRequest(service);
+            }
+        }
+
+        throw OperationRefusedException.NotPossible(
+            $"The shops in {Wording.List(view.Clusters)} had different routes before. Set each route separately.");
+    }
 
     public override OperationRequest Example(IReadOnlyList<string> clusters) => new RouteRequest(TestdbRoute.Group, clusters[0]);
 
@@ -71,7 +80,7 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             Needs = cluster.LacksRouteMap && service != ClusterConfig.Own ? AccessNeeds.FirstRoute : AccessNeeds.Route,
             Act = async (context, ct) =>
             {
-                // Only a plan that has announced it may leave a write for later.
+                // The write may be left for later only if the plan has announced that, so the API server was unreachable then too.
                 if (!cluster.Connected && !context.World.Cluster(name).Connected)
                 {
                     await context.Get<PendingRoutes>().SetAsync(name, service, ct);
@@ -90,7 +99,6 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         yield return new(name, "route-used", $"{name}: the shop uses {Describe(service)}")
         {
             Timeout = new(WatchTimeout, $"ConfigMap {map} in {name} does not show the new route. It may have been reverted"),
-
             Check = (world, underWay) => CheckRoute(world.Cluster(name), service, world, underWay),
         };
     }
@@ -99,15 +107,21 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         Wording.Shops(clusters, world, "switches back to its local database.", "switch back to their local databases.");
 
     /// <summary>Describes what attendees get from shops that depend on their local database alone.</summary>
-    public static PlanLine LocalOutlook(IEnumerable<ClusterSnapshot> clusters, ObservedState world) =>
-        clusters.Where(cluster => !world.KeepsServing(cluster.Name)).ToArray() is { Length: > 0 } down
-            ? PlanLine.Warning($"{Wording.Database(down, world)} is down. Attendees there will see errors until it is back.")
-            : "This route has no failover: an outage of the local database takes the shop down.";
+    public static PlanLine LocalOutlook(IEnumerable<ClusterSnapshot> clusters, ObservedState world)
+    {
+        var down = clusters.Where(cluster => !world.KeepsServing(cluster.Name)).ToArray();
+        if (down.Length > 0)
+        {
+            return PlanLine.Warning($"{Wording.Database(down, world)} is down. Attendees there will see errors until it is back.");
+        }
+
+        return "This route has no failover: an outage of the local database takes the shop down.";
+    }
 
     protected override string Success(OperationView view, string time) =>
         FailedFederation.In(view).Any() ? $"Route switched in {time}. {FederateKind.GroupTakesOver}" : $"Route switched in {time}.";
 
-    /// <summary>Without the ConfigMap, a shop uses its local database.</summary>
+    /// <summary>Returns the equivalent kubectl line; null if none is needed, as a shop without the ConfigMap uses its database.</summary>
     private static string? Line(ClusterSnapshot cluster, string service)
     {
         var (map, key) = (ClusterConfig.RouteMap, ClusterConfig.RouteKey);
@@ -133,12 +147,16 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
             var field = $"data.{ClusterConfig.RouteKey} of ConfigMap {ClusterConfig.RouteMap}";
             return underWay ? StepProgress.Reverted(field, cluster.Name) : StepProgress.Waits();
         }
-        if (world.Route(cluster.Name).Service == service)
+        if (world.Route(cluster.Name).Service != service)
         {
-            return FederateKind.FindReplaced(new RouteRequest(service, cluster.Name), world) is { } failed
-                ? StepProgress.Seen with { Facts = FailedFederation.Of(failed.Id) } : StepProgress.Seen;
+            return cluster.Route == service ? StepProgress.Goes("connecting") : StepProgress.Waits();
         }
-        return cluster.Route == service ? StepProgress.Goes("connecting") : StepProgress.Waits();
+        if (FederateKind.FindReplaced(new RouteRequest(service, cluster.Name), world) is { } failed)
+        {
+            return StepProgress.Seen with { Facts = FailedFederation.Of(failed.Id) };
+        }
+
+        return StepProgress.Seen;
     }
 
     /// <summary>The route testdb leads to the local database even if that has another name.</summary>
@@ -150,31 +168,61 @@ internal sealed record RouteKind() : OperationKind<RouteRequest>("route")
         {
             return [$"{Wording.Shops(clusters, world, "already uses", "already use")} {Describe(service)}. Nothing changes."];
         }
-        var unfederated = clusters.Where(cluster => service == ClusterConfig.Federated && cluster.Federated is null).ToArray();
+
         var replacesFederation =
             clusters.Any(cluster => FederateKind.FindReplaced(new RouteRequest(service, cluster.Name), world) is not null);
         return
         [
             $"{Wording.Shops(clusters, world, "switches", "switch")} to {Describe(service)}, without a restart.",
             .. PlanLine.If(replacesFederation, FederateKind.GroupTakesOver),
-            unfederated.Length > 0
-                ? PlanLine.Warning(
-                    $"{Wording.Database(unfederated, world)} is not federated yet. Attendees there will see 500 until it is.")
-                : Outlook(clusters, service, world),
+            Outlook(clusters, service, world),
         ];
     }
 
     private static PlanLine Outlook(ImmutableArray<ClusterSnapshot> clusters, string service, ObservedState world) => service switch
     {
         ClusterConfig.Own => LocalOutlook(clusters, world),
-        _ when ImpactSummary.Left([], world).Length == 0 => ImpactSummary.NobodyAnswers,
-        ClusterConfig.Federated when clusters.FirstOrDefault(cluster => !cluster.HasFederatedPeer) is { } alone =>
-            FederationSteps.NoPeerWarning(alone),
-        ClusterConfig.Federated => "Kubernetes sends each connection to a ready database in any cluster.",
-        _ when world.Clusters.Length == 1 => PlanLine.Warning("there is no other cluster to fail over to."),
-        _ when AddressGuard.SharedDatabase(world) is { } shared => PlanLine.Warning(shared),
-        _ => "The Redis client knows every cluster's database, and fails over by itself.",
+        ClusterConfig.Federated => FederatedOutlook(clusters, world),
+        _ => GroupOutlook(world),
     };
+
+    private static PlanLine FederatedOutlook(ImmutableArray<ClusterSnapshot> clusters, ObservedState world)
+    {
+        var unfederated = clusters.Where(cluster => cluster.Federated is null).ToArray();
+        if (unfederated.Length > 0)
+        {
+            return PlanLine.Warning(
+                $"{Wording.Database(unfederated, world)} is not federated yet. Attendees there will see 500 until it is.");
+        }
+        if (!ImpactSummary.AnyKeepsServing(world))
+        {
+            return ImpactSummary.NobodyAnswers;
+        }
+        if (clusters.FirstOrDefault(cluster => !cluster.HasFederatedPeer) is { } withoutPeer)
+        {
+            return FederationSteps.NoPeerWarning(withoutPeer);
+        }
+
+        return "Kubernetes sends each connection to a ready database in any cluster.";
+    }
+
+    private static PlanLine GroupOutlook(ObservedState world)
+    {
+        if (!ImpactSummary.AnyKeepsServing(world))
+        {
+            return ImpactSummary.NobodyAnswers;
+        }
+        if (world.Clusters.Length == 1)
+        {
+            return PlanLine.Warning("there is no other cluster to fail over to.");
+        }
+        if (AddressGuard.SharedDatabase(world) is { } shared)
+        {
+            return PlanLine.Warning(shared);
+        }
+
+        return "The Redis client knows every cluster's database, and fails over by itself.";
+    }
 }
 
 internal sealed record RouteRequest(

@@ -15,7 +15,7 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
     public const string LabSizes = "accepts only 3 or 5 nodes";
 
     /// <summary>The key of the mark that holds the previous node count.</summary>
-    private const string Before = "nodes";
+    private const string NodesBeforeMark = "nodes";
 
     /// <summary>Redis Enterprise needs an odd number of at least three nodes. An even number adds no fault tolerance.</summary>
     private const int MinNodes = 3;
@@ -54,13 +54,16 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         }
 
         var cluster = world.Cluster(request.Cluster);
-        var marks = request.Marks ?? ImmutableDictionary<string, string>.Empty.Add(Before, $"{cluster.Rec?.Nodes}");
+        var marks = request.Marks ?? ImmutableDictionary<string, string>.Empty.Add(NodesBeforeMark, $"{cluster.Rec?.Nodes}");
         var isFinal = !world.CanRemoveNodes && nodes > Quorum.Of(cluster).Size;
-        var unconfirmed = OperationRefusal.Unconfirmed(
-            "Cannot be undone", $"Scaling {cluster.Name} up cannot be undone.", cluster.Name, request.Confirm, "scale it anyway");
-        return new(
-            [cluster.Name], [.. Steps(cluster, nodes, NodesBefore(marks))], Plan(cluster, nodes, isFinal, world),
-            Guard(cluster, nodes, world) ?? (isFinal ? unconfirmed : null))
+        var refusal = Guard(cluster, nodes, world);
+        if (refusal is null && isFinal)
+        {
+            refusal = OperationRefusal.Unconfirmed(
+                "Cannot be undone", $"Scaling {cluster.Name} up cannot be undone.", cluster.Name, request.Confirm, "scale it anyway");
+        }
+
+        return new([cluster.Name], [.. Steps(cluster, nodes, NodesBefore(marks))], Plan(cluster, nodes, isFinal, world), refusal)
         {
             Marks = marks,
         };
@@ -69,31 +72,62 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) =>
         view.Clusters.Any(cluster => world.Cluster(cluster).Rec?.Nodes == ((ScaleRequest)origin.Request).Nodes);
 
-    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world) =>
-        view.Clusters is not [var only] || NodesBefore(origin.Marks) is not { } nodes
-            ? throw OperationRefusedException.NotPossible("The previous number of nodes is not known.")
-        : world.CanRemoveNodes || nodes > world.Cluster(only).Rec?.Nodes ? new ScaleRequest(only, nodes)
-        : throw OperationRefusedException.NotPossible("Redis Enterprise for Kubernetes does not support removing nodes.");
+    public override OperationRequest Undo(OperationView view, OperationOrigin origin, ObservedState world)
+    {
+        if (view.Clusters is not [var cluster] || NodesBefore(origin.Marks) is not { } nodesBefore)
+        {
+            throw OperationRefusedException.NotPossible("The previous number of nodes is not known.");
+        }
+
+        var canScaleBack = world.CanRemoveNodes || nodesBefore > world.Cluster(cluster).Rec?.Nodes;
+        if (!canScaleBack)
+        {
+            throw OperationRefusedException.NotPossible("Redis Enterprise for Kubernetes does not support removing nodes.");
+        }
+
+        return new ScaleRequest(cluster, nodesBefore);
+    }
 
     protected override string Success(OperationView view, string time) => $"Scaled in {time}.";
 
     private static int? NodesBefore(ImmutableDictionary<string, string> marks) =>
-        int.TryParse(marks.GetValueOrDefault(Before), CultureInfo.InvariantCulture, out var nodes) ? nodes : null;
+        int.TryParse(marks.GetValueOrDefault(NodesBeforeMark), CultureInfo.InvariantCulture, out var nodes) ? nodes : null;
 
-    private static OperationRefusal? Guard(ClusterSnapshot cluster, int nodes, ObservedState world) => cluster switch
+    private static OperationRefusal? Guard(ClusterSnapshot cluster, int nodes, ObservedState world)
     {
-        { Connected: false } => BreakGuard.Unreachable(cluster),
-        { Rec: null } => BreakGuard.NoRec(cluster),
-        { Rec.IsRecovering: true } => OperationRefusal.Conflict("Not running", $"{cluster.Name} is in recovery. Scale it afterwards."),
-        { Rec.State: not "Running" } => OperationRefusal.Conflict(
-            "Not running", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Scale it once it is Running."),
+        if (!cluster.Connected)
+        {
+            return BreakGuard.Unreachable(cluster);
+        }
+        if (cluster.Rec is not { } rec)
+        {
+            return BreakGuard.NoRec(cluster);
+        }
+        if (rec.IsRecovering)
+        {
+            return OperationRefusal.Conflict("Not running", $"{cluster.Name} is in recovery. Scale it afterwards.");
+        }
+        if (rec.State != "Running")
+        {
+            return OperationRefusal.Conflict(
+                "Not running", $"{cluster.Name} is in state {BreakGuard.StateOf(cluster)}. Scale it once it is Running.");
+        }
+
         // Going back to the actual size is the cure for a size that was rejected.
-        { Rec.SpecStatus: "Invalid" } when nodes != Quorum.Of(cluster).Size => OperationRefusal.Conflict(
-            "Invalid spec", $"The operator rejects the spec of {cluster.Name}. Fix that first: {NodeLoss.DescribeLine(cluster)}"),
-        _ when nodes < Quorum.Of(cluster).Size && !world.CanRemoveNodes => OperationRefusal.NotPossible(
-            $"{cluster.Name} has {Quorum.Of(cluster).Size} nodes. Redis Enterprise for Kubernetes does not support removing nodes."),
-        _ => null,
-    };
+        var actualSize = Quorum.Of(cluster).Size;
+        if (rec.SpecStatus == "Invalid" && nodes != actualSize)
+        {
+            return OperationRefusal.Conflict(
+                "Invalid spec", $"The operator rejects the spec of {cluster.Name}. Fix that first: {NodeLoss.DescribeLine(cluster)}");
+        }
+        if (nodes < actualSize && !world.CanRemoveNodes)
+        {
+            return OperationRefusal.NotPossible(
+                $"{cluster.Name} has {actualSize} nodes. Redis Enterprise for Kubernetes does not support removing nodes.");
+        }
+
+        return null;
+    }
 
     private static IEnumerable<OperationStep> Steps(ClusterSnapshot cluster, int nodes, int? before)
     {
@@ -108,20 +142,23 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
                     return StepProgress.Skipped($"already {nodes}");
                 }
 
-                // An aborted request could still arrive after the rollback.
+                // The request is not cancelled, because an aborted one could still arrive after the rollback.
                 await context.Commands.Rec.ScaleAsync(nodes, CancellationToken.None);
                 return StepProgress.Accepted;
             },
             Rollback = async (context, ct) =>
             {
+                var current = await context.CatchUpWithRecAsync(name, ct);
+                var isPatched = before != nodes && current.Rec?.Nodes == nodes;
+                var oldSize = before ?? MinNodes;
+
                 // Once the operator has added pods, the old size would ask it to remove nodes.
-                var now = await context.CatchUpWithRecAsync(name, ct);
-                if (before == nodes || now.Rec?.Nodes != nodes || Quorum.Of(now).Pods.Length > (before ?? MinNodes))
+                if (!isPatched || Quorum.Of(current).Pods.Length > oldSize)
                 {
                     return null;
                 }
                 await context.Commands.Rec.ScaleAsync(before, ct);
-                return $"spec.nodes is back at {before ?? MinNodes}";
+                return $"spec.nodes is back at {oldSize}";
             },
         };
         yield return new(name, "nodes-ready", $"{name}: {nodes} nodes ready")
@@ -131,10 +168,11 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         };
     }
 
-    /// <param name="generation">The rec's generation before the patch.</param>
-    private static StepProgress Check(ClusterSnapshot cluster, int nodes, long? generation, bool isLab)
+    private static StepProgress Check(ClusterSnapshot cluster, int nodes, long? generationBeforePatch, bool isLab)
     {
-        if (cluster.Rec?.Generation > generation && cluster.Rec!.Nodes != nodes)
+        var hasSpecChanged = cluster.Rec?.Generation > generationBeforePatch;
+        var isSizeInSpec = cluster.Rec?.Nodes == nodes;
+        if (hasSpecChanged && !isSizeInSpec)
         {
             return StepProgress.Reverted("spec.nodes", cluster.Name);
         }
@@ -144,7 +182,9 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
         {
             return StepProgress.Seen;
         }
-        if (quorum.Pods.Length != nodes && cluster.Rec is { SpecStatus: "Invalid" } rec && rec.Nodes == nodes)
+
+        var isSizeRejected = isSizeInSpec && cluster.Rec is { SpecStatus: "Invalid" };
+        if (isSizeRejected && quorum.Pods.Length != nodes)
         {
             var why = isLab && nodes > MaxLabNodes ? $", because the lab {LabSizes}" : "";
             return StepProgress.Failed($"the operator rejects {nodes} nodes{why}");
@@ -154,17 +194,17 @@ internal sealed record ScaleKind() : OperationKind<ScaleRequest>("scale")
 
     private static ImmutableArray<PlanLine> Plan(ClusterSnapshot cluster, int nodes, bool isFinal, ObservedState world)
     {
-        var now = cluster.Rec?.Nodes;
+        var currentNodes = cluster.Rec?.Nodes;
         if (world.IsLab && nodes > MaxLabNodes)
         {
             return [PlanLine.Warning($"the lab {LabSizes}. The scale will fail, and change nothing.")];
         }
-        if (now == nodes)
+        if (currentNodes == nodes)
         {
             return [$"Nothing to do: {cluster.Name} already has {nodes} nodes."];
         }
 
-        var from = now is null ? "" : $"from {now} ";
+        var from = currentNodes is null ? "" : $"from {currentNodes} ";
         var database = world.Serves(cluster.Name) ? $" {cluster.Database} keeps serving." : "";
         return
         [

@@ -20,13 +20,16 @@ internal static class StateDrift
     public static ImmutableArray<string> Obstacles(ObservedState world) =>
     [
         .. world.Clusters.Select(cluster => Of(cluster, world)).OfType<string>(),
-        .. from cluster in world.Clusters
-           from chaos in cluster.Chaos.Faults
-           where (chaos.IsInjected || chaos.IsOwn) && FaultTypes.Classify(chaos) is not null
-           select $"The fault {chaos.Name} {(chaos.IsInjected ? "is active" : "still exists")} in {cluster.Name}.",
+        .. world.Clusters.SelectMany(DescribeFaults),
         .. world.Routes.Where(route => route.Service != ClusterConfig.Own)
             .Select(route => $"The shop in {route.Site} uses {route.Service}."),
     ];
+
+    private static IEnumerable<string> DescribeFaults(ClusterSnapshot cluster) =>
+        from chaos in cluster.Chaos.Faults
+        where chaos.IsInjected || chaos.IsOwn
+        where FaultTypes.Classify(chaos) is not null
+        select $"The fault {chaos.Name} {(chaos.IsInjected ? "is active" : "still exists")} in {cluster.Name}.";
 
     private static string? Of(ClusterSnapshot cluster, ObservedState world) => world.Diagnose(cluster.Name) switch
     {

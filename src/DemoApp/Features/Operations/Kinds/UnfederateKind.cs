@@ -31,7 +31,7 @@ internal sealed record UnfederateKind() : OperationKind<UnfederateRequest>("unfe
 
     public override OperationDraft Draft(UnfederateRequest request, ObservedState world)
     {
-        var (shops, provider) = (FederateKind.Shops(request.Clusters, world), FederationProviders.Back(request, world));
+        var (shops, provider) = (FederateKind.Shops(request.Clusters, world), FederationProviders.ForRequest(request, world));
         var steps = world.Clusters.SelectMany(cluster =>
             (shops.Contains(cluster) ? RouteKind.Steps(cluster, ClusterConfig.Own) : [])
                 .Concat(FederationRemoval.Steps(provider, cluster)));

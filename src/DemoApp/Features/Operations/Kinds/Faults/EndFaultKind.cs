@@ -63,8 +63,19 @@ internal sealed record EndFaultKind() : OperationKind<EndFaultRequest>(Id)
     protected override string Success(OperationView view, string time) => $"Fault ended in {time}.";
 
     /// <param name="fault">The name of an object or a type of fault; null means every fault that a reset would end too.</param>
-    private static bool IsMeant(NetworkChaos chaos, string? fault, ObservedState world) => chaos.Name == fault
-        || (chaos.IsShown && (fault is null ? FaultCleanup.MayEnd(chaos, world) : FaultTypes.KindOf(chaos) == fault));
+    private static bool IsMeant(NetworkChaos chaos, string? fault, ObservedState world)
+    {
+        if (chaos.Name == fault)
+        {
+            return true;
+        }
+        if (!chaos.IsShown)
+        {
+            return false;
+        }
+
+        return fault is null ? FaultCleanup.MayEnd(chaos, world) : FaultTypes.KindOf(chaos) == fault;
+    }
 
     private static IEnumerable<string> EndNotes(ClusterSnapshot cluster, string[] names) =>
         cluster.Chaos.Faults.Where(chaos => names.Contains(chaos.Name))

@@ -28,9 +28,13 @@ internal static class FaultAdvice
     };
 
     /// <summary>Names the active faults that outlast a repair of the cluster: its own, and other clusters' faults on replication.</summary>
-    public static IEnumerable<PlanLine> RepairWarnings(ClusterSnapshot cluster, ObservedState world) =>
-        from other in world.Clusters
-        from chaos in other.Chaos.Faults
-        where chaos.IsInjected && (other.Name == cluster.Name || chaos.ExternalTargets.Contains(cluster.ReplicationAddress ?? cluster.Name))
-        select PlanLine.Warning($"the network fault {chaos.Name} in {other.Name} stays active. A repair does not end it.");
+    public static IEnumerable<PlanLine> RepairWarnings(ClusterSnapshot cluster, ObservedState world)
+    {
+        var address = cluster.ReplicationAddress ?? cluster.Name;
+        return from other in world.Clusters
+               from chaos in other.Chaos.Faults
+               let affectsCluster = other.Name == cluster.Name || chaos.ExternalTargets.Contains(address)
+               where chaos.IsInjected && affectsCluster
+               select PlanLine.Warning($"the network fault {chaos.Name} in {other.Name} stays active. A repair does not end it.");
+    }
 }

@@ -31,10 +31,14 @@ internal static class FaultCleanup
                     (await Task.WhenAll(chosen.Select(name => context.Commands.Chaos.DeleteAsync(name, ct)))).Count(found => found);
                 context.Progress("waiting for Chaos Mesh");
 
-                // A fault that cannot be undone fails the reset, but must not keep it from restoring the rest.
-                return await context.Commands.Chaos.WaitUntilGoneAsync(chosen, FaultKind.Timeout, ct) is [_, ..] stuck
-                    ? StepProgress.Failed(FaultAdvice.NotRemoved(cluster, stuck)) with { Continues = true }
-                    : deleted > 0 ? StepProgress.Done($"{deleted} deleted") : StepProgress.Skipped("none found");
+                var stuck = await context.Commands.Chaos.WaitUntilGoneAsync(chosen, FaultKind.Timeout, ct);
+                if (stuck.Length > 0)
+                {
+                    // A fault that cannot be undone fails the reset, but must not keep it from restoring the rest.
+                    return StepProgress.Failed(FaultAdvice.NotRemoved(cluster, stuck)) with { Continues = true };
+                }
+
+                return deleted > 0 ? StepProgress.Done($"{deleted} deleted") : StepProgress.Skipped("none found");
             },
         };
     }

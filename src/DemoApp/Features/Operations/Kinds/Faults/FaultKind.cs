@@ -43,9 +43,13 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
         var clusters = request.Clusters.Distinct().Select(world.Cluster).ToImmutableArray();
         var limit = request.Limit;
 
-        // A fault deletes no pods, so only the rule about the last healthy cluster applies.
-        var refusal = clusters.Select(cluster => Guard(type, cluster, world)).FirstOrDefault(found => found is not null)
-            ?? (type.StopsTestdb ? BreakGuard.UnconfirmedLast([.. request.Clusters], request.Confirm, world) : null);
+        var refusal = clusters.Select(cluster => Guard(type, cluster, world)).FirstOrDefault(found => found is not null);
+        if (refusal is null && type.StopsTestdb)
+        {
+            // A fault deletes no pods, so of a break's rules only the one about the last healthy cluster applies.
+            refusal = BreakGuard.UnconfirmedLast([.. request.Clusters], request.Confirm, world);
+        }
+
         return new(
             [.. clusters.Select(cluster => cluster.Name)], [.. clusters.SelectMany(cluster => Steps(type, cluster, limit, world))],
             Plan(type, clusters, limit, world), refusal)
@@ -84,10 +88,18 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
 
     private static string ObjectName(OperationView view) => FaultTypes.Find(view.Fault)?.Name ?? view.Fault ?? "";
 
-    private static OperationRefusal? Guard(FaultType type, ClusterSnapshot cluster, ObservedState world) =>
-        !cluster.Connected ? BreakGuard.Unreachable(cluster)
-        : type.WhyUnavailable(cluster, world.Clusters, world.IsLab) is { } why ? OperationRefusal.NotPossible(why)
-        : cluster.Chaos.Find(type.Name) switch
+    private static OperationRefusal? Guard(FaultType type, ClusterSnapshot cluster, ObservedState world)
+    {
+        if (!cluster.Connected)
+        {
+            return BreakGuard.Unreachable(cluster);
+        }
+        if (type.WhyUnavailable(cluster, world.Clusters, world.IsLab) is { } why)
+        {
+            return OperationRefusal.NotPossible(why);
+        }
+
+        return cluster.Chaos.Find(type.Name) switch
         {
             null => null,
             { IsInjected: true } => OperationRefusal.Conflict(
@@ -97,6 +109,7 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
                 $"NetworkChaos {type.Name} exists in {cluster.Name}, but is paused, expired or rejected. Delete it first: "
                     + EndFaultKind.Command(cluster, [type.Name])),
         };
+    }
 
     private static ImmutableArray<PlanLine> Plan(
         FaultType type, ImmutableArray<ClusterSnapshot> clusters, TimeLimit? limit, ObservedState world) =>
@@ -105,51 +118,63 @@ internal sealed record FaultKind() : OperationKind<FaultRequest>("fault")
         .. PlanLine.If(type.StopsTestdb, ImpactSummary.Of(clusters.Select(cluster => cluster.Name), world)),
         .. PlanLine.If(type.TargetsPeers && !world.IsLab, PlanLine.Warning(
             "this affects every Active-Active database on the Redis Enterprise cluster, including those of other namespaces.")),
-        limit is null ? "No pod is deleted and no data is lost. The fault lasts until you end it."
+        limit is null
+            ? "No pod is deleted and no data is lost. The fault lasts until you end it."
             : $"No pod is deleted and no data is lost. The fault ends automatically after {Wording.Duration(limit.After)}.",
         .. PlanLine.If(type.EndNote is not null, type.EndNote!),
     ];
 
     private static IEnumerable<OperationStep> Steps(FaultType type, ClusterSnapshot cluster, TimeLimit? limit, ObservedState world)
     {
-        var (name, id, manifest) = (cluster.Name, NetworkChaos.Named(type.Name), type.Manifest(cluster, world.Clusters, limit?.After));
+        var (name, id) = (cluster.Name, NetworkChaos.Named(type.Name));
+        var manifest = type.Manifest(cluster, world.Clusters, limit?.After);
 
         yield return new(name, "create-fault", $"{name}: create NetworkChaos {type.Name}", cluster.ApplyLine(manifest.ToJsonString()))
         {
             // A fault must not start unless it can also be ended.
             Needs = [ChaosCommands.Create, ChaosCommands.Delete(id)],
-
-            // An aborted request could still arrive after the rollback.
-            Act = async (context, _) => await context.Commands.Chaos.CreateAsync(manifest, CancellationToken.None)
-                ? StepProgress.Accepted : StepProgress.Skipped("already exists"),
+            Act = async (context, _) =>
+            {
+                // The request is not cancelled, because an aborted one could still arrive after the rollback.
+                var wasCreated = await context.Commands.Chaos.CreateAsync(manifest, CancellationToken.None);
+                return wasCreated ? StepProgress.Accepted : StepProgress.Skipped("already exists");
+            },
 
             // An object that stayed would still be injected later, when nobody expects it.
             Rollback = async (context, ct) =>
-                context.World.Cluster(name).Chaos.Find(type.Name) is not { IsOwn: false }
-                    && await context.Commands.Chaos.DeleteAsync(id, ct)
-                    ? $"NetworkChaos {type.Name} in {name} was deleted again" : null,
+            {
+                if (context.World.Cluster(name).Chaos.Find(type.Name) is { IsOwn: false })
+                {
+                    return null;
+                }
+
+                var wasDeleted = await context.Commands.Chaos.DeleteAsync(id, ct);
+                return wasDeleted ? $"NetworkChaos {type.Name} in {name} was deleted again" : null;
+            },
         };
         yield return new(name, "fault-injected", $"{name}: fault injected")
         {
             Timeout = new(
                 Timeout, $"Chaos Mesh did not inject the fault. To see why: {cluster.Line("events", "--for", $"{id}")}"),
-            Check = (state, _) => state.Cluster(name).Chaos.Find(type.Name) switch
-            {
-                { IsInjected: true, PacketsDropped: { } dropped } =>
-                    StepProgress.Done(dropped ? "packets are dropped" : "no more answers, but packets are still acknowledged") with
-                    {
-                        Facts = StepFacts.PacketsDropped.Of(dropped),
-                    },
-                { IsInjected: true } => StepProgress.Seen,
-                { HasEnded: true } => StepProgress.Skipped("it has already ended"),
-                _ => StepProgress.Waits("waiting for Chaos Mesh"),
-            },
+            Check = (now, _) => CheckInjected(now.Cluster(name).Chaos.Find(type.Name)),
         };
         if (type.Verify is { } verify)
         {
             yield return verify(cluster, type.Name, world.MaxProbeInterval);
         }
     }
+
+    private static StepProgress CheckInjected(NetworkChaos? chaos) => chaos switch
+    {
+        { IsInjected: true, PacketsDropped: { } dropped } =>
+            StepProgress.Done(dropped ? "packets are dropped" : "no more answers, but packets are still acknowledged") with
+            {
+                Facts = StepFacts.PacketsDropped.Of(dropped),
+            },
+        { IsInjected: true } => StepProgress.Seen,
+        { HasEnded: true } => StepProgress.Skipped("it has already ended"),
+        _ => StepProgress.Waits("waiting for Chaos Mesh"),
+    };
 }
 
 internal sealed record FaultRequest(

@@ -61,15 +61,16 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
         {
             return $"Faults need Chaos Mesh. {cluster.Name} does not serve its API, or DemoApp may not list networkchaos there.";
         }
-        if (!TargetsPeers)
+        if (TargetsPeers)
         {
-            return cluster.Chaos.HasClientPod ? null
-                : $"No DemoApp pod runs in {cluster.Name}. Chaos Mesh can only affect clients that run in the cluster.";
+            return WhyLinkUnavailable(cluster, all);
         }
-        return all.Count == 1 ? $"{cluster.Name} has no other cluster to replicate with."
-            : Peers(cluster, all).FirstOrDefault(peer => peer.ReplicationAddress is null) is { } peer
-                ? $"The address that {cluster.Name} uses to replicate to {peer.Name} is not known. Set Clusters:n:ReplicationAddress."
-            : Peers(cluster, all).Select(peer => WhyUnsafe(cluster, peer)).FirstOrDefault(why => why is not null);
+        if (!cluster.Chaos.HasClientPod)
+        {
+            return $"No DemoApp pod runs in {cluster.Name}. Chaos Mesh can only affect clients that run in the cluster.";
+        }
+
+        return null;
     }
 
     /// <param name="duration">After this time Chaos Mesh ends the fault by itself, even while DemoApp is down.</param>
@@ -105,6 +106,20 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
         };
     }
 
+    private static string? WhyLinkUnavailable(ClusterSnapshot cluster, IReadOnlyCollection<ClusterSnapshot> all)
+    {
+        if (all.Count == 1)
+        {
+            return $"{cluster.Name} has no other cluster to replicate with.";
+        }
+        if (Peers(cluster, all).FirstOrDefault(peer => peer.ReplicationAddress is null) is { } unknown)
+        {
+            return $"The address that {cluster.Name} uses to replicate to {unknown.Name} is not known. Set Clusters:n:ReplicationAddress.";
+        }
+
+        return Peers(cluster, all).Select(peer => WhyUnsafe(cluster, peer)).FirstOrDefault(why => why is not null);
+    }
+
     /// <summary>Chaos Mesh drops every packet to an external target, also those to the cluster's own pods.</summary>
     private static string? WhyUnsafe(ClusterSnapshot cluster, ClusterSnapshot peer)
     {
@@ -112,14 +127,23 @@ internal sealed record FaultType(string Kind, string Name, string Title, string 
         var network = IPAddress.TryParse(address, out var ip) ? $"{ip}/{ip.GetAddressBytes().Length * 8}" : address;
         if (!IPNetwork.TryParse(network, out var range))
         {
+            // A host name cannot be compared with the pods' addresses.
             return null;
         }
+        if (cluster.Pods.FirstOrDefault(pod => pod.Addresses.Any(range.Contains)) is { } ownPod)
+        {
+            return Explain(
+                $"contains the pod {ownPod.Name} in {cluster.Name}, so the fault could cut the database's nodes off from each other");
+        }
+        if (!cluster.Pods.Any(pod => pod.IsNode))
+        {
+            return Explain($"may contain the database pods of {cluster.Name}, which DemoApp cannot see");
+        }
 
-        var problem = cluster.Pods.FirstOrDefault(pod => pod.Addresses.Any(range.Contains)) is { } own
-            ? $"contains the pod {own.Name} in {cluster.Name}, so the fault could cut the database's nodes off from each other"
-            : cluster.Pods.Any(pod => pod.IsNode) ? null : $"may contain the database pods of {cluster.Name}, which DemoApp cannot see";
-        return problem is null ? null
-            : $"The ReplicationAddress of {peer.Name}, {address}, {problem}. Set its host name, or a narrower range.";
+        return null;
+
+        string Explain(string problem) =>
+            $"The ReplicationAddress of {peer.Name}, {address}, {problem}. Set its host name, or a narrower range.";
     }
 
     private static IEnumerable<ClusterSnapshot> Peers(ClusterSnapshot cluster, IEnumerable<ClusterSnapshot> all) =>

@@ -28,9 +28,15 @@ internal static class FederationProviders
     /// Returns the provider recorded in the request, so that an operation resumes with the same one after a restart. It has a fallback,
     /// because the product may have been uninstalled before the federation is removed.
     /// </summary>
-    public static IFederationProvider Back(OperationRequest request, ObservedState world) => request.Marks is { } marks
-        ? All.FirstOrDefault(provider => $"{provider.Product}" == marks.GetValueOrDefault(Mark)) ?? Default
-        : Of(world) ?? Default;
+    public static IFederationProvider ForRequest(OperationRequest request, ObservedState world)
+    {
+        if (request.Marks is { } marks)
+        {
+            return All.FirstOrDefault(provider => $"{provider.Product}" == marks.GetValueOrDefault(Mark)) ?? Default;
+        }
+
+        return Of(world) ?? Default;
+    }
 
     public static ImmutableDictionary<string, string> MarksOf(IFederationProvider provider) =>
         ImmutableDictionary<string, string>.Empty.Add(Mark, $"{provider.Product}");

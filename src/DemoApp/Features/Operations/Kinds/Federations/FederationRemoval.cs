@@ -6,26 +6,38 @@ namespace DemoApp.Features.Operations.Kinds.Federations;
 /// <summary>The part of unfederate and reset that removes DemoApp's own federation, and names what belongs to others.</summary>
 internal static class FederationRemoval
 {
-    public static bool HasWork(ClusterSnapshot cluster, ObservedState world) =>
-        world.Inventory.Federation.GetValueOrDefault(cluster.Name) is { } dryRun ? dryRun.Any(step => step is { UnderWay: true })
-            : cluster.OwnsFederatedService || (cluster.Federated is not null && !cluster.IsFederatedByOthers);
+    public static bool HasWork(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.Inventory.Federation.GetValueOrDefault(cluster.Name) is { } dryRun)
+        {
+            return dryRun.Any(step => step is { UnderWay: true });
+        }
+
+        return cluster.OwnsFederatedService || cluster is { Federated: not null, IsFederatedByOthers: false };
+    }
 
     /// <returns>What each of <see cref="Steps"/> would do; null for a step that only waits.</returns>
     public static Task<StepProgress?[]> DryRunAsync(ClusterSnapshot cluster, ObservedStates states, CancellationToken ct)
     {
         var context = states.CreateContext(cluster.Name) with { IsDryRun = true };
-        return Task.WhenAll(Steps(FederationProviders.Back(ResetKind.Request, context.World), cluster)
+        return Task.WhenAll(Steps(FederationProviders.ForRequest(ResetKind.Request, context.World), cluster)
             .Select(async step => step.Act is { } act ? await act(context, ct) : (StepProgress?)null));
     }
 
-    /// <summary>Returns the steps with only those planned that have work. The others still name what belongs to someone else.</summary>
+    /// <summary>Returns all steps, and marks those without work as idle. An idle step still names what belongs to someone else.</summary>
     /// <param name="isRacing">Whether a running operation may still create something.</param>
     public static IEnumerable<OperationStep> NeededSteps(
         IFederationProvider provider, ClusterSnapshot cluster, ObservedState world, bool isRacing) =>
         Steps(provider, cluster).Select((step, index) =>
-            world.Inventory.Federation.GetValueOrDefault(cluster.Name)?.ElementAtOrDefault(index) is { UnderWay: false } found
-                ? step with { IsIdle = true, IsConditional = isRacing, Check = isRacing ? null : (_, _) => found }
-                : step with { IsIdle = !HasWork(cluster, world), IsConditional = isRacing });
+        {
+            var dryRun = world.Inventory.Federation.GetValueOrDefault(cluster.Name)?.ElementAtOrDefault(index);
+            if (dryRun is { UnderWay: false } skipped)
+            {
+                return step with { IsIdle = true, IsConditional = isRacing, Check = isRacing ? null : (_, _) => skipped };
+            }
+
+            return step with { IsIdle = !HasWork(cluster, world), IsConditional = isRacing };
+        });
 
     public static IEnumerable<OperationStep> Steps(IFederationProvider provider, ClusterSnapshot cluster) =>
         provider.RemovalSteps(cluster).Prepend(new(

@@ -20,19 +20,19 @@ internal static class FederationSteps
     /// <param name="product">The product's name, for messages.</param>
     /// <param name="writes">The object that the product is expected to write.</param>
     /// <param name="timeout">One minute by default.</param>
-    public static OperationStep WaitForEndpoint(string cluster, string product, string writes, TimeSpan? timeout = null) =>
-        new(cluster, EndpointStep, $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
+    public static OperationStep WaitForEndpoint(string cluster, string product, string writes, TimeSpan? timeout = null)
+    {
+        var limit = timeout ?? Timeout;
+        return new(cluster, EndpointStep, $"{cluster}: {ClusterConfig.Federated} has a ready endpoint")
         {
             Timeout = new(
-                timeout ?? Timeout,
-                $"{product} did not write {writes} within {Wording.Duration(timeout ?? Timeout)}. Check that it runs in {cluster}, "
+                limit,
+                $"{product} did not write {writes} within {Wording.Duration(limit)}. Check that it runs in {cluster}, "
                     + "and that it selects the database's Service"),
-            Obstacle = world => world.Cluster(cluster) is { HasFederatedPeer: false, Federated: { } all } && all.Any(end => end.Ready)
-                ? $"waiting for another cluster's database: only the local one is behind {ClusterConfig.Federated} in {cluster}. "
-                    + $"Check that {product} links the clusters."
-                : null,
+            Obstacle = world => DescribeMissingPeer(world.Cluster(cluster), product),
             Check = (world, _) => CheckEndpoints(world.Cluster(cluster), world, product, writes),
         };
+    }
 
     public static PlanLine NoPeerWarning(ClusterSnapshot cluster) => PlanLine.Warning(
         $"no other cluster's database is behind {ClusterConfig.Federated} in {cluster.Name}, so the shop there cannot fail over.");
@@ -42,8 +42,11 @@ internal static class FederationSteps
         new(cluster.Name, "add-label", $"{cluster.Name}: label {cluster.Service}", command)
         {
             Needs = AccessNeeds.Label(cluster.Service),
-            Act = async (context, ct) => await context.Commands.Federation.LabelAsync(label, value, ct)
-                ? StepProgress.Done("labelled") : StepProgress.Skipped("already labelled"),
+            Act = async (context, ct) =>
+            {
+                var wasAdded = await context.Commands.Federation.LabelAsync(label, value, ct);
+                return wasAdded ? StepProgress.Done("labelled") : StepProgress.Skipped("already labelled");
+            },
         };
 
     /// <inheritdoc cref="FederationCommands.RemoveLabelAsync"/>
@@ -52,9 +55,11 @@ internal static class FederationSteps
             cluster.Line("label", "svc", cluster.Service, $"{label}-"))
         {
             Needs = AccessNeeds.Label(cluster.Service),
-            Act = async (context, ct) => Removed(
-                await context.Commands.Federation.RemoveLabelAsync(label, value, isPartOfManifest, context.IsDryRun, ct),
-                $"the label {label} on the Service {cluster.Service}", cluster),
+            Act = async (context, ct) =>
+            {
+                var removal = await context.Commands.Federation.RemoveLabelAsync(label, value, isPartOfManifest, context.IsDryRun, ct);
+                return Removed(removal, $"the label {label} on the Service {cluster.Service}", cluster);
+            },
         };
 
     /// <summary>Leaves a Service that Linkerd created to Linkerd, which deletes it with its last member.</summary>
@@ -64,11 +69,15 @@ internal static class FederationSteps
     {
         Needs = AccessNeeds.Unfederate,
         Act = async (context, ct) =>
-            context.World.Cluster(cluster.Name) is { IsMeshed: true, OwnsFederatedService: false, IsFederatedByOthers: false }
-            ? StepProgress.Skipped("left to the mesh")
-            : Removed(
-                await context.Commands.Federation.DeleteServiceAsync(context.IsDryRun, ct),
-                $"the Service {ClusterConfig.Federated}", cluster),
+        {
+            if (context.World.Cluster(cluster.Name) is { IsMeshed: true, OwnsFederatedService: false, IsFederatedByOthers: false })
+            {
+                return StepProgress.Skipped("left to the mesh");
+            }
+
+            var removal = await context.Commands.Federation.DeleteServiceAsync(context.IsDryRun, ct);
+            return Removed(removal, $"the Service {ClusterConfig.Federated}", cluster);
+        },
     };
 
     public static OperationStep WaitUntilGone(ClusterSnapshot cluster, string product) =>
@@ -78,14 +87,7 @@ internal static class FederationSteps
                 Timeout,
                 $"{product} did not delete the endpoints of {ClusterConfig.Federated} within {Wording.Duration(Timeout)}. "
                     + $"Check that it runs in {cluster.Name}"),
-            Check = (world, _) => world.Cluster(cluster.Name) switch
-            {
-                { OwnsFederatedService: true, FederatedUid: var uid } when uid != (cluster.FederatedUid ?? uid) => StepProgress.Left(
-                    $"the Service {ClusterConfig.Federated} in {cluster.Name} (deleted, but recreated at once, as by Argo CD or Flux)"),
-                { Federated: null } => StepProgress.Seen,
-                { IsFederatedByOthers: true } => StepProgress.Skipped("the Service stays"),
-                _ => StepProgress.Waits($"waiting for {product}"),
-            },
+            Check = (world, _) => CheckGone(world.Cluster(cluster.Name), cluster.FederatedUid, product),
         };
 
     /// <param name="what">The object, as the result names it if it stays.</param>
@@ -96,6 +98,18 @@ internal static class FederationSteps
         _ => StepProgress.Left($"{what} in {cluster.Name} (not created by DemoApp)"),
     };
 
+    /// <returns>Null unless the cluster's own database is the only ready endpoint.</returns>
+    private static string? DescribeMissingPeer(ClusterSnapshot cluster, string product)
+    {
+        if (cluster is { HasFederatedPeer: false, Federated: { } endpoints } && endpoints.Any(endpoint => endpoint.Ready))
+        {
+            return $"waiting for another cluster's database: only the local one is behind {ClusterConfig.Federated} in {cluster.Name}. "
+                + $"Check that {product} links the clusters.";
+        }
+
+        return null;
+    }
+
     private static StepProgress CheckEndpoints(ClusterSnapshot cluster, ObservedState world, string product, string writes)
     {
         if (cluster.Federated?.Where(endpoint => endpoint.Ready).ToArray() is not { } ready)
@@ -103,11 +117,12 @@ internal static class FederationSteps
             return StepProgress.Waits($"waiting for {product} to write {writes}");
         }
 
-        // While a database serves, its absence means that the product does not select it, so the timeout applies.
         if (ready.Length == 0)
         {
-            return ImpactSummary.Left([], world).Length > 0
-                ? StepProgress.Waits($"waiting for {product} to add an endpoint") : StepProgress.Goes("waiting for a ready database");
+            // If a database serves but is no endpoint, the product does not select it. Only then does the timeout apply.
+            return ImpactSummary.AnyKeepsServing(world)
+                ? StepProgress.Waits($"waiting for {product} to add an endpoint")
+                : StepProgress.Goes("waiting for a ready database");
         }
 
         var done = StepProgress.Done(string.Join(", ", ready.Select(endpoint => endpoint.Target ?? endpoint.Address)));
@@ -116,8 +131,28 @@ internal static class FederationSteps
             return done;
         }
 
-        return ImpactSummary.Left([cluster.Name], world).FirstOrDefault(other => !other.Endpoints.IsEmpty) is { } peer
-            ? StepProgress.Waits($"waiting for {product} to add another cluster's database") with { BlockedBy = peer.Name }
-            : done with { Facts = LocalOnly.Of(cluster.Name) };
+        if (ImpactSummary.Left([cluster.Name], world).FirstOrDefault(other => !other.Endpoints.IsEmpty) is { } peer)
+        {
+            return StepProgress.Waits($"waiting for {product} to add another cluster's database") with { BlockedBy = peer.Name };
+        }
+
+        return done with { Facts = LocalOnly.Of(cluster.Name) };
+    }
+
+    /// <param name="uidBefore">The uid of the federated Service when the step was planned; null if there was none.</param>
+    private static StepProgress CheckGone(ClusterSnapshot cluster, string? uidBefore, string product)
+    {
+        var hasNewUid = uidBefore is not null && cluster.FederatedUid != uidBefore;
+        if (cluster.OwnsFederatedService && hasNewUid)
+        {
+            return StepProgress.Left(
+                $"the Service {ClusterConfig.Federated} in {cluster.Name} (deleted, but recreated at once, as by Argo CD or Flux)");
+        }
+        if (cluster.Federated is null)
+        {
+            return StepProgress.Seen;
+        }
+
+        return cluster.IsFederatedByOthers ? StepProgress.Skipped("the Service stays") : StepProgress.Waits($"waiting for {product}");
     }
 }
