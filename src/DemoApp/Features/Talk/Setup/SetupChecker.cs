@@ -9,7 +9,7 @@ using DemoApp.Redis;
 namespace DemoApp.Features.Talk.Setup;
 
 /// <summary>
-/// Checks whether the talk would work, by planning its acts without starting them. It changes nothing but keys that expire. A check
+/// Checks whether the talk would work, by planning its acts without starting them. It only writes Redis keys that expire. A check
 /// that depends on a failed one is left out, so that one mistake is reported once.
 /// </summary>
 internal sealed class SetupChecker(ObservedStates states, OperationAccess access, WriteCheck writeCheck)
@@ -30,7 +30,8 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
         }
 
         var results = await Task.WhenAll(parts.Select(CollectAsync));
-        return new([.. results.SelectMany(part => part).GroupBy(check => check.Cluster).SelectMany(group => group)]);
+        var byCluster = results.SelectMany(part => part).GroupBy(check => check.Cluster);
+        return new([.. byCluster.SelectMany(group => group)]);
 
         async Task<List<SetupCheck>> CollectAsync(IAsyncEnumerable<SetupCheck> part)
         {
@@ -48,7 +49,8 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
     private async IAsyncEnumerable<SetupCheck> CheckClusterAsync(
         ClusterSnapshot cluster, ObservedState world, [EnumeratorCancellation] CancellationToken ct)
     {
-        var (name, api) = (cluster.Name, SetupRules.ApiServer(cluster));
+        var name = cluster.Name;
+        var api = SetupRules.ApiServer(cluster);
         if (cluster.HasKubernetes)
         {
             yield return api;
@@ -59,16 +61,17 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
             yield return warning;
         }
 
-        if (api.Status != CheckStatus.Fail)
+        var isApiUsable = api.Status != CheckStatus.Fail;
+        if (isApiUsable)
         {
             yield return SetupRules.Rec(cluster);
         }
 
-        var hasRec = api.Status != CheckStatus.Fail && cluster.Rec is not null;
+        var hasRec = isApiUsable && cluster.Rec is not null;
         if (hasRec)
         {
-            yield return await ReviewAsync(name, Act.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);
-            yield return await ReviewAsync(name, Act.Repair, "repair the database", new RepairRequest(name).Draft(world), ct);
+            yield return await CheckPermissionsAsync(name, Act.Break, "break the cluster", new BreakRequest([name]).Draft(world), ct);
+            yield return await CheckPermissionsAsync(name, Act.Repair, "repair the database", new RepairRequest(name).Draft(world), ct);
         }
 
         yield return SetupRules.Database(cluster, world);
@@ -84,9 +87,12 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
         // The write check has also read the servers' ids.
         var world = states.Current;
         var distinct = SetupRules.Distinct(world);
-        foreach (var write in distinct.Status == CheckStatus.Fail ? [] : writes)
+        if (distinct.Status != CheckStatus.Fail)
         {
-            yield return SetupRules.Write(write, world);
+            foreach (var write in writes)
+            {
+                yield return SetupRules.Write(write, world);
+            }
         }
 
         if (world.Clusters.Length > 1)
@@ -106,12 +112,16 @@ internal sealed class SetupChecker(ObservedStates states, OperationAccess access
         yield return SetupRules.Failover(failover, world);
         if (failover is not null)
         {
-            yield return await ReviewAsync(null, Act.Federate, "fail the shop over", failover.Draft(world), ct);
+            yield return await CheckPermissionsAsync(null, Act.Federate, "fail the shop over", failover.Draft(world), ct);
         }
 
-        yield return await ReviewAsync(null, Act.Reset, "reset everything", ResetKind.Request.Draft(world), ct);
+        yield return await CheckPermissionsAsync(null, Act.Reset, "reset everything", ResetKind.Request.Draft(world), ct);
     }
 
-    private async Task<SetupCheck> ReviewAsync(string? cluster, Act act, string purpose, OperationDraft draft, CancellationToken ct) =>
-        SetupRules.Permissions(cluster, act.Name(), purpose, await access.ReviewAsync(draft, Caller, fresh: true, ct));
+    private async Task<SetupCheck> CheckPermissionsAsync(
+        string? cluster, Act act, string purpose, OperationDraft draft, CancellationToken ct)
+    {
+        var review = await access.ReviewAsync(draft, Caller, fresh: true, ct);
+        return SetupRules.Permissions(cluster, act.Name(), purpose, review);
+    }
 }

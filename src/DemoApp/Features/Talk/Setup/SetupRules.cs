@@ -30,8 +30,14 @@ internal static class SetupRules
         return new(cluster.Name, "api", Pass, "The API server responds.");
     }
 
-    public static SetupCheck? Namespace(ClusterSettings cluster) => cluster.NamespaceWarning is { } warning
-        ? new(cluster.Name, "namespace", Warn, warning, $"To change it, set --namespace or {cluster.Section}:Namespace.") : null;
+    public static SetupCheck? Namespace(ClusterSettings cluster)
+    {
+        if (cluster.NamespaceWarning is not { } warning)
+        {
+            return null;
+        }
+        return new(cluster.Name, "namespace", Warn, warning, $"To change it, set --namespace or {cluster.Section}:Namespace.");
+    }
 
     public static SetupCheck Rec(ClusterSnapshot cluster)
     {
@@ -43,9 +49,11 @@ internal static class SetupRules
         var licence = cluster.Rec!.License is { Length: > 0 } ? "its licence is valid" : "it does not report its licence";
         var summary =
             $"The rec {cluster.RecName} in namespace {cluster.Namespace} is in state {cluster.Rec.State} and has volumes, and {licence}.";
-        return cluster.Rec.IsUp
-            ? new(cluster.Name, "rec", Pass, summary)
-            : new(cluster.Name, "rec", Fail, summary, $"The talk needs the state Running. See {NodeLoss.DescribeLine(cluster)}");
+        if (!cluster.Rec.IsUp)
+        {
+            return new(cluster.Name, "rec", Fail, summary, $"The talk needs the state Running. See {NodeLoss.DescribeLine(cluster)}");
+        }
+        return new(cluster.Name, "rec", Pass, summary);
     }
 
     /// <param name="purpose">Completes "DemoApp is allowed to …".</param>
@@ -66,7 +74,7 @@ internal static class SetupRules
 
     public static SetupCheck Database(ClusterSnapshot cluster, ObservedState world)
     {
-        var (route, health) = (world.Route(cluster.Name), world.Health(cluster.Name)!);
+        var route = world.Route(cluster.Name);
         var place = route.UsesPortForward ? $"through a port-forward to the Service {cluster.Service}" : $"at {route.Address}";
         if (world.Serves(cluster.Name))
         {
@@ -80,21 +88,19 @@ internal static class SetupRules
                 $"Repair it on the console, or with {DatabaseRecovery.Line(cluster, DataSource.Of(cluster, world))}");
         }
 
-        var remedy = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world) ?? health switch
-        {
-            { Talks: true } => $"It {health.Detail}. {health.Remedy ?? AddressGuard.CredentialsAdvice(cluster, world)}",
-            _ when cluster.Rec is null => $"It has gone down ({health.Detail}). Start or resume the server.",
-            { NeverAnswered: true } => $"It has not answered yet ({health.Detail}). "
-                + (AddressGuard.SuspectedRecovery(cluster, world) ?? "If the cluster was broken, reset it on the console."),
-            _ => $"It is down ({health.Detail}). A reset on the console brings it back.",
-        };
+        var addressProblem = AddressGuard.BrokenTunnel(cluster, world) ?? AddressGuard.NeverAnswered(cluster, world);
+        var remedy = addressProblem ?? ExplainDowntime(cluster, world);
         return new(cluster.Name, "database", Fail, $"The database does not serve {place}.", remedy);
     }
 
-    public static SetupCheck Distinct(ObservedState world) =>
-        AddressGuard.SharedDatabase(world) is { } problem
-            ? new(null, "distinct", Fail, "Two clusters share one database.", problem)
-            : new(null, "distinct", Pass, "Each cluster has its own database.");
+    public static SetupCheck Distinct(ObservedState world)
+    {
+        if (AddressGuard.SharedDatabase(world) is { } problem)
+        {
+            return new(null, "distinct", Fail, "Two clusters share one database.", problem);
+        }
+        return new(null, "distinct", Pass, "Each cluster has its own database.");
+    }
 
     public static SetupCheck Write(WriteResult write, ObservedState world)
     {
@@ -144,4 +150,23 @@ internal static class SetupRules
         _ => new(
             null, "failover", Pass, $"The failover uses the route group, because {FederateKind.WhyNot(world.Clusters[0].Name, world)}."),
     };
+
+    private static string ExplainDowntime(ClusterSnapshot cluster, ObservedState world)
+    {
+        var health = world.Health(cluster.Name)!;
+        if (health.Talks)
+        {
+            return $"It {health.Detail}. {health.Remedy ?? AddressGuard.CredentialsAdvice(cluster, world)}";
+        }
+        if (cluster.Rec is null)
+        {
+            return $"It has gone down ({health.Detail}). Start or resume the server.";
+        }
+        if (health.NeverAnswered)
+        {
+            var advice = AddressGuard.SuspectedRecovery(cluster, world) ?? "If the cluster was broken, reset it on the console.";
+            return $"It has not answered yet ({health.Detail}). {advice}";
+        }
+        return $"It is down ({health.Detail}). A reset on the console brings it back.";
+    }
 }
