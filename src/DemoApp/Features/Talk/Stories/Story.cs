@@ -6,7 +6,7 @@ using static DemoApp.Features.Talk.Stories.StoryState;
 namespace DemoApp.Features.Talk.Stories;
 
 /// <summary>A running story. The released <see cref="StoryView"/> is its projection, and describes the fields of the same name.</summary>
-/// <param name="Stored">Has the settings, and what only travels with the story.</param>
+/// <param name="Stored">The view as it was read. It has the settings, and the fields that this record does not repeat.</param>
 internal sealed record Story(OperationView Operation, StoryView Stored)
 {
     /// <summary>The upcoming or running act.</summary>
@@ -47,8 +47,14 @@ internal sealed record Story(OperationView Operation, StoryView Stored)
     public string? StartedOperation => (State as Begun)?.Operation;
 
     /// <summary>The key of the act's operation. It is stable across restarts, so no operation starts twice.</summary>
-    public string IdempotencyKey =>
-        $"{Operation.Id}: round {Round}, {Next.Name()}, attempt {Attempt}{(Rewinds == 0 ? "" : $", rewind {Rewinds}")}";
+    public string IdempotencyKey
+    {
+        get
+        {
+            var key = $"{Operation.Id}: round {Round}, {Next.Name()}, attempt {Attempt}";
+            return Rewinds == 0 ? key : $"{key}, rewind {Rewinds}";
+        }
+    }
 
     private OperationStatus Status => this switch
     {
@@ -66,7 +72,7 @@ internal sealed record Story(OperationView Operation, StoryView Stored)
     {
         Status = Status,
         FinishedAt = (State as Ended)?.At,
-        // An operation without a begun step would be announced as a new one again.
+        // The first step is never pending, because an operation without a begun step would be announced as a new one again.
         Steps = Steps[0].Status == StepStatus.Pending ? Steps.SetItem(0, Steps[0] with { Status = StepStatus.Running }) : Steps,
         Story = Stored with
         {

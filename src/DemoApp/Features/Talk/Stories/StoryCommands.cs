@@ -41,9 +41,26 @@ internal static class StoryCommands
     /// <summary>
     /// Returns whether to record this stage report. The largest of several open pages wins, as it is likely the projector.
     /// </summary>
-    public static bool IsNews(StoryView story, StageSight stage) => story.Rehearsal
-        && (story.Stage is not { } last || (stage.At - last.At is var age && age >= TimeSpan.FromSeconds(1)
-            && (age > StageSight.Fresh || stage.Width * (long)stage.Height >= last.Width * (long)last.Height)));
+    public static bool IsNews(StoryView story, StageSight stage)
+    {
+        if (!story.Rehearsal)
+        {
+            return false;
+        }
+        if (story.Stage is not { } last)
+        {
+            return true;
+        }
+
+        var age = stage.At - last.At;
+        if (age < TimeSpan.FromSeconds(1))
+        {
+            return false;
+        }
+
+        var isAtLeastAsLarge = stage.Width * (long)stage.Height >= last.Width * (long)last.Height;
+        return isAtLeastAsLarge || age > StageSight.Fresh;
+    }
 
     public static OperationView Note(OperationView view, StageSight stage) =>
         view with { Story = Story.From(view).Stored with { Stage = stage } };

@@ -35,18 +35,13 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
     {
         var story = StorySettings.From(request, world);
         var cluster = world.Cluster(story.Cluster);
-        var first = story.Break.Draft(world);
-        OperationRequest?[] later = [story.Away(world), new RepairRequest(story.Cluster), ResetKind.Request];
-        return new(
-            [cluster.Name], [.. StoryActs.All.Select(act => new OperationStep(cluster.Name, act.Name(), StoryActs.Title(act)))],
-            StoryPlan.Of(story, cluster, world),
-            StartRefusal(world) ?? first.Refusal)
+        var breakDraft = story.Break.Draft(world);
+        OperationRequest?[] laterRequests = [story.Away(world), new RepairRequest(story.Cluster), ResetKind.Request];
+        var laterSteps = laterRequests.OfType<OperationRequest>().SelectMany(later => later.Draft(world).Steps);
+        var acts = StoryActs.All.Select(act => new OperationStep(cluster.Name, act.Name(), StoryActs.Title(act)));
+        return new([cluster.Name], [.. acts], StoryPlan.Of(story, cluster, world), StartRefusal(world) ?? breakDraft.Refusal)
         {
-            Starts =
-            [
-                .. first.Steps,
-                .. later.OfType<OperationRequest>().SelectMany(next => next.Draft(world).Steps),
-            ],
+            Starts = [.. breakDraft.Steps, .. laterSteps],
             Initialize = view => view with { Status = OperationStatus.Playing, Story = StoryMachine.Begin(story, view.StartedAt) },
         };
     }
@@ -66,7 +61,11 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
     {
         var left = isLatest ? StateDrift.Of(world) : [];
         // Records compare arrays by reference, so an equal copy would be published as a change.
-        return view.Story is { } story && !story.Left.SequenceEqual(left) ? view with { Story = story with { Left = left } } : view;
+        if (view.Story is not { } story || story.Left.SequenceEqual(left))
+        {
+            return view;
+        }
+        return view with { Story = story with { Left = left } };
     }
 
     public override bool IsInEffect(OperationView view, OperationOrigin origin, ObservedState world) => !StateDrift.Of(world).IsEmpty;
@@ -81,15 +80,27 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
             return base.Result(view, time);
         }
 
-        var left = story.Left.IsEmpty ? "" : $" {string.Join(" ", story.Left)} Reset to bring everything back.";
-        return (view.Status, story.Verdict.Where(check => check.Ok != true).Select(check => check.Name).ToArray()) switch
+        if (view.Status == OperationStatus.Succeeded && !story.Rehearsal)
         {
-            (OperationStatus.Succeeded, _) when !story.Rehearsal => $"Finished in {time}.",
-            (OperationStatus.Succeeded, []) => $"Rehearsed in {time}: ready for the stage.",
-            (OperationStatus.Cancelled, _) => $"Stopped after {time}, in the act {StoryActs.Title(story.Act)}.{left}",
-            (_, [_, ..] open) => $"Rehearsed in {time}. Not ready for the stage: {string.Join(", ", open)}.{left}",
-            _ => $"Failed: {view.FailureReason}.{left}",
-        };
+            return $"Finished in {time}.";
+        }
+
+        var driftNote = story.Left.IsEmpty ? "" : $" {string.Join(" ", story.Left)} Reset to bring everything back.";
+        if (view.Status == OperationStatus.Cancelled)
+        {
+            return $"Stopped after {time}, in the act {StoryActs.Title(story.Act)}.{driftNote}";
+        }
+
+        var openChecks = story.Verdict.Where(check => check.Ok != true).Select(check => check.Name).ToArray();
+        if (openChecks.Length > 0)
+        {
+            return $"Rehearsed in {time}. Not ready for the stage: {string.Join(", ", openChecks)}.{driftNote}";
+        }
+        if (view.Status == OperationStatus.Succeeded)
+        {
+            return $"Rehearsed in {time}: ready for the stage.";
+        }
+        return $"Failed: {view.FailureReason}.{driftNote}";
     }
 
     /// <summary>Mistakes in the settings come first, because a reset does not fix them.</summary>
@@ -110,11 +121,14 @@ internal sealed record StoryKind() : OperationKind<StoryRequest>("story")
                 return OperationRefusal.Conflict("Never reached", $"{problem} If it was broken before DemoApp started, reset instead.");
             }
         }
-        if (StateDrift.Obstacles(world) is [var left, ..])
+        if (StateDrift.Obstacles(world) is [var obstacle, ..])
         {
-            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {left} Reset first.");
+            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {obstacle} Reset first.");
         }
-        return world.FindUnsettled() is { } why
-            ? OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {why}") : null;
+        if (world.FindUnsettled() is { } why)
+        {
+            return OperationRefusal.Conflict("Not at the start", $"The story needs a healthy start. {why}");
+        }
+        return null;
     }
 }

@@ -12,10 +12,10 @@ namespace DemoApp.Features.Talk.Stories;
 internal static class StoryMachine
 {
     /// <summary>During a story the phones refresh every two seconds, so they have shown an outcome after this time.</summary>
-    private static readonly TimeSpan Hold = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(3);
 
     /// <summary>An unattended story retries a failed reset after this delay.</summary>
-    private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
 
     public static StoryView Begin(StorySettings request, DateTimeOffset now) =>
         new(Act.Healthy, Act.Healthy, 1, request.Pause?.TotalSeconds, request.Repeat, request.Rehearsal) { NextAt = now };
@@ -44,8 +44,9 @@ internal static class StoryMachine
         if (started is { IsRunning: false, Status: not OperationStatus.Succeeded })
         {
             // The presenter's next press may start another kind of operation than the one that failed.
-            var instead = context.Request is { } next && next.Kind != started.Kind ? context.Detail : null;
-            return (Fail(story, started.Result ?? started.Status.Name(), now, instead), null);
+            var wantsOtherKind = context.Request is { } wanted && wanted.Kind != started.Kind;
+            var nextAttempt = wantsOtherKind ? context.Detail : null;
+            return (Fail(story, started.Result ?? started.Status.Name(), now, nextAttempt), null);
         }
         if (now - begun.At > timeout)
         {
@@ -61,11 +62,13 @@ internal static class StoryMachine
     /// <summary>Records how the next act ended, and moves on. The act has not begun if somebody else caused its outcome.</summary>
     public static Story CompleteAct(Story story, StoryContext context, DateTimeOffset now)
     {
-        story = context.HasOutcome
-            ? RecordOutcome(story, now).WithStep(StepStatus.Succeeded, context.Detail)
-            : story.WithStep(StepStatus.Skipped, context.Detail);
+        if (context.HasOutcome)
+        {
+            story = RecordOutcome(story, now);
+        }
+        story = story.WithStep(context.HasOutcome ? StepStatus.Succeeded : StepStatus.Skipped, context.Detail);
 
-        // A press that met a skipped act counts for the next one.
+        // If the presenter pressed for an act that is then skipped, the press starts the following act.
         var hasUnusedPress = !context.HasOutcome && (story.State is Begun || IsDue(story, now));
         return story.Next switch
         {
@@ -111,7 +114,11 @@ internal static class StoryMachine
             return story;
         }
         var isHeld = now < story.HoldUntil;
-        return story with { State = IsDue(story, now) && !isHeld ? new Begun(now) : story.State, WaitsFor = null };
+        if (IsDue(story, now) && !isHeld)
+        {
+            story = story with { State = new Begun(now) };
+        }
+        return story with { WaitsFor = null };
     }
 
     private static Story RecordOutcome(Story story, DateTimeOffset now)
@@ -127,7 +134,7 @@ internal static class StoryMachine
             Act.Healthy => story with { Reached = act, BrokenAt = null },
             Act.Break => story with { Reached = act, BrokenAt = now },
             Act.Reset => story with { Reached = act },
-            _ => story with { Reached = act, HoldUntil = story.IsTalk ? now + Hold : null },
+            _ => story with { Reached = act, HoldUntil = story.IsTalk ? now + HoldTime : null },
         };
     }
 
@@ -142,17 +149,21 @@ internal static class StoryMachine
         {
             return story with { State = new Scheduled(now), Hurry = false };
         }
-        return story with { State = story.Stored.Pause is { } pause ? new Scheduled(now.AddSeconds(pause)) : new AwaitingPress() };
+        if (story.Stored.Pause is { } pause)
+        {
+            return story with { State = new Scheduled(now.AddSeconds(pause)) };
+        }
+        return story with { State = new AwaitingPress() };
     }
 
     /// <summary>Pauses so that the presenter can decide. An unattended story skips to the reset, which restores what was broken.</summary>
-    private static Story Fail(Story story, string why, DateTimeOffset now, string? instead = null)
+    private static Story Fail(Story story, string why, DateTimeOffset now, string? nextAttempt = null)
     {
         story = story with { Hurry = false, Attempt = story.Attempt + 1 };
         var hasPresenter = story.Stored is { Repeat: false, Rehearsal: false };
         if (hasPresenter)
         {
-            var note = instead is null ? why : $"{why.TrimEnd('.')}. Next: {instead}";
+            var note = nextAttempt is null ? why : $"{why.TrimEnd('.')}. Next: {nextAttempt}";
             var waitsFor = $"{StoryActs.Title(story.Next)}: {note}";
             return story.WithStep(StepStatus.Pending, why, waitsFor) with { State = new AwaitingPress(), IsPaused = true };
         }
@@ -163,7 +174,7 @@ internal static class StoryMachine
         }
         if (story.Stored.Repeat)
         {
-            return story.WithStep(StepStatus.Pending, why, waitsFor: why) with { State = new Scheduled(now + Retry) };
+            return story.WithStep(StepStatus.Pending, why, waitsFor: why) with { State = new Scheduled(now + RetryDelay) };
         }
         return story.WithStep(StepStatus.Failed, why) with { State = new Ended(now, OperationStatus.Failed) };
     }

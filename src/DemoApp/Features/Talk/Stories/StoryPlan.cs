@@ -52,18 +52,31 @@ internal static class StoryPlan
 
     private static IEnumerable<string> Length(StorySettings request, ObservedState world)
     {
-        // Watch follows Break without a pause, and the last act has one only if the story repeats.
-        var pauses = request.Repeat ? 5 : 4;
-        var acts = StoryActs.All.Sum(act => Seconds(act, world));
-        yield return request.Pause is not { } pause ? "You start each act yourself. Watch follows Break automatically."
-            : pause == TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $"About {acts:0} s in total, without pauses.")
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"About {acts + (pauses * pause.TotalSeconds):0} s in total, with {pauses} pauses of {pause.TotalSeconds:0.#} s.");
+        yield return DescribePauses(request, world);
         if (!StoryActs.All.Any(act => IsMeasured(act, world)))
         {
             yield return "These are lab timings. Real clusters take minutes; a rehearsal measures yours.";
         }
+    }
+
+    private static string DescribePauses(StorySettings request, ObservedState world)
+    {
+        if (request.Pause is not { } pause)
+        {
+            return "You start each act yourself. Watch follows Break automatically.";
+        }
+
+        var actSeconds = StoryActs.All.Sum(act => Seconds(act, world));
+        if (pause == TimeSpan.Zero)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"About {actSeconds:0} s in total, without pauses.");
+        }
+
+        // Watch follows Break without a pause, and the last act has one only if the story repeats.
+        var pauses = request.Repeat ? 5 : 4;
+        var total = actSeconds + (pauses * pause.TotalSeconds);
+        return string.Create(
+            CultureInfo.InvariantCulture, $"About {total:0} s in total, with {pauses} pauses of {pause.TotalSeconds:0.#} s.");
     }
 
     private static ImmutableArray<StoryTime> LastTimes(ObservedState world) =>

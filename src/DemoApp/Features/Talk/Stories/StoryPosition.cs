@@ -20,24 +20,30 @@ internal static class StoryPosition
     {
         var story = Story.From(view);
         var settings = StorySettings.From(request with { Cluster = ChooseCluster(story, world) }, world);
-        story = PauseIfUnattended(Follow(story with { Cluster = settings.Cluster }, settings, world, now));
+        story = Follow(story with { Cluster = settings.Cluster }, settings, world, now);
+        story = PauseIfUnattended(story);
 
         var started = world.AllOperations.FirstOrDefault(operation => operation.Id == story.StartedOperation);
         var context = StoryScript.Look(story.Next, settings, world, started, now);
-        (story, var start) = StoryMachine.Step(story, context, started, context.Request is { } next ? refusal(next) : null, timeout, now);
+        var whyRefused = context.Request is { } wanted ? refusal(wanted) : null;
+        (story, var start) = StoryMachine.Step(story, context, started, whyRefused, timeout, now);
 
         story = Follow(story, settings, world, now);
-        return ((story with { Position = Locate(story.Reached, settings.Cluster, world).Act }).ToView(), start);
+        story = story with { Position = Locate(story.Reached, settings.Cluster, world).Act };
+        return (story.ToView(), start);
     }
 
-    /// <summary>The room is where the cluster's outage is. A story adds only that it is yet to begin, or is over.</summary>
+    /// <summary>Returns the observed state of the cluster's outage. The story only decides that it has not begun yet, or is over.</summary>
     public static OutageState Locate(Act reached, string cluster, ObservedState world)
     {
         var diagnosis = world.Diagnose(cluster);
         var observed = OutageState.Find([diagnosis], world.Interventions, world.Now);
+        if (observed.Phase == OutagePhase.Resetting)
+        {
+            return observed;
+        }
         return reached switch
         {
-            _ when observed.Phase == OutagePhase.Resetting => observed,
             Act.Healthy => new(OutagePhase.Healthy, cluster, HasFailover: false),
             Act.Repair when diagnosis.OpenIncident is null => observed with { Phase = OutagePhase.Repaired },
             Act.Reset => observed with { Phase = OutagePhase.Closed },
@@ -60,10 +66,14 @@ internal static class StoryPosition
     private static Story PauseIfUnattended(Story story)
     {
         const string Why = "DemoApp was interrupted, and breaks a real cluster only when you say so.";
-        return story is { WasInterrupted: true, Next: Act.Healthy or Act.Break, StartedOperation: null }
-            ? story with { IsPaused = true, State = new AwaitingPress(), Hurry = false, WaitsFor = Why } : story;
+        if (story is { WasInterrupted: true, Next: Act.Healthy or Act.Break, StartedOperation: null })
+        {
+            return story with { IsPaused = true, State = new AwaitingPress(), Hurry = false, WaitsFor = Why };
+        }
+        return story;
     }
 
+    /// <summary>Rewinds the story to an act that was undone, and completes the acts that are over before they have begun.</summary>
     private static Story Follow(Story story, StorySettings settings, ObservedState world, DateTimeOffset now)
     {
         var isRecovering = world.Diagnose(settings.Cluster).InRecovery;
@@ -75,9 +85,13 @@ internal static class StoryPosition
         {
             story = StoryMachine.Rewind(story, undone, now);
         }
-        while (story is { State: AwaitingPress or Scheduled, Next: not (Act.Healthy or Act.Reset) }
-            && StoryScript.Look(story.Next, settings, world, null, now) is { IsOver: true } context)
+        while (IsWaitingForOutageAct(story))
         {
+            var context = StoryScript.Look(story.Next, settings, world, started: null, now);
+            if (!context.IsOver)
+            {
+                break;
+            }
             if (story.Next == Act.Break)
             {
                 story = story with { IsTentative = !isRecovering };
@@ -86,6 +100,9 @@ internal static class StoryPosition
         }
         return story;
     }
+
+    private static bool IsWaitingForOutageAct(Story story) =>
+        story is { State: AwaitingPress or Scheduled, Next: not (Act.Healthy or Act.Reset) };
 
     /// <summary>Returns the act to go back to because an earlier outcome no longer holds, or null.</summary>
     private static Act? FindUndoneAct(Story story, StorySettings settings, ObservedState world, DateTimeOffset now)
@@ -103,14 +120,18 @@ internal static class StoryPosition
         var isUndone = story.Next switch
         {
             Act.Federate => isRecoveringAgain,
-            Act.Repair =>
-                isRecoveringAgain || (world.Route(settings.Cluster).Service == ClusterConfig.Own && !IsOver(Act.Federate)),
-            Act.Reset => story is { Reached: Act.Repair, State: not Begun } && IsOver(Act.Break),
+            Act.Repair => isRecoveringAgain || IsFailoverUndone(),
+            Act.Reset => IsRepairUndone(),
             _ => false,
         };
         // From Watch, the story skips forward over whatever still holds.
         return isUndone ? Act.Watch : null;
 
-        bool IsOver(Act act) => StoryScript.Look(act, settings, world, null, now).IsOver;
+        bool IsFailoverUndone() => world.Route(settings.Cluster).Service == ClusterConfig.Own && !IsOver(Act.Federate);
+
+        // The act Break counts as over while the cluster is broken.
+        bool IsRepairUndone() => story is { Reached: Act.Repair, State: not Begun } && IsOver(Act.Break);
+
+        bool IsOver(Act act) => StoryScript.Look(act, settings, world, started: null, now).IsOver;
     }
 }

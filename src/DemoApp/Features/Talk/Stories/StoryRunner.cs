@@ -27,11 +27,7 @@ internal sealed partial class StoryRunner(
     {
         if (log.Find(id)?.Story is { Rehearsal: true, Next: Act.Healthy })
         {
-            Wait(id, "Checking the setup.");
-            if (await setup.RunAsync(ct) is { Ok: false } report)
-            {
-                log.Change(id, Story.Edit(story => StoryMachine.FailSetup(story, report, time.GetUtcNow())));
-            }
+            await CheckSetupAsync(id, ct);
         }
 
         // This is the wall clock, because a monotonic one may stand still while a laptop sleeps.
@@ -43,11 +39,12 @@ internal sealed partial class StoryRunner(
             // The state is stale after a restart or while an API server is unreachable, so the story waits.
             if (world.Names.FirstOrDefault(name => !world.IsSeen(name)) is { } unseen)
             {
-                Wait(id, $"The state of {unseen} is not known right now.");
+                SetWaitReason(id, $"The state of {unseen} is not known right now.");
             }
             else
             {
-                if (!target.IsLab && time.GetUtcNow() - lastStep > Unattended.MaxGap)
+                var wasInterrupted = !target.IsLab && time.GetUtcNow() - lastStep > Unattended.MaxGap;
+                if (wasInterrupted)
                 {
                     log.Change(id, view => view.Kind.MarkInterrupted(view));
                 }
@@ -63,17 +60,29 @@ internal sealed partial class StoryRunner(
         }
     }
 
+    private async Task CheckSetupAsync(string id, CancellationToken ct)
+    {
+        SetWaitReason(id, "Checking the setup.");
+        if (await setup.RunAsync(ct) is { Ok: false } report)
+        {
+            log.Change(id, Story.Edit(story => StoryMachine.FailSetup(story, report, time.GetUtcNow())));
+        }
+    }
+
     /// <returns>The operation to start now, or null.</returns>
     private OperationRequest? Step(string id, ObservedState world)
     {
         OperationRequest? start = null;
         log.Change(id, view =>
         {
-            var (request, now) = ((StoryRequest)registry.OriginOf(id)!.Request, time.GetUtcNow());
+            var request = (StoryRequest)registry.OriginOf(id)!.Request;
+            var now = time.GetUtcNow();
             (var next, start) = StoryPosition.Step(view, request, world, wanted => Refusal(wanted, world), options.Deadline, now);
-            return next is { IsRunning: false, Story.Rehearsal: true }
-                ? next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now, target.CanFailOver) } }
-                : next;
+            if (next is { IsRunning: false, Story.Rehearsal: true })
+            {
+                return next with { Story = next.Story with { Verdict = StoryVerdict.Of(next, presenter.IsOwn, now, target.CanFailOver) } };
+            }
+            return next;
         });
         return start;
     }
@@ -89,24 +98,26 @@ internal sealed partial class StoryRunner(
         var caller = new OperationCaller($"{view.By} (story)") { Parent = id, IsAutomatic = true };
         try
         {
-            var begun = await engine.StartAsync(request, caller, story.IdempotencyKey, ct);
-            var running = (StoryState.Begun)story.State with { Operation = begun.Id };
-            if (log.Change(id, Story.Edit(known => known with { State = running })) is not { IsRunning: true })
+            var started = await engine.StartAsync(request, caller, story.IdempotencyKey, ct);
+            var begun = (StoryState.Begun)story.State with { Operation = started.Id };
+            var updated = log.Change(id, Story.Edit(current => current with { State = begun }));
+            if (updated is not { IsRunning: true })
             {
                 // The story was stopped meanwhile, so its new operation is cancelled too.
-                await engine.CancelAsync(begun.Id, view.By, CancellationToken.None);
+                await engine.CancelAsync(started.Id, view.By, CancellationToken.None);
             }
             return true;
         }
         catch (OperationRefusedException e)
         {
             Log.Waits(logger, id, story.Next, e.Message);
-            Wait(id, e.Message);
+            SetWaitReason(id, e.Message);
             return false;
         }
     }
 
-    private void Wait(string id, string why) => log.Change(id, Story.Edit(story => story.IsPaused ? story : story with { WaitsFor = why }));
+    private void SetWaitReason(string id, string why) =>
+        log.Change(id, Story.Edit(story => story.IsPaused ? story : story with { WaitsFor = why }));
 
     private static partial class Log
     {

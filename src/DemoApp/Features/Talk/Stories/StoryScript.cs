@@ -21,9 +21,7 @@ internal static class StoryScript
             Act.Watch => Watch(story.Cluster, world),
             Act.Federate => WaitForOperation(Federate(story, world), started),
             Act.Repair => WaitForOperation(Repair(story.Cluster, world), started),
-            // The reset runs even if everything looks healthy, because faults may have been injected.
-            _ => started is { Status: OperationStatus.Succeeded } ? StoryContext.Seen(started.Result ?? "Everything is reset.")
-                : StoryContext.Wants(ResetKind.Request, "Resetting everything."),
+            _ => Reset(started),
         };
 
     /// <summary>An outcome is often observed before its operation ends. Moving on then would let the reset cancel that operation.</summary>
@@ -42,41 +40,75 @@ internal static class StoryScript
     private static StoryContext Break(StorySettings story, ObservedState world, OperationView? started, DateTimeOffset now)
     {
         var diagnosis = world.Diagnose(story.Cluster);
-        if (started is null ? diagnosis.IsInOutage(now) : diagnosis.Facts.IsDatabaseDown)
+        if (started is null && diagnosis.IsInOutage(now))
         {
-            return StoryContext.Seen($"The database in {story.Cluster} {(started is null ? "was already" : "is")} down.");
+            return StoryContext.Seen($"The database in {story.Cluster} was already down.");
         }
-
-        return started is null && diagnosis.InRecovery
-            ? StoryContext.Seen($"{story.Cluster} was already in recovery.")
-            : StoryContext.Wants(story.Break, $"Waiting for the database in {story.Cluster} to go down.");
+        if (started is null && diagnosis.InRecovery)
+        {
+            return StoryContext.Seen($"{story.Cluster} was already in recovery.");
+        }
+        if (started is not null && diagnosis.Facts.IsDatabaseDown)
+        {
+            return StoryContext.Seen($"The database in {story.Cluster} is down.");
+        }
+        return StoryContext.Wants(story.Break, $"Waiting for the database in {story.Cluster} to go down.");
     }
 
-    private static StoryContext Watch(string cluster, ObservedState world) => world.Diagnose(cluster) switch
+    private static StoryContext Watch(string cluster, ObservedState world)
     {
-        { Phase: ClusterPhase.Recovering, Facts.IsDatabaseServing: true } =>
-            StoryContext.Waits($"Waiting for the database in {cluster} to go down."),
-        { Facts.IsDatabaseServing: true } => StoryContext.Needless($"The database in {cluster} is back."),
-        { Phase: ClusterPhase.AwaitingRepair } or { Repair: RepairNeed.Unknown, Facts.Database: TestdbStatus.Silent } =>
-            StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond."),
-        _ when world.Route(cluster) is { Service: not ClusterConfig.Own, Answers: true } =>
-            StoryContext.Needless($"The shop in {cluster} has failed over already."),
-        _ when NodeLoss.IsLost(world.Cluster(cluster), world) => StoryContext.Needless($"The pods in {cluster} will not come back."),
-        { Nodes.Quorum: true, Facts.LacksPods: false } => StoryContext.Waits($"Waiting for the operator to finish in {cluster}."),
-        _ => StoryContext.Waits($"Waiting for the pods in {cluster} to come back."),
-    };
+        var diagnosis = world.Diagnose(cluster);
+        if (diagnosis is { Phase: ClusterPhase.Recovering, Facts.IsDatabaseServing: true })
+        {
+            return StoryContext.Waits($"Waiting for the database in {cluster} to go down.");
+        }
+        if (diagnosis.Facts.IsDatabaseServing)
+        {
+            return StoryContext.Needless($"The database in {cluster} is back.");
+        }
 
-    private static StoryContext Federate(StorySettings story, ObservedState world) => world.Route(story.Cluster) switch
+        var mayNeedRepair = diagnosis is { Repair: RepairNeed.Unknown, Facts.Database: TestdbStatus.Silent };
+        if (diagnosis.Phase == ClusterPhase.AwaitingRepair || mayNeedRepair)
+        {
+            return StoryContext.Seen($"The pods in {cluster} are back, but its database does not respond.");
+        }
+        if (world.Route(cluster) is { Service: not ClusterConfig.Own, Answers: true })
+        {
+            return StoryContext.Needless($"The shop in {cluster} has failed over already.");
+        }
+        if (NodeLoss.IsLost(world.Cluster(cluster), world))
+        {
+            return StoryContext.Needless($"The pods in {cluster} will not come back.");
+        }
+        if (diagnosis is { Nodes.Quorum: true, Facts.LacksPods: false })
+        {
+            return StoryContext.Waits($"Waiting for the operator to finish in {cluster}.");
+        }
+        return StoryContext.Waits($"Waiting for the pods in {cluster} to come back.");
+    }
+
+    private static StoryContext Federate(StorySettings story, ObservedState world)
     {
-        { Service: not ClusterConfig.Own, Answers: true } away =>
-            StoryContext.Seen($"The shop in {story.Cluster} is served via {away.Service}."),
-        _ when world.Serves(story.Cluster) => StoryContext.Needless($"The database in {story.Cluster} is back."),
-        _ when ImpactSummary.Left([story.Cluster], world).Length == 0 => StoryContext.Needless("No other cluster's database is up."),
-        _ when story.Away(world) is { } away => StoryContext.Wants(
-            away,
-            FederateKind.FindReplaced(away, world) is null ? $"Failing over the shop in {story.Cluster}." : FederateKind.GroupTakesOver),
-        _ => StoryContext.Needless("The clusters have no federation product."),
-    };
+        if (world.Route(story.Cluster) is { Service: not ClusterConfig.Own, Answers: true } route)
+        {
+            return StoryContext.Seen($"The shop in {story.Cluster} is served via {route.Service}.");
+        }
+        if (world.Serves(story.Cluster))
+        {
+            return StoryContext.Needless($"The database in {story.Cluster} is back.");
+        }
+        if (ImpactSummary.Left([story.Cluster], world).Length == 0)
+        {
+            return StoryContext.Needless("No other cluster's database is up.");
+        }
+        if (story.Away(world) is not { } failover)
+        {
+            return StoryContext.Needless("The clusters have no federation product.");
+        }
+
+        var groupTakesOver = FederateKind.FindReplaced(failover, world) is not null;
+        return StoryContext.Wants(failover, groupTakesOver ? FederateKind.GroupTakesOver : $"Failing over the shop in {story.Cluster}.");
+    }
 
     private static StoryContext Repair(string cluster, ObservedState world)
     {
@@ -89,6 +121,16 @@ internal static class StoryScript
             return StoryContext.Needless($"{cluster} has lost its quorum. The reset will recover it.");
         }
         return StoryContext.Wants(new RepairRequest(cluster), $"Waiting for the database in {cluster} to respond.");
+    }
+
+    /// <summary>The reset runs even if everything looks healthy, because faults may have been injected.</summary>
+    private static StoryContext Reset(OperationView? started)
+    {
+        if (started is { Status: OperationStatus.Succeeded })
+        {
+            return StoryContext.Seen(started.Result ?? "Everything is reset.");
+        }
+        return StoryContext.Wants(ResetKind.Request, "Resetting everything.");
     }
 }
 
