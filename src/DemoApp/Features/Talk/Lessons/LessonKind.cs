@@ -52,10 +52,9 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
     {
         var script = LessonScript.Find(request.Lesson)
             ?? throw OperationRefusedException.NotPossible($"There is no lesson '{request.Lesson}'. Use one of {LessonScript.Ids}.");
-        var ending = LessonHistory.FindCurrent(world) is { Lesson: { } previous }
-            ? previous.Ending : StoryEnding.Find(world) ?? world.FindOutage().Ending;
-        var cluster = world.Cluster(
-            request.Marks?.GetValueOrDefault(ClusterMark) ?? request.Cluster ?? ending?.Cluster ?? world.Clusters[0].Name);
+        var ending = FindEndingToReturnTo(world);
+        var chosenCluster = request.Marks?.GetValueOrDefault(ClusterMark) ?? request.Cluster;
+        var cluster = world.Cluster(chosenCluster ?? ending?.Cluster ?? world.Clusters[0].Name);
         var steps = script.Steps.Select(step => ToStep(step, cluster.Name, world));
         var draft = new OperationDraft([cluster.Name], [.. steps], [script.Summary])
         {
@@ -82,15 +81,25 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
 
     public override string Result(OperationView view, string time) => view switch
     {
-        { Lesson: null } => base.Result(view, time),
-        { Status: OperationStatus.Succeeded } => $"{view.Lesson.Headline} {view.Lesson.Text}",
-        { Status: OperationStatus.Failed } => $"{view.Lesson.Title} stopped early. {view.Lesson.Text}",
+        { Lesson: { } lesson, Status: OperationStatus.Succeeded } => $"{lesson.Headline} {lesson.Text}",
+        { Lesson: { } lesson, Status: OperationStatus.Failed } => $"{lesson.Title} stopped early. {lesson.Text}",
         _ => base.Result(view, time),
     };
 
+    /// <summary>A lesson that follows another one keeps that lesson's ending.</summary>
+    private static Ending? FindEndingToReturnTo(ObservedState world)
+    {
+        if (LessonHistory.FindCurrent(world) is { Lesson: { } previous })
+        {
+            return previous.Ending;
+        }
+
+        return StoryEnding.Find(world) ?? world.FindOutage().Ending;
+    }
+
     private static OperationStep ToStep(LessonStep step, string cluster, ObservedState world) => new(cluster, step.Id, step.Name)
     {
-        IsIdle = step == LessonScript.UndoFailover && step.Request!(cluster, world) is null,
+        IsIdle = step == LessonScript.UndoFailover && !LessonScript.HasFailoverToUndo(world),
         Act = (context, ct) => context.Get<LessonRunner>().RunAsync(step, context, ct),
         Rollback = step.Id == LessonScript.FailureStep ? (context, _) => context.Get<LessonRunner>().HealAsync(context.Operation) : null,
     };
@@ -99,7 +108,7 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
         LessonScript script, ClusterSnapshot cluster, OperationDraft failure, ObservedState world) =>
     [
         .. PlanLine.If(
-            LessonScript.UndoFailover.Request!(cluster.Name, world) is not null,
+            LessonScript.HasFailoverToUndo(world),
             "It first undoes the failover with a reset: every shop returns to the database in its own cluster."),
         $"In {cluster.Name}: {script.Summary}",
         .. failure.Plan.Where(line => line.IsWarning),
@@ -116,7 +125,7 @@ internal sealed record LessonKind() : OperationKind<LessonRequest>("lesson")
         return world.FindUnsettled() is { } why ? $"A lesson needs healthy clusters. {why}" : null;
     }
 
-    /// <summary>A lesson is about a failure that the shop survives, so it takes no confirmation for one that it may not.</summary>
+    /// <summary>A lesson shows a failure that the shop survives, so a risky failure is refused, and cannot be confirmed.</summary>
     private static OperationRefusal? RefusalOf(OperationDraft failure, LessonScript script, ClusterSnapshot cluster, ObservedState world)
     {
         if (script.Failure(cluster.Name, world) is KillPodsRequest && failure.StopsTestdb)

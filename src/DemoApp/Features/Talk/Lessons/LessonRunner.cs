@@ -5,7 +5,7 @@ using DemoApp.Features.Operations.Storage;
 
 namespace DemoApp.Features.Talk.Lessons;
 
-/// <summary>Does the steps of a lesson. What a step finds goes into the operation.</summary>
+/// <summary>Runs the steps of a lesson, and stores what they measure in the lesson's operation.</summary>
 internal sealed class LessonRunner(
     OperationLog log, OperationEngine engine, OperationStore store, ObservedStates states, ILessonMeter meter, TimeProvider time)
 {
@@ -13,7 +13,8 @@ internal sealed class LessonRunner(
     private const int MaxSamples = 200;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(30), MeetTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan CountsTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>On a busy machine, one slow probe makes the guards refuse for a moment.</summary>
     private static readonly TimeSpan RefusalTimeout = TimeSpan.FromSeconds(5);
@@ -24,12 +25,16 @@ internal sealed class LessonRunner(
     private static readonly StepFact<RunFigures> Outage = new("outage");
     private static readonly StepFact<VisitCounts> Counts = new("counts");
 
-    /// <summary>It outlasts a step, because a laptop may also fall asleep between two. Only one lesson plays at a time.</summary>
+    /// <summary>
+    /// The time of the last poll. It is kept across steps, because a laptop may also fall asleep between two. One field is enough, because
+    /// only one lesson plays at a time.
+    /// </summary>
     private DateTimeOffset awakeAt;
 
     public async Task<StepProgress> RunAsync(LessonStep step, StepContext context, CancellationToken ct)
     {
-        // No lesson resumes, because its figures would have a gap. So none goes on into a failure when the presenter may be gone.
+        // An interrupted lesson does not resume, because its figures would have a gap.
+        // This also keeps it from causing a failure when the presenter may be gone.
         if (context.Again)
         {
             return StepProgress.Failed(Interrupted);
@@ -47,6 +52,32 @@ internal sealed class LessonRunner(
             Change(id, lesson => lesson with { Headline = headline, Text = text });
         }
 
+        return await PollUntilOverAsync(id, step, request, ct);
+    }
+
+    /// <summary>Brings the time limit of its failure forward, so that a lesson that stops early heals what it has caused.</summary>
+    /// <returns>What will happen; null if nothing has to.</returns>
+    public async Task<string?> HealAsync(string id)
+    {
+        // After an emergency stop, a person decides what happens next.
+        if (log.Stop is not null)
+        {
+            return null;
+        }
+
+        if (FindChild(id, LessonScript.FailureStep) is not { TimeLimit: { Status: TimeLimitStatus.Waiting } limit } failure)
+        {
+            return null;
+        }
+
+        await store.SaveLimitAsync(failure.Id, limit with { At = time.GetUtcNow() + HealDelay });
+        return $"DemoApp will now {limit.Action}";
+    }
+
+    private static string KeyOf(string id, string step) => $"lesson {id}: {step}";
+
+    private async Task<StepProgress> PollUntilOverAsync(string id, LessonStep step, OperationRequest? request, CancellationToken ct)
+    {
         var began = time.GetTimestamp();
         while (true)
         {
@@ -62,61 +93,62 @@ internal sealed class LessonRunner(
                 return StepProgress.Failed(Interrupted);
             }
 
-            var progress = step.Goal switch
-            {
-                StepGoal.Operation => await FollowAsync(id, step, request!, waited, ct),
-                StepGoal.Hold => waited >= Scale(step.Seconds) ? StepProgress.Done(null) : StepProgress.Waits(),
-                StepGoal.CountsMeet => CheckCounts(id, counts, waited),
-                _ when !meter.IsBetweenRuns => WaitForReport(waited),
-                StepGoal.Outage => await ReadOutageAsync(id, ct),
-                _ => await JudgeAsync(id, ct),
-            };
-            if (progress.HasFailed || (progress.Over && step.Counting == Counting.None))
+            var progress = await CheckGoalAsync(id, step, request, counts, waited, ct);
+            if (progress.HasFailed)
             {
                 return progress;
             }
 
-            if (progress.Over && counts is not null)
+            if (progress.Over)
             {
-                return progress with { Facts = Counts.Of(counts) };
-            }
+                if (step.Counting == Counting.None)
+                {
+                    return progress;
+                }
 
-            if (progress.Over && waited > MeetTimeout)
-            {
-                return StepProgress.Failed("A shop does not answer, so the counts cannot be read");
+                // A step that counts goes on until it has also read the counts.
+                if (counts is not null)
+                {
+                    return progress with { Facts = Counts.Of(counts) };
+                }
+
+                if (waited > CountsTimeout)
+                {
+                    return StepProgress.Failed("A shop does not answer, so the counts cannot be read");
+                }
             }
 
             await Task.Delay(step.Counting == Counting.None ? PollInterval : Scale(seconds: 1), time, ct);
         }
     }
 
-    /// <summary>Brings the time limit of its failure forward, so that a lesson that stops early heals what it has caused.</summary>
-    /// <returns>What will happen; null if nothing has to.</returns>
-    public async Task<string?> HealAsync(string id)
+    private async Task<StepProgress> CheckGoalAsync(
+        string id, LessonStep step, OperationRequest? request, VisitCounts? counts, TimeSpan waited, CancellationToken ct)
     {
-        // After an emergency stop, a person decides what happens next.
-        if (log.Stop is not null
-            || FindChild(id, LessonScript.FailureStep) is not { TimeLimit: { Status: TimeLimitStatus.Waiting } limit } failure)
+        var readsReport = step.Goal is StepGoal.Outage or StepGoal.Verdict;
+        if (readsReport && !meter.IsBetweenRuns)
         {
-            return null;
+            return waited > ReportTimeout ? StepProgress.Failed("Not every cluster is healthy") : StepProgress.Waits();
         }
 
-        await store.SaveLimitAsync(failure.Id, limit with { At = time.GetUtcNow() + HealDelay });
-        return $"DemoApp will now {limit.Action}";
+        return step.Goal switch
+        {
+            StepGoal.Operation => await FollowAsync(id, step, request!, waited, ct),
+            StepGoal.Hold => waited >= Scale(step.Seconds) ? StepProgress.Done(null) : StepProgress.Waits(),
+            StepGoal.CountsMeet => CheckCounts(id, counts, waited),
+            StepGoal.Outage => await ReadOutageAsync(id, ct),
+            _ => await JudgeAsync(id, ct),
+        };
     }
-
-    private static string KeyOf(string id, string step) => $"lesson {id}: {step}";
-
-    private static StepProgress WaitForReport(TimeSpan waited) =>
-        waited > ReportTimeout ? StepProgress.Failed("Not every cluster is healthy") : StepProgress.Waits();
 
     /// <summary>It reads the wall clock, because a monotonic one may stand still while a laptop sleeps.</summary>
     private bool HasSlept(string id)
     {
-        var (now, startedAt) = (time.GetUtcNow(), log.Find(id)!.StartedAt);
-        var gap = now - (awakeAt > startedAt ? awakeAt : startedAt);
+        var now = time.GetUtcNow();
+        var startedAt = log.Find(id)!.StartedAt;
+        var lastAwake = awakeAt > startedAt ? awakeAt : startedAt;
         awakeAt = now;
-        return gap > Unattended.MaxGap;
+        return now - lastAwake > Unattended.MaxGap;
     }
 
     /// <summary>Starts the step's operation, with the same guards and audit as a presenter's, and waits for its end.</summary>
@@ -126,11 +158,12 @@ internal sealed class LessonRunner(
         try
         {
             var caller = new OperationCaller($"{log.Find(id)!.By} (lesson)") { Parent = id, IsAutomatic = true };
-            return (FindChild(id, step.Id) ?? await engine.StartAsync(request, caller, KeyOf(id, step.Id), ct)) switch
+            var child = FindChild(id, step.Id) ?? await engine.StartAsync(request, caller, KeyOf(id, step.Id), ct);
+            return child switch
             {
                 { IsRunning: true } => StepProgress.Waits(),
-                { Status: OperationStatus.Succeeded } child => StepProgress.Done($"operation {child.Id}"),
-                var child => StepProgress.Failed($"{child.Verbs.Title}: {child.Result}"),
+                { Status: OperationStatus.Succeeded } => StepProgress.Done($"operation {child.Id}"),
+                _ => StepProgress.Failed($"{child.Verbs.Title}: {child.Result}"),
             };
         }
         catch (OperationRefusedException e)
@@ -139,9 +172,11 @@ internal sealed class LessonRunner(
         }
     }
 
-    private StepProgress CheckCounts(string id, VisitCounts? counts, TimeSpan waited) =>
-        counts?.CountMissing(CountsAfter(id, LessonScript.ApartStep)!) == 0 || waited > MeetTimeout
-            ? StepProgress.Done(null) : StepProgress.Waits();
+    private StepProgress CheckCounts(string id, VisitCounts? counts, TimeSpan waited)
+    {
+        var haveMet = counts is not null && counts.CountMissing(CountsAfter(id, LessonScript.ApartStep)!) == 0;
+        return haveMet || waited > CountsTimeout ? StepProgress.Done(null) : StepProgress.Waits();
+    }
 
     /// <summary>Makes DemoApp's own visits, and adds the databases' counts to the lesson.</summary>
     private async Task<VisitCounts?> CountAsync(string id, Counting counting, TimeSpan waited, CancellationToken ct)
@@ -151,10 +186,12 @@ internal sealed class LessonRunner(
             return null;
         }
 
-        var (world, cluster) = (states.Current, Lesson(id).Cluster);
-        // The lesson's shop gets twice the visits, because equal counts would hide the drift. A step's first sample has none,
-        // because it follows the last one of the step before at once.
-        string[] shops = counting == Counting.ReadAndVisit && waited >= PollInterval ? [.. world.Names, cluster] : [];
+        var world = states.Current;
+        var cluster = Lesson(id).Cluster;
+        // A step's first sample makes no visits, because it directly follows the last sample of the previous step.
+        var makesVisits = counting == Counting.ReadAndVisit && waited >= PollInterval;
+        // The lesson's shop gets twice the visits, because equal counts would hide the drift.
+        string[] shops = makesVisits ? [.. world.Names, cluster] : [];
         var visits = await Task.WhenAll(shops.Select(shop => meter.VisitAsync(shop, ct)));
         var counts = await meter.ReadCountsAsync(ct);
         var seconds = Math.Round((time.GetUtcNow() - log.Find(id)!.StartedAt).TotalSeconds, 2);
@@ -178,9 +215,12 @@ internal sealed class LessonRunner(
                 Change(id, lesson => lesson with { Ending = ending with { Report = last.Report } });
             }
 
-            return await meter.FindOutageAsync(Lesson(id).Cluster, ct) is { } outage
-                ? StepProgress.Done($"report {outage.Report}") with { Facts = Outage.Of(outage) }
-                : StepProgress.Skipped("this cluster has had no full outage");
+            if (await meter.FindOutageAsync(Lesson(id).Cluster, ct) is not { } outage)
+            {
+                return StepProgress.Skipped("this cluster has had no full outage");
+            }
+
+            return StepProgress.Done($"report {outage.Report}") with { Facts = Outage.Of(outage) };
         }
         catch (OperationRefusedException)
         {
@@ -212,8 +252,12 @@ internal sealed class LessonRunner(
             AtEnd = Counts.In(operation).LastOrDefault(),
         };
         var judged = LessonScript.Find(Lesson(id).Id)!.Judge(Lesson(id), measured);
-        var isIncomplete = run.IsIncomplete || Outage.In(operation).Any(outage => outage.IsIncomplete);
-        Change(id, _ => isIncomplete ? judged with { Text = $"{judged.Text} A replica's requests are partly missing." } : judged);
+        if (run.IsIncomplete || Outage.In(operation).Any(outage => outage.IsIncomplete))
+        {
+            judged = judged with { Text = $"{judged.Text} A replica's requests are partly missing." };
+        }
+
+        Change(id, _ => judged);
         return StepProgress.Done($"report {run.Report}");
     }
 

@@ -17,14 +17,14 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
     public static readonly LessonStep UndoFailover = new("undo-failover", "undo the failover", StepGoal.Operation)
     {
         Caption = ("First, the failover is undone.", "Every shop returns to the database in its own cluster."),
-        Request = (_, world) => world.Routes.Any(route => route.Service != TestdbRoute.Own) ? ResetKind.Request : null,
+        Request = (_, world) => HasFailoverToUndo(world) ? ResetKind.Request : null,
     };
 
     public static ImmutableArray<LessonScript> All { get; } = [LoseOnePod(), BreakPrepared(), CutTheLink()];
 
     public static string Ids => string.Join(", ", All.Select(script => script.Id));
 
-    /// <summary>All steps, with those that every lesson begins and ends with.</summary>
+    /// <summary>All steps. The setter adds those that every lesson begins and ends with.</summary>
     public required ImmutableArray<LessonStep> Steps
     {
         get;
@@ -38,19 +38,22 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
     /// <summary>Says why a setup can never play it, or returns null.</summary>
     public Func<ClusterSnapshot, ObservedState, string?> WhyNever { get; init; } = (_, _) => null;
 
-    /// <summary>Returns the clusters that its failure is in.</summary>
+    /// <summary>Returns the clusters in which the lesson causes its failure.</summary>
     public Func<string, ObservedState, string[]> Targets { get; init; } = (cluster, _) => [cluster];
 
-    /// <summary>Returns whether its own failure explains all of an incident in one of those.</summary>
+    /// <summary>Returns whether the lesson's own failure fully explains an incident in one of its targets.</summary>
     public required Func<ClusterIncident, bool> Explains { get; init; }
 
     /// <summary>Returns whether the routes are still as the lesson needs them. Somebody may change one with kubectl.</summary>
-    public Func<string, ObservedState, bool> HasItsRoutes { get; init; } = (cluster, world) =>
+    public Func<string, ObservedState, bool> HasExpectedRoutes { get; init; } = (cluster, world) =>
         world.Diagnose(cluster).OpenIncident is null || world.Routes.All(route => route.Service == TestdbRoute.Own);
 
+    /// <summary>Adds the result to the lesson's view, from what was measured.</summary>
     public required Func<LessonView, LessonMeasurements, LessonView> Judge { get; init; }
 
     public static LessonScript? Find(string? id) => All.FirstOrDefault(script => script.Id == id);
+
+    public static bool HasFailoverToUndo(ObservedState world) => world.Routes.Any(route => route.Service != TestdbRoute.Own);
 
     public OperationRequest Failure(string cluster, ObservedState world) =>
         Steps.Single(step => step.Id == FailureStep).Request!(cluster, world)!;
@@ -95,8 +98,7 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
             ],
             WhyNever = (cluster, world) => FederateKind.Failovers(cluster.Name, world).Any() ? null : "It needs a second cluster.",
             Explains = incident => incident.Faults is [],
-            HasItsRoutes = (cluster, world) => world.Diagnose(cluster) is not { OpenIncident.Recovery: true, Facts.IsDatabaseDown: true }
-                || world.Route(cluster).Service != TestdbRoute.Own,
+            HasExpectedRoutes = IsReroutedWhileBroken,
             Judge = LessonVerdict.OfPreparedBreak,
         };
 
@@ -131,13 +133,27 @@ internal sealed record LessonScript(string Id, string Title, string Summary)
                 new("meet", "wait until the counts meet", StepGoal.CountsMeet) { Counting = Counting.Read },
                 new("hold", "let the room look", StepGoal.Hold) { Seconds = 5, Counting = Counting.Read },
             ],
-            WhyNever = (cluster, world) => world.Clusters.Length < 2
-                ? "It needs a second cluster."
-                : FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(cluster, world.Clusters, world.IsLab),
+            WhyNever = WhyLinkCannotBeCut,
             Targets = EndsOfLink,
             Explains = incident => incident is { Recovery: false, LostPods: 0, Faults: [] or [NetworkFaults.LinkCut] },
             Judge = LessonVerdict.OfCutLink,
         };
+
+    private static bool IsReroutedWhileBroken(string cluster, ObservedState world)
+    {
+        var isBroken = world.Diagnose(cluster) is { OpenIncident.Recovery: true, Facts.IsDatabaseDown: true };
+        return !isBroken || world.Route(cluster).Service != TestdbRoute.Own;
+    }
+
+    private static string? WhyLinkCannotBeCut(ClusterSnapshot cluster, ObservedState world)
+    {
+        if (world.Clusters.Length < 2)
+        {
+            return "It needs a second cluster.";
+        }
+
+        return FaultTypes.Find(NetworkFaults.LinkCut)!.WhyUnavailable(cluster, world.Clusters, world.IsLab);
+    }
 
     /// <summary>A real cut stops replication in both directions. The lab's stops only one, so each end needs a fault.</summary>
     private static string[] EndsOfLink(string cluster, ObservedState world) =>

@@ -5,7 +5,7 @@ using DemoApp.Platform.Settings;
 
 namespace DemoApp.Features.Talk.Lessons;
 
-/// <summary>Turns what a lesson has measured into its figures, and says so if they contradict its announcement. Pure.</summary>
+/// <summary>Pure functions that turn a lesson's measurements into figures, and say if these contradict its announcement.</summary>
 internal static class LessonVerdict
 {
     /// <summary>If the lost pod served the database, requests fail until another pod has taken over. A longer gap is an outage.</summary>
@@ -40,21 +40,20 @@ internal static class LessonVerdict
     {
         var (atCut, apart, atEnd) = (measured.AtCut!, measured.Apart!, measured.AtEnd!);
         var missing = atEnd.CountMissing(apart);
-        var downtime = Math.Max(measured.Run.MaxDowntimeSeconds, Math.Min(view.OwnVisitsFailed, 1));
+        // A failed visit of DemoApp's own counts as a second of downtime, even if the report has none.
+        var minDowntime = Math.Min(view.OwnVisitsFailed, 1);
+        var downtime = Math.Max(measured.Run.MaxDowntimeSeconds, minDowntime);
         var problem = FindProblem(view.Cluster, apart, missing, downtime);
         var writes = apart.Clusters.Select(name => (Name: name, Count: apart.Own(name) - atCut.Own(name))).ToArray();
-        var cut = view.Counts.Where(sample => sample.IsCut).Select(sample => sample.Seconds).DefaultIfEmpty().ToArray();
-        var cutFor = Duration((long)Math.Round(cut[^1] - cut[0]));
-        var shops = downtime == 0 ? "no shop had downtime" : $"a shop was down for {Duration(downtime)}";
-        var counted = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
+        var visitsBefore = Number(atCut.Clusters.Sum(atCut.Own));
+        var visitsDuring = Wording.List(writes.Select(shop => $"{Number(shop.Count)} in {shop.Name}"));
         // Attendees go on visiting until the lesson ends, and the total includes those visits.
-        var later = atEnd.CountAdded(apart);
-        var afterwards = later > 0 ? $" After it: {Number(later)}." : "";
+        var visitsAfter = atEnd.CountAdded(apart);
+        var afterwards = visitsAfter > 0 ? $" After it: {Number(visitsAfter)}." : "";
         return view with
         {
             Headline = problem ?? "The counts drifted apart, and met again.",
-            Text = $"Replication was cut for {cutFor}, and {shops}. "
-                + $"Visits before the cut: {Number(atCut.Clusters.Sum(atCut.Own))}. During it: {counted}.{afterwards}",
+            Text = $"{DescribeCut(view.Counts, downtime)} Visits before the cut: {visitsBefore}. During it: {visitsDuring}.{afterwards}",
             AsAnnounced = problem is null,
             Counts = EndCutAt(apart, view.Counts),
             Figures =
@@ -68,6 +67,14 @@ internal static class LessonVerdict
         };
     }
 
+    private static string DescribeCut(ImmutableArray<CountSample> samples, long downtime)
+    {
+        var cutTimes = samples.Where(sample => sample.IsCut).Select(sample => sample.Seconds).DefaultIfEmpty().ToArray();
+        var cutSeconds = (long)Math.Round(cutTimes[^1] - cutTimes[0]);
+        var effect = downtime == 0 ? "no shop had downtime" : $"a shop was down for {Duration(downtime)}";
+        return $"Replication was cut for {Duration(cutSeconds)}, and {effect}.";
+    }
+
     /// <summary>
     /// Ends the cut at the sample that the text describes. DemoApp sees a fault end a moment after the databases do, so a later sample
     /// may be marked as cut although a database already has the visits of another.
@@ -75,12 +82,14 @@ internal static class LessonVerdict
     private static ImmutableArray<CountSample> EndCutAt(VisitCounts apart, ImmutableArray<CountSample> samples)
     {
         var totals = apart.Totals;
-        if (samples.LastOrDefault(sample => sample.IsCut && !totals.Except(sample.Visits).Any()) is not { } last)
+        if (samples.LastOrDefault(sample => sample.IsCut && HasTotalsOfApart(sample)) is not { } last)
         {
             return samples;
         }
 
         return [.. samples.Select(sample => sample with { IsCut = sample.IsCut && sample.Seconds <= last.Seconds })];
+
+        bool HasTotalsOfApart(CountSample sample) => !totals.Except(sample.Visits).Any();
     }
 
     private static string LabelMissing(long missing) => missing switch
@@ -97,7 +106,8 @@ internal static class LessonVerdict
             return $"The counts did not meet: {Number(missing)} missing.";
         }
 
-        if (apart.Clusters.Any(other => other != cluster && apart.Of(cluster, other) >= apart.Own(cluster)))
+        var wasReplicated = apart.Clusters.Any(other => other != cluster && apart.Of(cluster, other) >= apart.Own(cluster));
+        if (wasReplicated)
         {
             return "The counts did not drift apart: replication went on.";
         }
@@ -105,7 +115,7 @@ internal static class LessonVerdict
         return downtime > 0 ? $"The counts met, but a shop was down for {Duration(downtime)}." : null;
     }
 
-    /// <summary>Puts the lesson beside the outage. Downtime is the figure, because it is measured with or without a room.</summary>
+    /// <summary>Compares the lesson with the outage. Downtime is the main figure, because it is also measured without attendees.</summary>
     private static LessonView Compare(LessonView view, LessonMeasurements measured, string outageTitle, string title)
     {
         var (run, outage) = (measured.Run, measured.Outage);
@@ -139,9 +149,12 @@ internal static class LessonVerdict
         }
 
         var now = $"{Number(run.FailedRequests)} of {Number(run.Requests)}";
-        return outage is { Requests: > 0 }
-            ? $" Failed requests: {Number(outage.FailedRequests)} of {Number(outage.Requests)} before, {now} now."
-            : $" {now} requests failed.";
+        if (outage is { Requests: > 0 })
+        {
+            return $" Failed requests: {Number(outage.FailedRequests)} of {Number(outage.Requests)} before, {now} now.";
+        }
+
+        return $" {now} requests failed.";
     }
 
     private static LessonFigure Downtime(string id, long seconds, string label) => new(id, seconds, label, Duration(seconds), IsMain: true);
