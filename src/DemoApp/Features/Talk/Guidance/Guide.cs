@@ -12,8 +12,8 @@ namespace DemoApp.Features.Talk.Guidance;
 internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, OperationStop? stop)
 {
     private const string CheckSetup = "Run the check in the tab Setup.";
-    private const string ForThePods = "Waiting for the pods";
-    private const string ForTheDatabase = "Waiting for the database";
+    private const string WaitingForPods = "Waiting for the pods";
+    private const string WaitingForDatabase = "Waiting for the database";
 
     private readonly string name = cluster.Name;
     private readonly ClusterDiagnosis diagnosis = world.Diagnose(cluster.Name);
@@ -26,9 +26,6 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
     private static NextAction Reset => new(StepNames.Reset, $"{StepNames.Reset} everything", ResetKind.Request);
 
-    private NextAction? FailBack => diagnosis.Facts.IsRerouted
-        ? new(StepNames.FailBack, $"{StepNames.FailBack} to {name}", new RouteRequest(TestdbRoute.Own, name)) : null;
-
     public NextStep Next(OutageStatus outage)
     {
         if (!cluster.HasKubernetes)
@@ -36,25 +33,32 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return NextStep.None;
         }
 
-        if (world.Running.FirstOrDefault(operation => operation.Story is null && operation.Clusters.Contains(name)) is { } running)
+        var running = world.Running.FirstOrDefault(operation => operation.Story is null && operation.Clusters.Contains(name));
+        if (running is not null)
         {
             return WhileRunning(running);
         }
 
-        if (!cluster.Connected || world.Health(name) is not { Status: not TestdbStatus.Unknown, TunnelError: null })
+        var isStateKnown = cluster.Connected && world.Health(name) is { Status: not TestdbStatus.Unknown, TunnelError: null };
+        if (!isStateKnown)
         {
             return FailOverOr(new($"DemoApp cannot see the state of {name} right now. {CheckSetup}"));
         }
 
+        if (diagnosis.Phase == ClusterPhase.AwaitingRepair)
+        {
+            var repair = Offer("The operator restores only the cluster. The database needs a recovery with rladmin.", Repair);
+            return FailOverOr(repair with { IsEvident = !diagnosis.Facts.IsShopDown });
+        }
+
+        // A fault that is not injected yet, or no longer, has to be ended too.
+        if (cluster.Chaos.Faults.Any(chaos => chaos.IsShown))
+        {
+            return DuringFault();
+        }
+
         return diagnosis.Phase switch
         {
-            ClusterPhase.AwaitingRepair => FailOverOr(
-                Offer("The operator restores only the cluster. The database needs a recovery with rladmin.", Repair) with
-                {
-                    IsEvident = !diagnosis.Facts.IsShopDown,
-                }),
-            // A fault that is not injected yet, or no longer, has to be ended too.
-            _ when cluster.Chaos.Faults.Any(chaos => chaos.IsShown) => DuringFault(),
             ClusterPhase.Recovering => DuringRecovery(),
             ClusterPhase.Down => WhileDown(),
             _ => WhileServing(outage),
@@ -66,22 +70,26 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
     {
         var failOver = running.Kind.Intent == Intent.Fail ? FailOver() : null;
         var step = running.Kind is BreakKind ? DuringRecovery() : Wait("", "", failOver);
-        return step with
+        var waiting = running.Kind switch
         {
-            Waiting = running.Kind switch
-            {
-                FederateKind => "Failing over",
-                ResetKind => "Resetting everything",
-                BreakKind when diagnosis.TimesOut => step.Waiting,
-                _ => running.Kind.Verbs(name).Doing,
-            },
-            Kubectl = [.. running.Steps.Where(view => view.Role != StepRole.Idle).Select(view => view.Command).OfType<string>()],
+            FederateKind => "Failing over",
+            ResetKind => "Resetting everything",
+            BreakKind when diagnosis.TimesOut => step.Waiting,
+            _ => running.Kind.Verbs(name).Doing,
         };
+        var commands = running.Steps.Where(view => view.Role != StepRole.Idle).Select(view => view.Command).OfType<string>();
+        return step with { Waiting = waiting, Kubectl = [.. commands] };
     }
 
-    private NextStep DuringRecovery() => diagnosis.TimesOut && diagnosis.Nodes.Ready == diagnosis.Nodes.Total
-        ? Wait("The operator is about to finish.", "Waiting for the operator", FailOver())
-        : Wait("First watch how the operator brings the pods back.", ForThePods, FailOver()) with { IsEvident = true };
+    private NextStep DuringRecovery()
+    {
+        if (diagnosis.TimesOut && diagnosis.Nodes.Ready == diagnosis.Nodes.Total)
+        {
+            return Wait("The operator is about to finish.", "Waiting for the operator", FailOver());
+        }
+
+        return Wait("First watch how the operator brings the pods back.", WaitingForPods, FailOver()) with { IsEvident = true };
+    }
 
     private NextStep DuringFault()
     {
@@ -99,28 +107,30 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
     private NextStep WhileServing(OutageStatus outage)
     {
-        if (diagnosis.Facts.IsShopDown && FailBack is { } failBack)
+        if (diagnosis.Facts.IsShopDown && FailBack() is { } failBack)
         {
             return Offer("The shop's own database serves, so the shop can return to it.", failBack);
         }
 
         if (diagnosis.Facts.LacksPods)
         {
-            return Wait("Kubernetes starts the missing pods without a person.", ForThePods, Break, FailBack) with { IsEvident = true };
+            var step = Wait("Kubernetes starts the missing pods without a person.", WaitingForPods, Break, FailBack());
+            return step with { IsEvident = true };
         }
 
-        if ((outage.Ending?.Cluster ?? outage.Cluster) == name && outage.IsOver)
+        var outageCluster = outage.Ending?.Cluster ?? outage.Cluster;
+        if (outageCluster == name && outage.IsOver)
         {
-            return Offer("Starting over resets everything for the next outage.", StartOver, FailBack, Break);
+            return Offer("Starting over resets everything for the next outage.", StartOver, FailBack(), Break);
         }
 
         // A story has its ending only after its reset.
         if (outage.Cluster == name && outage.Phase == OutagePhase.Repaired)
         {
-            return Offer("A reset returns every shop to its own database.", Reset, FailBack);
+            return Offer("A reset returns every shop to its own database.", Reset, FailBack());
         }
 
-        return Offer($"Delete all database pods of {name}, and watch what happens to its shop.", Break, FailBack);
+        return Offer($"Delete all database pods of {name}, and watch what happens to its shop.", Break, FailBack());
     }
 
     private NextStep WhileDown()
@@ -147,13 +157,13 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
 
         if (diagnosis is { OpenIncident.LostPods: > 0, Nodes.Quorum: true, Facts.LacksPods: false })
         {
-            return Wait("The lost pods are back, so the database may return by itself.", ForTheDatabase, FailOver(), Repair, Reset);
+            return Wait("The lost pods are back, so the database may return by itself.", WaitingForDatabase, FailOver(), Repair, Reset);
         }
 
         if (diagnosis.Nodes.Quorum == false || diagnosis.OpenIncident is { LostPods: > 0 })
         {
             return Wait(
-                "Kubernetes replaces the lost pods. The database returns once most of them are ready.", ForThePods, FailOver(), Reset);
+                "Kubernetes replaces the lost pods. The database returns once most of them are ready.", WaitingForPods, FailOver(), Reset);
         }
 
         if (diagnosis is { Repair: RepairNeed.Unknown, HasBeenHealthy: false })
@@ -164,7 +174,7 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
                 Repair));
         }
 
-        return FailOverOr(Wait("DemoApp has seen no cause, so the database may return by itself.", ForTheDatabase, Repair));
+        return FailOverOr(Wait("DemoApp has seen no cause, so the database may return by itself.", WaitingForDatabase, Repair));
     }
 
     /// <summary>Attendees come first: while the shop can fail over, the remedy for its database is only an alternative.</summary>
@@ -175,34 +185,63 @@ internal sealed class Guide(ClusterSnapshot cluster, ObservedState world, Operat
             return remedy;
         }
 
-        var (why, how) = diagnosis.Phase == ClusterPhase.AwaitingRepair
-            ? ("It may stay down until somebody repairs it.", "The shop can use another cluster's copy of the data.")
-            : (remedy.Advice, "The shop can fail over meanwhile.");
+        var why = remedy.Advice;
+        var how = "The shop can fail over meanwhile.";
+        if (diagnosis.Phase == ClusterPhase.AwaitingRepair)
+        {
+            why = "It may stay down until somebody repairs it.";
+            how = "The shop can use another cluster's copy of the data.";
+        }
+
         if (FederateKind.FindReplaced(failOver.Request, world) is not null)
         {
             how = FederateKind.GroupTakesOver;
         }
+
         return Offer($"{why} {how}", failOver, [remedy.Action, .. remedy.Others]);
     }
 
+    /// <summary>Returns null if the shop needs no failover, or cannot have one.</summary>
     private NextAction? FailOver()
     {
-        var others = ImpactSummary.Left([name], world);
+        var survivors = ImpactSummary.Left([name], world);
         // Only the route group works without the API server.
         var hasFailover = cluster.Connected ? diagnosis.Facts.IsRerouted : diagnosis.Facts.Route == TestdbRoute.Group;
-        if (!diagnosis.Facts.IsShopDown || hasFailover || others.Length == 0)
+        if (!diagnosis.Facts.IsShopDown || hasFailover || survivors.Length == 0)
         {
             return null;
         }
 
         var allowed = FederateKind.Failovers(name, world).Where(request => Refusal(request) is null).ToArray();
-        var label = $"{StepNames.FailOver} to {(others is [var only] ? only.Name : "the other clusters")}";
-        return allowed is [var best, ..] ? new(StepNames.FailOver, label, best) { Fallback = allowed.ElementAtOrDefault(1) } : null;
+        if (allowed.Length == 0)
+        {
+            return null;
+        }
+
+        var destination = survivors is [var only] ? only.Name : "the other clusters";
+        return new(StepNames.FailOver, $"{StepNames.FailOver} to {destination}", allowed[0]) { Fallback = allowed.ElementAtOrDefault(1) };
     }
 
-    private NextStep Offer(string advice, NextAction action, params NextAction?[] others) => Refusal(action.Request) is { } refusal
-        ? new(refusal.Detail) { Others = [.. Allowed(others)] }
-        : new(advice) { Action = action, Kubectl = action.Request.Draft(world).Kubectl, Others = [.. Allowed(others)] };
+    private NextAction? FailBack()
+    {
+        if (!diagnosis.Facts.IsRerouted)
+        {
+            return null;
+        }
+
+        return new(StepNames.FailBack, $"{StepNames.FailBack} to {name}", new RouteRequest(TestdbRoute.Own, name));
+    }
+
+    /// <summary>If the guards refuse the action, the step has no button, and their reason replaces the advice.</summary>
+    private NextStep Offer(string advice, NextAction action, params NextAction?[] others)
+    {
+        if (Refusal(action.Request) is { } refusal)
+        {
+            return new(refusal.Detail) { Others = [.. Allowed(others)] };
+        }
+
+        return new(advice) { Action = action, Kubectl = action.Request.Draft(world).Kubectl, Others = [.. Allowed(others)] };
+    }
 
     private NextStep Wait(string advice, string waiting, params NextAction?[] others) =>
         new(advice) { Waiting = waiting, Kubectl = [cluster.Line("get", "pods", "-w")], Others = [.. Allowed(others)] };

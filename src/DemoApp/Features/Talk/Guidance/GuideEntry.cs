@@ -42,7 +42,7 @@ internal sealed record GuideEntry(string Id, string Title, bool IsDone, string T
     public static ImmutableArray<GuideEntry> ListLessons(ClusterSnapshot cluster, ObservedState world)
     {
         var played = LessonHistory.Played(world).Select(operation => operation.Lesson!.Id).ToArray();
-        var preface = LessonScript.UndoFailover.Request!(cluster.Name, world) is null ? "" : "It first undoes the failover. ";
+        var preface = LessonScript.HasFailoverToUndo(world) ? "It first undoes the failover. " : "";
         return
         [
             .. LessonScript.All.Where(script => LessonKind.WhyNever(script, cluster, world) is null)

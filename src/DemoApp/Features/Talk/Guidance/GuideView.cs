@@ -43,9 +43,10 @@ internal sealed record GuideView(ImmutableArray<GuideEntry> Steps, ImmutableArra
             { Lessons: { } menu } => Continue(menu),
             _ => WithoutEvidentAdvice(new Guide(cluster, world, stop).Next(shown)),
         };
-        var isUnderWay = !world.Running.IsEmpty || world.DiagnoseAll().Any(diagnosis =>
-            diagnosis is { OpenIncident: not null } or { Facts.IsShopDown: true } or { Facts.IsDatabaseDown: true });
+        var isUnderWay = !world.Running.IsEmpty || world.DiagnoseAll().Any(IsFailing);
         var isAtStart = !isUnderWay && shown is { Screen: Screen.Live, Phase: OutagePhase.Healthy } && StateDrift.Of(world).IsEmpty;
+        var hidesStartOver = isAtStart || next.Action == Guide.StartOver;
+        var offersStory = shown.Screen == Screen.Live && !isUnderWay && stop is null;
         var current = shown.Screen switch
         {
             Screen.Live => GuideEntry.FindCurrentStep(shown)?.Name(),
@@ -54,19 +55,31 @@ internal sealed record GuideView(ImmutableArray<GuideEntry> Steps, ImmutableArra
         };
         return new(GuideEntry.ListSteps(shown, world), GuideEntry.ListLessons(cluster, world), current, next)
         {
-            StartOver = isAtStart || next.Action == Guide.StartOver ? null : Guide.StartOver,
+            StartOver = hidesStartOver ? null : Guide.StartOver,
             IsUnderWay = isUnderWay,
-            OffersStory = shown.Screen == Screen.Live && !isUnderWay && stop is null,
+            OffersStory = offersStory,
             Cancellable = [.. world.Running.Where(running => running.Kind.CancelHasEffect(running, world)).Select(running => running.Id)],
         };
     }
 
+    private static bool IsFailing(ClusterDiagnosis diagnosis) =>
+        diagnosis.OpenIncident is not null || diagnosis.Facts.IsShopDown || diagnosis.Facts.IsDatabaseDown;
+
     /// <summary>A step without a button is refused, and keeps its reason.</summary>
-    private static NextStep WithoutEvidentAdvice(NextStep step) =>
-        step is { IsEvident: true } and ({ Action: not null } or { Waiting: not null }) ? step with { Advice = "" } : step;
+    private static NextStep WithoutEvidentAdvice(NextStep step)
+    {
+        var isRefused = step is { Action: null, Waiting: null };
+        return step.IsEvident && !isRefused ? step with { Advice = "" } : step;
+    }
 
     /// <summary>The next lesson's entry in the list says what it does, so only a refusal needs advice.</summary>
-    private static NextStep Continue(LessonMenu menu) => menu.Offers.FirstOrDefault(offer => offer.Id == menu.Next)?.Action is { } play
-        ? NextStep.None with { Action = play with { Label = $"Next: {play.Label}" } }
-        : new(menu.Advice) { Action = menu.StartOver };
+    private static NextStep Continue(LessonMenu menu)
+    {
+        if (menu.Offers.FirstOrDefault(offer => offer.Id == menu.Next)?.Action is { } play)
+        {
+            return NextStep.None with { Action = play with { Label = $"Next: {play.Label}" } };
+        }
+
+        return new(menu.Advice) { Action = menu.StartOver };
+    }
 }

@@ -17,8 +17,13 @@ internal sealed record LessonMenu(ImmutableArray<LessonOffer> Offers, string? Ne
     /// <summary>Adds the menu at an ending and at a lesson's result. A plain Redis has no operations, and so no menu.</summary>
     public static OutageStatus AddTo(OutageStatus outage, ObservedState world, OperationStop? stop)
     {
-        return outage.IsOver && world.Running.IsEmpty && world.Clusters.All(cluster => cluster.HasKubernetes)
-            ? outage with { Lessons = Create(world, stop, outage) } : outage;
+        if (!outage.IsOver || !world.Running.IsEmpty)
+        {
+            return outage;
+        }
+
+        var hasOperations = world.Clusters.All(cluster => cluster.HasKubernetes);
+        return hasOperations ? outage with { Lessons = Create(world, stop, outage) } : outage;
     }
 
     /// <summary>Asks the guards about every lesson, so it offers none that they refuse.</summary>
@@ -34,8 +39,7 @@ internal sealed record LessonMenu(ImmutableArray<LessonOffer> Offers, string? Ne
             return new(offers, null, left is [var first, ..] ? WhyNone(first.Offer) : "");
         }
 
-        var undoesFailover = LessonScript.UndoFailover.Request!(cluster.Name, world) is not null;
-        var advice = undoesFailover
+        var advice = LessonScript.HasFailoverToUndo(world)
             ? $"The next lesson first undoes the failover. {next.Summary}"
             : $"In the next lesson, {char.ToLowerInvariant(next.Summary[0])}{next.Summary[1..]}";
         return new(offers, next.Id, advice);
