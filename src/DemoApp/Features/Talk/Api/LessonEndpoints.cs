@@ -36,7 +36,8 @@ internal static class LessonEndpoints
 
     private static LessonsView Read(HttpContext http)
     {
-        var (world, log) = (WorldOf(http), http.RequestServices.GetRequiredService<OperationLog>());
+        var world = WorldOf(http);
+        var log = http.RequestServices.GetRequiredService<OperationLog>();
         if (http.RequestServices.GetRequiredService<HiddenStory>().IsHiddenFrom(http.User))
         {
             world = world with { AllOperations = [], IsCauseHidden = true };
@@ -54,7 +55,8 @@ internal static class LessonEndpoints
             return NoSuchLesson(id);
         }
 
-        var request = new LessonRequest(id, (await http.Request.OptionalBodyAsync<LessonBody>())?.Cluster);
+        var body = await http.Request.OptionalBodyAsync<LessonBody>();
+        var request = new LessonRequest(id, body?.Cluster);
         var caller = OperationEndpoints.Caller(http);
         if (validateOnly == true)
         {
@@ -86,11 +88,14 @@ internal static class LessonEndpoints
 
     private static async Task<IResult> CloseAsync(HttpContext http, OperationEngine engine, OperationStore store)
     {
-        if (LessonHistory.FindLatest(WorldOf(http)) is { } lesson)
+        var lesson = LessonHistory.FindLatest(WorldOf(http));
+        if (lesson is { IsRunning: true })
         {
-            await (lesson.IsRunning
-                ? engine.CancelAsync(lesson.Id, OperationEndpoints.Caller(http).Name, http.RequestAborted)
-                : store.CloseResultAsync(lesson.Id));
+            await engine.CancelAsync(lesson.Id, OperationEndpoints.Caller(http).Name, http.RequestAborted);
+        }
+        else if (lesson is not null)
+        {
+            await store.CloseResultAsync(lesson.Id);
         }
 
         return TypedResults.Ok(Read(http));
